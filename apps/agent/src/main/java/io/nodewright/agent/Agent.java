@@ -6,12 +6,12 @@ import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.process.Capabilities;
 import io.nodewright.agent.process.StopSignal;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Detail;
-import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.LogField;
+import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.AgentSettings;
 import io.nodewright.agent.settings.RootMode;
-import io.nodewright.agent.validate.FindingsText;
+import io.nodewright.agent.validate.FindingsFormatter;
 import io.nodewright.agent.validate.PackageValidation;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,16 +24,16 @@ import java.util.Map;
 /// One invocation of the agent, from its command line to its exit code.
 ///
 /// @param stop raised on SIGTERM or SIGINT
-public record Agent(Container container, InstantSource clock, StopSignal stop) {
+public record Agent(ContainerPaths container, InstantSource clock, StopSignal stop) {
 
   /// Exit code for success, or when there was nothing to do.
-  public static final int DONE = 0;
+  public static final int EXIT_OK = 0;
 
   /// Exit code for a failure. One ERROR line on stderr gives the cause.
-  public static final int FAILED = 1;
+  public static final int EXIT_FAILURE = 1;
 
   /// Exit code for invalid arguments.
-  public static final int MISUSED = 2;
+  public static final int EXIT_USAGE = 2;
 
   /// Runs the agent and returns its exit code. `stdout` receives the banner, the step headers and
   /// the steps' standard output; everything else goes to `stderr`.
@@ -42,77 +42,77 @@ public record Agent(Container container, InstantSource clock, StopSignal stop) {
       Map<String, String> environment,
       OutputStream stdout,
       OutputStream stderr) {
-    Messages messages = new Messages(stderr, clock, container.terminationLog());
+    AgentLog messages = new AgentLog(stderr, clock, container.terminationLog());
     try {
       return switch (Invocation.parse(arguments, container.hostMount())) {
         case Invocation.Version _ -> {
           print(stdout, AgentVersion.text() + "\n");
-          yield DONE;
+          yield EXIT_OK;
         }
         case Invocation.Validate validate -> validate(validate, stdout);
-        case Invocation.Misuse(String reason) -> {
+        case Invocation.UsageError(String reason) -> {
           messages.plain(reason);
           messages.plain(Invocation.USAGE);
-          yield MISUSED;
+          yield EXIT_USAGE;
         }
         case Invocation.UnknownMode(String word) -> {
           messages.warn(
-              "unknown mode \"%s\": nothing to do (supported: %s)".formatted(word, Mode.words()));
-          yield DONE;
+              "unknown mode \"%s\": nothing to do (supported: %s)".formatted(word, Mode.allIds()));
+          yield EXIT_OK;
         }
         case Invocation.Run run -> {
           run(run, environment, new Streams(stdout, stderr), messages);
-          yield DONE;
+          yield EXIT_OK;
         }
       };
     } catch (AgentFailure e) {
       messages.failed(e);
-      return FAILED;
+      return EXIT_FAILURE;
     } catch (ExceptionInInitializerError e) {
       messages.failed(AgentFailure.of("this machine cannot run the agent: " + e.getCause()));
-      return FAILED;
+      return EXIT_FAILURE;
     } catch (RuntimeException | Error e) {
       messages.failed(AgentFailure.of("internal error: " + e));
-      return FAILED;
+      return EXIT_FAILURE;
     }
   }
 
   record Streams(OutputStream stdout, OutputStream stderr) {}
 
   private void run(
-      Invocation.Run run, Map<String, String> environment, Streams streams, Messages messages)
+      Invocation.Run run, Map<String, String> environment, Streams streams, AgentLog messages)
       throws AgentFailure {
     AgentSettings settings = AgentSettings.from(environment);
     if (run.mode() == Mode.INTERRUPT) {
       settings.resourceId().requireOneComponent();
     }
     print(streams.stdout(), Banner.of(run, settings));
-    warnOfSettings(settings, environment, messages);
+    warnAboutSettings(settings, environment, messages);
     if (stop.raised()) {
       throw AgentFailure.of("stopped by a signal before anything was done");
     }
     HostRoot root = new HostRoot(Path.of(run.root()));
     requireHost(root, run, settings);
-    new Phases(this, run, settings, root, environment, streams, messages).inOrder();
+    new RunSequence(this, run, settings, root, environment, streams, messages).execute();
   }
 
   private static int validate(Invocation.Validate validate, OutputStream stdout)
       throws AgentFailure {
     List<Finding> findings = PackageValidation.of(Path.of(validate.path()));
-    print(stdout, validate.json() ? FindingsText.json(findings) : FindingsText.lines(findings));
+    print(stdout, validate.json() ? FindingsFormatter.json(findings) : FindingsFormatter.lines(findings));
     boolean bad =
         validate.strict()
             ? !findings.isEmpty()
             : findings.stream().anyMatch(finding -> finding.level() == Finding.Level.ERROR);
-    return bad ? FAILED : DONE;
+    return bad ? EXIT_FAILURE : EXIT_OK;
   }
 
-  private static void warnOfSettings(
-      AgentSettings settings, Map<String, String> environment, Messages messages) {
+  private static void warnAboutSettings(
+      AgentSettings settings, Map<String, String> environment, AgentLog messages) {
     for (String name : settings.notBoolean()) {
       messages.warn(
           name + " is neither true nor false: taken as false",
-          Detail.of("value", environment.getOrDefault(name, "")));
+          LogField.of("value", environment.getOrDefault(name, "")));
     }
     if (settings.rootMode() == RootMode.PREFIX) {
       messages.warn("root mode is prefix: steps run without chroot (for tests only)");
@@ -138,7 +138,7 @@ public record Agent(Container container, InstantSource clock, StopSignal stop) {
       stdout.write(text.getBytes(StandardCharsets.UTF_8));
       stdout.flush();
     } catch (IOException e) {
-      throw AgentFailure.of("stdout cannot be written: " + Causes.of(e));
+      throw AgentFailure.of("stdout cannot be written: " + IoErrorMessages.of(e));
     }
   }
 }

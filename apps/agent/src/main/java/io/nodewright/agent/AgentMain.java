@@ -1,7 +1,7 @@
 package io.nodewright.agent;
 
 import io.nodewright.agent.process.StopSignal;
-import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.ContainerEnvironment;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -25,7 +25,7 @@ public final class AgentMain {
     StopSignal stop = new StopSignal();
     CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     OutputStream err = new FileOutputStream(FileDescriptor.err);
-    Messages stderr = new Messages(err, InstantSource.system(), Container.real().terminationLog());
+    AgentLog stderr = new AgentLog(err, InstantSource.system(), ContainerPaths.production().terminationLog());
     // On SIGTERM or SIGINT, this shutdown hook keeps the JVM alive until the current step ends.
     Thread onShutdown =
         Thread.ofPlatform()
@@ -39,7 +39,7 @@ public final class AgentMain {
                   Runtime.getRuntime().halt(exitCode.join());
                 });
     Runtime.getRuntime().addShutdownHook(onShutdown);
-    Agent agent = new Agent(Container.real(), InstantSource.system(), stop);
+    Agent agent = new Agent(ContainerPaths.production(), InstantSource.system(), stop);
     exitCode.complete(
         agent.run(
             List.of(arguments),

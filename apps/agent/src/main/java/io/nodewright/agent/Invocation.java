@@ -19,7 +19,7 @@ public sealed interface Invocation {
   /// An unrecognized mode. Not an error, because it may come from a newer operator.
   record UnknownMode(String word) implements Invocation {}
 
-  record Misuse(String reason) implements Invocation {}
+  record UsageError(String reason) implements Invocation {}
 
   /// Run one mode of a package.
   ///
@@ -43,14 +43,14 @@ public sealed interface Invocation {
   /// @param hostMount the default for the ROOT argument
   static Invocation parse(List<String> arguments, String hostMount) {
     if (!arguments.isEmpty() && arguments.getFirst().equals("--version")) {
-      return arguments.size() == 1 ? new Version() : new Misuse("--version takes no arguments");
+      return arguments.size() == 1 ? new Version() : new UsageError("--version takes no arguments");
     }
     if (!arguments.isEmpty() && arguments.getFirst().equals("validate")) {
       return validate(arguments.subList(1, arguments.size()));
     }
     int count = arguments.size();
     if (count < 2 || count > 4) {
-      return new Misuse("2, 3 or 4 arguments are needed, not " + count);
+      return new UsageError("2, 3 or 4 arguments are needed, not " + count);
     }
     Optional<Mode> mode = Mode.of(arguments.getFirst());
     if (mode.isEmpty()) {
@@ -64,12 +64,12 @@ public sealed interface Invocation {
     List<String> paths = words.stream().filter(word -> !word.startsWith("--")).toList();
     for (String option : options) {
       if (!option.equals("--strict") && !option.equals("--json")) {
-        return new Misuse("validate has no option \"" + option + "\"");
+        return new UsageError("validate has no option \"" + option + "\"");
       }
     }
     return paths.size() == 1 && !paths.getFirst().isEmpty()
         ? new Validate(paths.getFirst(), options.contains("--strict"), options.contains("--json"))
-        : new Misuse("validate needs one PATH, not " + paths.size());
+        : new UsageError("validate needs one PATH, not " + paths.size());
   }
 
   private static Run positioned(Mode mode, List<String> arguments, String hostMount) {
@@ -86,16 +86,16 @@ public sealed interface Invocation {
 
   private static Invocation checked(Run run, int count) {
     if (!run.root().startsWith("/")) {
-      return new Misuse("ROOT \"" + run.root() + "\" is not an absolute path");
+      return new UsageError("ROOT \"" + run.root() + "\" is not an absolute path");
     }
     if (!run.copy().startsWith("/")) {
-      return new Misuse("COPY \"" + run.copy() + "\" is not an absolute path");
+      return new UsageError("COPY \"" + run.copy() + "\" is not an absolute path");
     }
     if (run.mode() == Mode.INTERRUPT && run.data().isEmpty()) {
-      return new Misuse("interrupt needs DATA");
+      return new UsageError("interrupt needs DATA");
     }
     if (run.mode() != Mode.INTERRUPT && count == 4 && !run.data().isEmpty()) {
-      return new Misuse("mode \"" + run.mode().word() + "\" takes no DATA");
+      return new UsageError("mode \"" + run.mode().id() + "\" takes no DATA");
     }
     return run;
   }

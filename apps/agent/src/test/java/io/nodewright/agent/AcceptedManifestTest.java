@@ -81,14 +81,14 @@ class AcceptedManifestTest {
   void isAccepted(String rule, String json, String warning) throws IOException {
     host.config(json);
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(0, ran.exit(), ran.stderr());
-    assertTrue(ran.output().endsWith("ran\n"), ran.output());
-    boolean warned = ran.warnings().stream().anyMatch(line -> line.contains(warning));
-    assertTrue(warned, ran.stderr());
+    assertEquals(0, result.exit(), result.stderr());
+    assertTrue(result.output().endsWith("ran\n"), result.output());
+    boolean warned = result.warnings().stream().anyMatch(line -> line.contains(warning));
+    assertTrue(warned, result.stderr());
     // Prefix mode always logs one warning.
-    assertEquals(warning.isEmpty(), ran.warnings().size() == 1, ran.stderr());
+    assertEquals(warning.isEmpty(), result.warnings().size() == 1, result.stderr());
   }
 
   static Stream<Arguments> checkNames() {

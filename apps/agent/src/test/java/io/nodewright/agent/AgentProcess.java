@@ -17,16 +17,16 @@ import java.util.function.Predicate;
 /// Runs the agent in a separate JVM.
 final class AgentProcess implements AutoCloseable {
 
-  private static final long PATIENCE_S = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private final Process process;
-  private final Collected stdout;
-  private final Collected stderr;
+  private final StreamCollector stdout;
+  private final StreamCollector stderr;
 
   private AgentProcess(Process process) {
     this.process = process;
-    this.stdout = new Collected(process.inputReader());
-    this.stderr = new Collected(process.errorReader());
+    this.stdout = new StreamCollector(process.inputReader());
+    this.stderr = new StreamCollector(process.errorReader());
   }
 
   /// @param before a command prefix, such as a program that sets resource limits
@@ -71,7 +71,7 @@ final class AgentProcess implements AutoCloseable {
   }
 
   /// The peak resident set size so far.
-  long mostResidentMib() throws IOException {
+  long peakResidentMib() throws IOException {
     for (String line : Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"))) {
       if (line.startsWith("VmHWM:")) {
         return Long.parseLong(line.replaceAll("\\D", "")) / 1024;
@@ -88,11 +88,11 @@ final class AgentProcess implements AutoCloseable {
     stderr.await(found -> found.contains(part));
   }
 
-  Ran end() throws InterruptedException {
-    if (!process.waitFor(PATIENCE_S, TimeUnit.SECONDS)) {
+  RunResult awaitExit() throws InterruptedException {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("the agent did not exit: " + stderr.text());
     }
-    return new Ran(process.exitValue(), stdout.whole(), stderr.whole());
+    return new RunResult(process.exitValue(), stdout.whole(), stderr.whole());
   }
 
   @Override
@@ -101,12 +101,12 @@ final class AgentProcess implements AutoCloseable {
   }
 
   /// Reads a stream on its own thread, and lets callers wait for a line.
-  private static final class Collected {
+  private static final class StreamCollector {
 
     private final List<String> lines = new ArrayList<>();
     private final CompletableFuture<Void> ended;
 
-    Collected(BufferedReader reader) {
+    StreamCollector(BufferedReader reader) {
       // Use a dedicated thread, because the common pool may have only one.
       ended = CompletableFuture.runAsync(() -> read(reader), task -> new Thread(task).start());
     }
@@ -125,7 +125,7 @@ final class AgentProcess implements AutoCloseable {
     }
 
     void await(Predicate<String> wanted) {
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
       synchronized (lines) {
         while (lines.stream().noneMatch(wanted)) {
           long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
@@ -149,7 +149,7 @@ final class AgentProcess implements AutoCloseable {
 
     String whole() {
       try {
-        ended.get(PATIENCE_S, TimeUnit.SECONDS);
+        ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       } catch (InterruptedException | ExecutionException | TimeoutException e) {
         throw new AssertionError(e);
       }

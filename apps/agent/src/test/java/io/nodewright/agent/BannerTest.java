@@ -53,48 +53,48 @@ class BannerTest {
             .replace("ROOT\n", host.root + "\n")
             .replace("DATA\n", host.imageDirectory() + "\n");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(0, ran.exit(), ran.stderr());
-    assertEquals(expected, ran.stdout().substring(0, expected.length()));
+    assertEquals(0, result.exit(), result.stderr());
+    assertEquals(expected, result.stdout().substring(0, expected.length()));
     assertEquals(20, expected.lines().count());
   }
 
   @Test
   @DisplayName("the banner takes package and version from the resource id")
   void resourceIdWithUnderscore() {
-    Ran ran = host.set("SKYHOOK_RESOURCE_ID", "nw-u-1_a_b_1.2.3").run("apply");
+    RunResult result = host.set("SKYHOOK_RESOURCE_ID", "nw-u-1_a_b_1.2.3").run("apply");
 
-    assertTrue(ran.stdout().contains("flag_dir: " + TestHost.STATE + "/flags/a_b/1.2.3\n"));
-    assertTrue(ran.stdout().contains("history_file: " + TestHost.STATE + "/history/a_b.json\n"));
+    assertTrue(result.stdout().contains("flag_dir: " + TestHost.STATE + "/flags/a_b/1.2.3\n"));
+    assertTrue(result.stdout().contains("history_file: " + TestHost.STATE + "/history/a_b.json\n"));
   }
 
   @Test
   @DisplayName("OVERLAY_ALWAYS_RUN_STEP=TRUE shows as True")
   void alwaysRun() {
-    Ran ran = host.set("OVERLAY_ALWAYS_RUN_STEP", "TRUE").run("apply");
+    RunResult result = host.set("OVERLAY_ALWAYS_RUN_STEP", "TRUE").run("apply");
 
-    assertTrue(ran.stdout().contains("always_run_step: True\n"), ran.stdout());
-    assertTrue(ran.stdout().contains("OVERLAY_ALWAYS_RUN_STEP: True\n"), ran.stdout());
+    assertTrue(result.stdout().contains("always_run_step: True\n"), result.stdout());
+    assertTrue(result.stdout().contains("OVERLAY_ALWAYS_RUN_STEP: True\n"), result.stdout());
   }
 
   @Test
   @DisplayName("an empty SKYHOOK_ROOT_DIR is the default")
   void emptyRootDir() {
-    Ran ran = host.set("SKYHOOK_ROOT_DIR", "").run("apply");
+    RunResult result = host.set("SKYHOOK_ROOT_DIR", "").run("apply");
 
-    assertTrue(ran.stdout().contains("SKYHOOK_ROOT_DIR: /etc/skyhook\n"), ran.stdout());
+    assertTrue(result.stdout().contains("SKYHOOK_ROOT_DIR: /etc/skyhook\n"), result.stdout());
     assertTrue(host.exists("/etc/skyhook/flags/START"));
   }
 
   @Test
   @DisplayName("SKYHOOK_AGENT_BUFFER_LIMIT has no effect and is not in the banner")
   void bufferLimit() {
-    Ran ran = host.set("SKYHOOK_AGENT_BUFFER_LIMIT", "1").run("apply");
+    RunResult result = host.set("SKYHOOK_AGENT_BUFFER_LIMIT", "1").run("apply");
 
-    assertEquals(0, ran.exit());
-    assertTrue(ran.output().endsWith("ran\n"), ran.output());
-    assertFalse(ran.stdout().contains("BUFFER_LIMIT"), ran.stdout());
+    assertEquals(0, result.exit());
+    assertTrue(result.output().endsWith("ran\n"), result.output());
+    assertFalse(result.stdout().contains("BUFFER_LIMIT"), result.stdout());
   }
 
   @Test
@@ -111,10 +111,10 @@ class BannerTest {
                     .inContainer())
             .steps("apply-check", PackageJson.aCheck()));
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
     assertEquals(
-        "apply a.sh ['plain', \"it's\"] [0, 2] Idempotence.Disabled False\nran\n", ran.output());
+        "apply a.sh ['plain', \"it's\"] [0, 2] Idempotence.Disabled False\nran\n", result.output());
   }
 
   @Test
@@ -135,8 +135,8 @@ class BannerTest {
             .steps("upgrade", StepJson.aStep("a.sh").upgradeStep())
             .steps("upgrade-check", PackageJson.aCheck()));
 
-    Ran ran = host.run("upgrade");
+    RunResult result = host.run("upgrade");
 
-    assertEquals("upgrade a.sh ['1.0.0', '2.0.0'] [0] Idempotence.Auto True\nran\n", ran.output());
+    assertEquals("upgrade a.sh ['1.0.0', '2.0.0'] [0] Idempotence.Auto True\nran\n", result.output());
   }
 }

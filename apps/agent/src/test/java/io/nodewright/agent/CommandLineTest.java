@@ -55,12 +55,12 @@ class CommandLineTest {
   @MethodSource("refusedArguments")
   void exitsWithTwo(String rule, List<String> given, String reason, @TempDir Path directory)
       throws IOException {
-    Ran ran = new TestHost(directory).runArguments(given.toArray(new String[0]));
+    RunResult result = new TestHost(directory).runArguments(given.toArray(new String[0]));
 
-    assertEquals(2, ran.exit());
-    assertEquals("", ran.stdout());
-    assertTrue(ran.stderr().contains(reason), ran.stderr());
-    assertTrue(ran.stderr().contains("usage: agent MODE [ROOT] COPY [DATA]"), ran.stderr());
+    assertEquals(2, result.exit());
+    assertEquals("", result.stdout());
+    assertTrue(result.stderr().contains(reason), result.stderr());
+    assertTrue(result.stderr().contains("usage: agent MODE [ROOT] COPY [DATA]"), result.stderr());
   }
 
   static Stream<Arguments> readArguments() {
@@ -94,11 +94,11 @@ class CommandLineTest {
   @MethodSource("readArguments")
   void areReadAs(
       String rule, List<String> given, String mode, String root, String copy, String data) {
-    Invocation.Run run = (Invocation.Run) Invocation.parse(given, Container.real().hostMount());
+    Invocation.Run run = (Invocation.Run) Invocation.parse(given, ContainerPaths.production().hostMount());
 
     assertEquals(
         List.of(mode, root, copy, data),
-        List.of(run.mode().word(), run.root(), run.copy(), run.data()));
+        List.of(run.mode().id(), run.root(), run.copy(), run.data()));
   }
 
   static Stream<Arguments> unknownModes() {
@@ -115,15 +115,15 @@ class CommandLineTest {
   void unknownModeIsDoneWithAWarning(String rule, List<String> given, @TempDir Path directory)
       throws IOException {
     TestHost host = new TestHost(directory);
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
-    Ran ran = host.runArguments(given.toArray(new String[0]));
+    RunResult result = host.runArguments(given.toArray(new String[0]));
 
-    assertEquals(0, ran.exit());
-    assertEquals("", ran.stdout());
-    assertEquals(before, host.everything());
-    assertEquals(1, ran.warnings().size());
-    String warning = ran.warnings().getFirst();
+    assertEquals(0, result.exit());
+    assertEquals("", result.stdout());
+    assertEquals(before, host.snapshot());
+    assertEquals(1, result.warnings().size());
+    String warning = result.warnings().getFirst();
     assertTrue(warning.contains("unknown mode \"" + given.getFirst() + "\""), warning);
     assertTrue(
         warning.contains(
@@ -137,11 +137,11 @@ class CommandLineTest {
   void forgottenData(@TempDir Path directory) throws IOException {
     TestHost host = new TestHost(directory);
 
-    Ran ran = host.runArguments("interrupt", "/root", "/pkg");
+    RunResult result = host.runArguments("interrupt", "/root", "/pkg");
 
-    assertEquals(1, ran.exit());
-    assertTrue(ran.stdout().contains("copy_dir: /root\ninterrupt_data: /pkg\n"), ran.stdout());
-    String error = ran.errors().getFirst();
+    assertEquals(1, result.exit());
+    assertTrue(result.stdout().contains("copy_dir: /root\ninterrupt_data: /pkg\n"), result.stdout());
+    String error = result.errors().getFirst();
     assertTrue(error.contains("not base64 of a JSON object with a text \"type\""), error);
     assertTrue(error.contains("three arguments mean COPY and DATA"), error);
   }

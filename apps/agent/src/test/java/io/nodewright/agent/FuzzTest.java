@@ -40,7 +40,7 @@ class FuzzTest {
   private Path directory = Path.of("");
   private TestHost host;
   private List<String> configs = List.of();
-  private final MutatedText mutated = new MutatedText(tokens());
+  private final TextMutator mutated = new TextMutator(tokens());
 
   FuzzTest() throws IOException {
     // Use tmpfs if available, because every run calls fsync.
@@ -83,7 +83,7 @@ class FuzzTest {
   }
 
   private static List<String> tokens() {
-    List<String> tokens = new ArrayList<>(MutatedText.JSON);
+    List<String> tokens = new ArrayList<>(TextMutator.JSON);
     for (String name :
         List.of(
             "schema_version",
@@ -141,17 +141,17 @@ class FuzzTest {
     byte[] text = mutated.of(configs.get(random.nextInt(configs.size())), random);
     Files.write(host.path(TestHost.COPY + "/config.json"), text);
     // For speed, mostly use post-interrupt, which has no steps unless a mutation added some.
-    Ran ran = host.run(random.nextInt(200) == 0 ? "apply" : "post-interrupt");
-    assertAnswer(ran);
+    RunResult result = host.run(random.nextInt(200) == 0 ? "apply" : "post-interrupt");
+    assertAnswer(result);
     if (number % 20 == 0) {
-      agreesWithValidate(ran);
+      agreesWithValidate(result);
     }
-    return ran.exit();
+    return result.exit();
   }
 
   /// Asserts that `validate` rejects every config that a run rejects.
-  private void agreesWithValidate(Ran run) {
-    Ran validated = host.runArguments("validate", host.path(TestHost.COPY).toString());
+  private void agreesWithValidate(RunResult run) {
+    RunResult validated = host.runArguments("validate", host.path(TestHost.COPY).toString());
     assertEquals("", validated.stderr());
     assertTrue(validated.exit() == 0 || validated.exit() == 1);
     boolean refused = run.errors().stream().anyMatch(e -> e.contains("msg=\"config.json: "));
@@ -166,32 +166,32 @@ class FuzzTest {
     if (random.nextInt(10) == 0) {
       data =
           new String(
-              new MutatedText(List.of("=", "@", "-", "_", " ", "A")).of(data, random),
+              new TextMutator(List.of("=", "@", "-", "_", " ", "A")).of(data, random),
               StandardCharsets.ISO_8859_1);
     }
     // With no programs on PATH, a payload that is still valid cannot run anything.
     String path = host.env.put("PATH", "/none");
-    Ran ran = host.runArguments("interrupt", host.root.toString(), TestHost.COPY, data);
+    RunResult result = host.runArguments("interrupt", host.root.toString(), TestHost.COPY, data);
     host.set("PATH", String.valueOf(path));
     if (data.isEmpty()) {
-      assertEquals(2, ran.exit());
+      assertEquals(2, result.exit());
       return 1;
     }
-    assertAnswer(ran);
-    return ran.exit();
+    assertAnswer(result);
+    return result.exit();
   }
 
-  private static void assertAnswer(Ran ran) {
-    assertTrue(ran.exit() == 0 || ran.exit() == 1, "exit " + ran.exit());
-    assertEquals(ran.exit(), ran.errors().size(), ran.stderr());
-    for (String line : ran.stderr().lines().toList()) {
-      assertTrue(line.startsWith("time="), ran.stderr());
+  private static void assertAnswer(RunResult result) {
+    assertTrue(result.exit() == 0 || result.exit() == 1, "exit " + result.exit());
+    assertEquals(result.exit(), result.errors().size(), result.stderr());
+    for (String line : result.stderr().lines().toList()) {
+      assertTrue(line.startsWith("time="), result.stderr());
     }
     for (String word : List.of("internal error", "Exception", "\tat ", "io.nodewright")) {
-      assertTrue(!ran.stderr().contains(word), ran.stderr());
+      assertTrue(!result.stderr().contains(word), result.stderr());
     }
-    if (ran.exit() == 1) {
-      String message = ran.errors().getFirst();
+    if (result.exit() == 1) {
+      String message = result.errors().getFirst();
       assertTrue(message.matches(".* level=ERROR msg=\"" + CAUSE + ".*"), message);
     }
   }

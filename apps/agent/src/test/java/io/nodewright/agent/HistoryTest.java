@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The version history file, and the state that an uninstall leaves behind.
 class HistoryTest {
 
-  private static final String LEDGER = TestHost.STATE + "/history/tuning.json";
+  private static final String HISTORY_FILE = TestHost.STATE + "/history/tuning.json";
   private static final String TIME = "\"\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z\"";
 
   @TempDir Path directory;
@@ -48,16 +48,16 @@ class HistoryTest {
             .steps("uninstall-check", aCheck()));
   }
 
-  private String told(String mode) {
-    Ran ran = host.run(mode);
-    assertEquals(0, ran.exit(), ran.stderr());
-    return ran.output().lines().filter(line -> line.startsWith("told")).findFirst().orElseThrow();
+  private String versionsPassedIn(String mode) {
+    RunResult result = host.run(mode);
+    assertEquals(0, result.exit(), result.stderr());
+    return result.output().lines().filter(line -> line.startsWith("told")).findFirst().orElseThrow();
   }
 
   @Test
   @DisplayName("without a history file, the previous version is unknown and no file is created")
   void noHistory() {
-    assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", told("upgrade"));
+    assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", versionsPassedIn("upgrade"));
     assertFalse(host.exists(TestHost.STATE + "/history"));
   }
 
@@ -65,14 +65,14 @@ class HistoryTest {
   @DisplayName("upgrade and its check receive the previous version; the check records the new one")
   void upgrade() throws IOException {
     host.write(
-        LEDGER,
+        HISTORY_FILE,
         "{\"current-version\":\"1.0.0\",\"history\":[{\"version\":\"1.0.0\",\"time\":\"t\"}]}");
 
-    assertEquals("told <1.0.0> <2.0.0> <1.0.0 2.0.0>", told("upgrade"));
-    assertEquals("told <1.0.0> <2.0.0> <>", told("upgrade-check"));
+    assertEquals("told <1.0.0> <2.0.0> <1.0.0 2.0.0>", versionsPassedIn("upgrade"));
+    assertEquals("told <1.0.0> <2.0.0> <>", versionsPassedIn("upgrade-check"));
 
     assertTrue(
-        host.read(LEDGER)
+        host.read(HISTORY_FILE)
             .matches(
                 """
                 \\{
@@ -90,48 +90,48 @@ class HistoryTest {
                 \\}
                 """
                     .replace("TIME", TIME)),
-        host.read(LEDGER));
-    assertEquals("told <2.0.0> <2.0.0> <2.0.0 2.0.0>", told("upgrade"));
+        host.read(HISTORY_FILE));
+    assertEquals("told <2.0.0> <2.0.0> <2.0.0 2.0.0>", versionsPassedIn("upgrade"));
   }
 
   @Test
   @DisplayName("other modes receive no versions")
-  void untold() {
-    assertEquals("told <> <> <>", told("apply"));
+  void otherModesGetNoVersions() {
+    assertEquals("told <> <> <>", versionsPassedIn("apply"));
   }
 
   @Test
   @DisplayName("a successful uninstall-check records the uninstall and removes only step markers")
   void uninstalled() throws IOException {
-    told("apply");
-    told("upgrade");
-    told("uninstall");
+    versionsPassedIn("apply");
+    versionsPassedIn("upgrade");
+    versionsPassedIn("uninstall");
     String flags = TestHost.STATE + "/flags/tuning/2.0.0";
     assertEquals(2, host.names(flags).size(), "only those of the uninstall step are left");
     String interrupt = TestHost.STATE + "/interrupts/flags/rid/no_op.complete";
     host.write(interrupt, "");
 
-    told("uninstall-check");
+    versionsPassedIn("uninstall-check");
 
     assertEquals(List.of(), host.names(flags));
-    assertTrue(host.read(LEDGER).contains("\"current-version\": \"uninstalled\""));
+    assertTrue(host.read(HISTORY_FILE).contains("\"current-version\": \"uninstalled\""));
     assertTrue(host.exists(interrupt));
     assertTrue(host.exists(TestHost.STATE + "/flags/START"));
     assertFalse(host.names(TestHost.LOGS + "/tuning/2.0.0").isEmpty());
-    assertEquals("told <uninstalled> <2.0.0> <uninstalled 2.0.0>", told("upgrade"));
+    assertEquals("told <uninstalled> <2.0.0> <uninstalled 2.0.0>", versionsPassedIn("upgrade"));
   }
 
   @Test
   @DisplayName("a failed uninstall-check keeps the markers and the history")
   void uninstallFailed() throws IOException {
-    told("apply");
-    told("apply-check");
+    versionsPassedIn("apply");
+    versionsPassedIn("apply-check");
     host.script("a_check.sh", "exit 1");
 
     assertEquals(1, host.run("uninstall-check").exit());
 
     assertEquals(2, host.names(TestHost.STATE + "/flags/tuning/2.0.0").size());
-    assertTrue(host.read(LEDGER).contains("\"current-version\": \"2.0.0\""));
+    assertTrue(host.read(HISTORY_FILE).contains("\"current-version\": \"2.0.0\""));
   }
 
   @Test
@@ -141,12 +141,12 @@ class HistoryTest {
         IntStream.range(0, 100)
             .mapToObj(i -> "{\"version\": \"0.0." + (100 - i) + "\", \"time\": \"t\"}")
             .collect(Collectors.joining(", "));
-    host.write(LEDGER, "{\"current-version\": \"0.0.100\", \"history\": [" + entries + "]}");
+    host.write(HISTORY_FILE, "{\"current-version\": \"0.0.100\", \"history\": [" + entries + "]}");
 
-    told("apply-check");
+    versionsPassedIn("apply-check");
 
     List<String> versions =
-        host.read(LEDGER).lines().filter(line -> line.contains("\"version\"")).toList();
+        host.read(HISTORY_FILE).lines().filter(line -> line.contains("\"version\"")).toList();
     assertEquals(100, versions.size());
     assertTrue(versions.getFirst().contains("\"2.0.0\""));
     assertTrue(versions.get(1).contains("\"0.0.100\""));
@@ -164,17 +164,17 @@ class HistoryTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("damaged")
-  void damagedLedger(String rule, String text) throws IOException {
-    host.write(LEDGER + ".backup", "an older one");
-    host.write(LEDGER, text);
-    assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", told("upgrade"));
-    assertEquals(text, host.read(LEDGER + ".backup"));
+  void corruptHistoryIsBackedUp(String rule, String text) throws IOException {
+    host.write(HISTORY_FILE + ".backup", "an older one");
+    host.write(HISTORY_FILE, text);
+    assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", versionsPassedIn("upgrade"));
+    assertEquals(text, host.read(HISTORY_FILE + ".backup"));
 
-    host.write(LEDGER, text);
-    Ran ran = host.run("apply-check");
-    assertEquals(0, ran.exit());
-    assertTrue(ran.errors().getFirst().contains("msg=\"history: invalid history file"));
-    assertTrue(host.read(LEDGER).contains("\"current-version\": \"2.0.0\""));
+    host.write(HISTORY_FILE, text);
+    RunResult result = host.run("apply-check");
+    assertEquals(0, result.exit());
+    assertTrue(result.errors().getFirst().contains("msg=\"history: invalid history file"));
+    assertTrue(host.read(HISTORY_FILE).contains("\"current-version\": \"2.0.0\""));
   }
 
   static Stream<Arguments> withoutVersion() {
@@ -185,37 +185,37 @@ class HistoryTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("withoutVersion")
-  void ledgerWithoutVersion(String rule, String text) throws IOException {
-    host.write(LEDGER, text);
+  void historyWithoutVersion(String rule, String text) throws IOException {
+    host.write(HISTORY_FILE, text);
 
-    assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", told("upgrade"));
-    assertEquals(text, host.read(LEDGER));
+    assertEquals("told <unknown> <2.0.0> <unknown 2.0.0>", versionsPassedIn("upgrade"));
+    assertEquals(text, host.read(HISTORY_FILE));
   }
 
   @Test
   @DisplayName("a history file from the 6.x agent is read and its entries are preserved")
-  void olderLedger() throws IOException {
+  void upstreamHistory() throws IOException {
     String entry = "2024-05-06T07:08:09.123456+00:00";
     host.write(
-        LEDGER,
+        HISTORY_FILE,
         "{\"current-version\": \"1.5.0\", \"history\": [{\"version\": \"1.5.0\", \"time\": \""
             + entry
             + "\"}]}");
 
-    assertEquals("told <1.5.0> <2.0.0> <1.5.0 2.0.0>", told("upgrade"));
-    told("upgrade-check");
+    assertEquals("told <1.5.0> <2.0.0> <1.5.0 2.0.0>", versionsPassedIn("upgrade"));
+    versionsPassedIn("upgrade-check");
 
-    assertTrue(host.read(LEDGER).contains("\"time\": \"" + entry + "\""));
+    assertTrue(host.read(HISTORY_FILE).contains("\"time\": \"" + entry + "\""));
   }
 
   @Test
   @DisplayName("the run fails if the history file is a directory")
-  void ledgerIsDirectory() throws IOException {
-    Files.createDirectories(host.path(LEDGER));
+  void historyFileIsDirectory() throws IOException {
+    Files.createDirectories(host.path(HISTORY_FILE));
 
-    Ran ran = host.run("upgrade");
+    RunResult result = host.run("upgrade");
 
-    assertEquals(1, ran.exit());
-    assertTrue(ran.errors().getFirst().contains("history: cannot be read: "), ran.stderr());
+    assertEquals(1, result.exit());
+    assertTrue(result.errors().getFirst().contains("history: cannot be read: "), result.stderr());
   }
 }

@@ -47,11 +47,11 @@ class HostPreparationTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
-  private void assertRefused(Ran ran, String text) {
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size(), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
-    assertFalse(ran.output().contains("ran\n"), ran.output());
+  private void assertRefused(RunResult result, String text) {
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size(), result.stderr());
+    assertTrue(result.errors().getFirst().contains(text), result.stderr());
+    assertFalse(result.output().contains("ran\n"), result.output());
   }
 
   @Test
@@ -70,10 +70,10 @@ class HostPreparationTest {
         image.resolve("node-metadata/labels.json"), Path.of("..data/labels.json"));
     host.imageScript("a.sh", "cat $STEP_ROOT/note $SKYHOOK_DIR/node-metadata/labels.json");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(0, ran.exit(), ran.stderr());
-    assertTrue(ran.output().endsWith("from the node{\"zone\": \"a\"}"), ran.output());
+    assertEquals(0, result.exit(), result.stderr());
+    assertTrue(result.output().endsWith("from the node{\"zone\": \"a\"}"), result.output());
     assertEquals(
         List.of("flags", "started", "tuning-1.1.6-u-3"),
         host.names(TestHost.STATE),
@@ -85,18 +85,18 @@ class HostPreparationTest {
   void nothingToFillFrom() throws IOException {
     host.runArguments("apply", host.root.toString(), "/copy");
 
-    Ran ran = host.runArguments("apply", host.root.toString(), "/copy");
+    RunResult result = host.runArguments("apply", host.root.toString(), "/copy");
 
-    assertRefused(ran, "package data directory \"" + host.imageDirectory() + "\" not found");
+    assertRefused(result, "package data directory \"" + host.imageDirectory() + "\" not found");
     assertFalse(host.exists("/copy"));
   }
 
   @Test
   @DisplayName("a relative data directory is rejected")
   void relativeDataDirectory() throws IOException {
-    Ran ran = host.set("SKYHOOK_DATA_DIR", "image").run("apply");
+    RunResult result = host.set("SKYHOOK_DATA_DIR", "image").run("apply");
 
-    assertRefused(ran, "SKYHOOK_DATA_DIR \"image\" is not an absolute path");
+    assertRefused(result, "SKYHOOK_DATA_DIR \"image\" is not an absolute path");
   }
 
   @Test
@@ -104,9 +104,9 @@ class HostPreparationTest {
   void copyIsFile() throws IOException {
     host.write("/copy", "");
 
-    Ran ran = host.runArguments("apply", host.root.toString(), "/copy");
+    RunResult result = host.runArguments("apply", host.root.toString(), "/copy");
 
-    assertRefused(ran, "package data: COPY \"/copy\" is not a directory");
+    assertRefused(result, "package data: COPY \"/copy\" is not a directory");
   }
 
   @Test
@@ -114,9 +114,9 @@ class HostPreparationTest {
   void rootIsNoDirectory() throws IOException {
     Path root = directory.resolve("no-root");
 
-    Ran absent = host.runArguments("apply", root.toString(), TestHost.COPY);
+    RunResult absent = host.runArguments("apply", root.toString(), TestHost.COPY);
     Files.createFile(root);
-    Ran file = host.runArguments("apply", root.toString(), TestHost.COPY);
+    RunResult file = host.runArguments("apply", root.toString(), TestHost.COPY);
 
     assertRefused(absent, "ROOT \"" + root + "\" is not a directory");
     assertRefused(file, "ROOT \"" + root + "\" is not a directory");
@@ -148,12 +148,12 @@ class HostPreparationTest {
     host.config(anApplyPackage().expects(names.toArray(new String[0])));
     host.write(ROOT_DIR + "/etc/x", "x");
     host.write(CONFIG_MAPS + "dir/f", "");
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
     for (String mode : List.of("apply", "config", "apply-check")) {
       assertRefused(host.run(mode), text);
     }
-    assertEquals(before, host.everything());
+    assertEquals(before, host.snapshot());
   }
 
   @Test
@@ -193,9 +193,9 @@ class HostPreparationTest {
   @Test
   @DisplayName("the run fails if the container has no resolv.conf")
   void noResolvConf() {
-    Ran ran = host.set("COPY_RESOLV", "true").run("apply");
+    RunResult result = host.set("COPY_RESOLV", "true").run("apply");
 
-    assertRefused(ran, "resolv.conf: cannot be copied: no such file");
+    assertRefused(result, "resolv.conf: cannot be copied: no such file");
   }
 
   @Test
@@ -218,9 +218,9 @@ class HostPreparationTest {
     Files.createSymbolicLink(host.path(metadata + "labels.json"), Path.of("..data/labels.json"));
     host.script("a.sh", "cat $SKYHOOK_DIR/node-metadata/labels.json");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertTrue(ran.output().endsWith("{\"kubernetes.io/hostname\":\"gpu1\"}"), ran.output());
+    assertTrue(result.output().endsWith("{\"kubernetes.io/hostname\":\"gpu1\"}"), result.output());
   }
 
   static Stream<Arguments> links() {
@@ -250,7 +250,7 @@ class HostPreparationTest {
 
   @Test
   @DisplayName("a symlink loop is an error")
-  void circle() throws IOException {
+  void symlinkLoop() throws IOException {
     Files.createSymbolicLink(host.path("/one"), Path.of("/two"));
     Files.createSymbolicLink(host.path("/two"), Path.of("one"));
 

@@ -22,7 +22,7 @@ class InterruptFailureTest {
 
   @BeforeEach
   void aHost() throws IOException {
-    host = InterruptTest.givePrograms(new TestHost(directory));
+    host = InterruptTest.installStubs(new TestHost(directory));
   }
 
   @Test
@@ -30,10 +30,10 @@ class InterruptFailureTest {
   void failsThenResumes() throws IOException {
     host.hostProgram("systemctl", "[[ $1 != restart || -e " + host.path("/mended") + " ]]");
 
-    assertEquals(1, host.interrupt(InterruptTest.AND_B).exit());
+    assertEquals(1, host.interrupt(InterruptTest.TWO_SERVICES).exit());
     assertEquals(List.of("service_restart_0.complete"), host.names(InterruptTest.MARKERS));
     host.write("/mended", "");
-    assertEquals(0, host.interrupt(InterruptTest.AND_B).exit());
+    assertEquals(0, host.interrupt(InterruptTest.TWO_SERVICES).exit());
 
     assertEquals(
         List.of(
@@ -49,17 +49,17 @@ class InterruptFailureTest {
   void notOnTheHost() throws IOException {
     Files.delete(host.path("/usr/bin/systemctl"));
 
-    Ran ran = host.interrupt(InterruptTest.AND_B);
+    RunResult result = host.interrupt(InterruptTest.TWO_SERVICES);
 
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size());
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains(
                 "interrupt \"service_restart\": interrupt command \"systemctl\" was not found on"
                     + " the host (searched /usr/local/bin:/usr/bin:/bin)"),
-        ran.stderr());
+        result.stderr());
     assertEquals(List.of(), host.names(InterruptTest.MARKERS));
   }
 
@@ -70,14 +70,14 @@ class InterruptFailureTest {
         "systemctl", "[[ $2 != ghost ]] || { echo \"Unit $2.service not found.\" >&2; exit 5; }");
     Files.writeString(host.container.terminationLog(), "");
 
-    Ran ran = host.interrupt("{\"type\":\"service_restart\",\"services\":[\"ghost\",\"b\"]}");
+    RunResult result = host.interrupt("{\"type\":\"service_restart\",\"services\":[\"ghost\",\"b\"]}");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertEquals(List.of("service_restart_0.complete"), host.names(InterruptTest.MARKERS));
     assertEquals(List.of("systemctl daemon-reload", "systemctl restart ghost"), host.calls());
     String log = host.names(InterruptTest.LOGS).getFirst();
     assertEquals("Unit ghost.service not found.\n", host.read(InterruptTest.LOGS + "/" + log));
-    assertTrue(ran.stderr().contains("\nUnit ghost.service not found.\n"), ran.stderr());
+    assertTrue(result.stderr().contains("\nUnit ghost.service not found.\n"), result.stderr());
     String cause =
         "interrupt \"service_restart\": command failed%s stage=\"interrupt\""
             + " command=\"systemctl restart ghost\" unit=\"ghost\" exit_code=\"5\" log=\""
@@ -85,8 +85,8 @@ class InterruptFailureTest {
             + "/"
             + log
             + "\"";
-    assertEquals(1, ran.errors().size());
-    assertTrue(ran.errors().getFirst().contains(cause.formatted("\"")), ran.stderr());
+    assertEquals(1, result.errors().size());
+    assertTrue(result.errors().getFirst().contains(cause.formatted("\"")), result.stderr());
     assertEquals(cause.formatted(""), Files.readString(host.container.terminationLog()));
   }
 
@@ -95,15 +95,15 @@ class InterruptFailureTest {
   void noProgram() throws IOException {
     Files.writeString(host.path("/usr/bin/systemctl"), "text\n");
 
-    Ran ran = host.interrupt(InterruptTest.AND_B);
+    RunResult result = host.interrupt(InterruptTest.TWO_SERVICES);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains(
                 "cannot execute \"systemctl daemon-reload\": no \"#!\" line and not a program"),
-        ran.stderr());
+        result.stderr());
   }
 
   @Test
@@ -111,14 +111,14 @@ class InterruptFailureTest {
   void noLog() throws IOException {
     host.write("/var/log", "a file");
 
-    Ran ran = host.interrupt(InterruptTest.AND_B);
+    RunResult result = host.interrupt(InterruptTest.TWO_SERVICES);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains("log: cannot be created for interrupt \"service_restart\""),
-        ran.stderr());
+        result.stderr());
     assertEquals(List.of(), host.calls());
   }
 
@@ -130,10 +130,10 @@ class InterruptFailureTest {
     Files.createSymbolicLink(
         host.path(InterruptTest.MARKERS + "/service_restart_0.complete"), Path.of("/elsewhere"));
 
-    Ran ran = host.interrupt(InterruptTest.AND_B);
+    RunResult result = host.interrupt(InterruptTest.TWO_SERVICES);
 
-    assertEquals(1, ran.exit());
-    assertTrue(ran.errors().getFirst().contains("is a symbolic link"), ran.stderr());
+    assertEquals(1, result.exit());
+    assertTrue(result.errors().getFirst().contains("is a symbolic link"), result.stderr());
     assertEquals(List.of(), host.calls());
   }
 
@@ -151,17 +151,17 @@ class InterruptFailureTest {
           }
         };
     String[] arguments = {
-      "interrupt", host.root.toString(), TestHost.COPY, TestHost.base64(InterruptTest.AND_B)
+      "interrupt", host.root.toString(), TestHost.COPY, TestHost.base64(InterruptTest.TWO_SERVICES)
     };
 
-    Ran ran = host.run(stdout, arguments);
+    RunResult result = host.run(stdout, arguments);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains("stopped by a signal before interrupt command \"systemctl restart a\""),
-        ran.stderr());
+        result.stderr());
     assertEquals(List.of("service_restart_0.complete"), host.names(InterruptTest.MARKERS));
     assertEquals(List.of("systemctl daemon-reload"), host.calls());
   }

@@ -55,11 +55,11 @@ class InterruptRequestTest {
       throws IOException {
     TestHost host = new TestHost(directory).hostProgram("systemctl", "").hostProgram("reboot", "");
 
-    Ran ran = host.runArguments("interrupt", host.root.toString(), TestHost.COPY, data);
+    RunResult result = host.runArguments("interrupt", host.root.toString(), TestHost.COPY, data);
 
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size(), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size(), result.stderr());
+    assertTrue(result.errors().getFirst().contains(text), result.stderr());
     assertFalse(host.exists(TestHost.STATE + "/interrupts"));
     assertEquals(List.of(), host.calls());
   }

@@ -26,7 +26,7 @@ class InterruptTest {
 
   static final String MARKERS = TestHost.STATE + "/interrupts/flags/demo-u-3_tuning_1.1.6";
   static final String LOGS = TestHost.LOGS + "/tuning/1.1.6/interrupts";
-  static final String AND_B = "{\"type\":\"service_restart\",\"services\":[\"a\",\"b.service\"]}";
+  static final String TWO_SERVICES = "{\"type\":\"service_restart\",\"services\":[\"a\",\"b.service\"]}";
   private static final String NO_OP = "{\"type\":\"no_op\"}";
 
   @TempDir Path directory;
@@ -34,11 +34,11 @@ class InterruptTest {
 
   @BeforeEach
   void aHost() throws IOException {
-    host = givePrograms(new TestHost(directory));
+    host = installStubs(new TestHost(directory));
   }
 
   /// Installs stubs for the programs that interrupts call.
-  static TestHost givePrograms(TestHost host) throws IOException {
+  static TestHost installStubs(TestHost host) throws IOException {
     return host.hostProgram("systemctl", "echo told; echo warned >&2")
         .hostProgram("service", "")
         .hostProgram("reboot", "kill -TERM $$")
@@ -59,7 +59,7 @@ class InterruptTest {
             List.of("node_restart_0.pending")),
         wire(
             "service_restart",
-            AND_B,
+            TWO_SERVICES,
             List.of(
                 "systemctl daemon-reload", "systemctl restart a", "systemctl restart b.service"),
             List.of(
@@ -84,23 +84,23 @@ class InterruptTest {
   @MethodSource("wireTypes")
   void commandsInOrder(String rule, String json, List<String> calls, List<String> markers)
       throws IOException {
-    Ran ran = host.interrupt(json);
+    RunResult result = host.interrupt(json);
 
-    assertEquals(0, ran.exit(), ran.stderr());
+    assertEquals(0, result.exit(), result.stderr());
     assertEquals(calls, host.calls());
     assertEquals(markers, host.names(MARKERS));
   }
 
   @Test
   @DisplayName("a command runs in the package directory, without step or JVM variables")
-  void surroundings() throws IOException {
+  void commandEnvironment() throws IOException {
     host.set("X", "of the container").set("JAVA_TOOL_OPTIONS", "-Dx=1");
     host.hostProgram(
         "systemctl", "pwd; umask; echo \"<$X> <$STEP_ROOT> <$SKYHOOK_DIR> <$JAVA_TOOL_OPTIONS>\"");
 
-    Ran ran = host.interrupt("{\"type\":\"service_restart\"}");
+    RunResult result = host.interrupt("{\"type\":\"service_restart\"}");
 
-    assertEquals(host.path(TestHost.COPY) + "\n0022\n<of the container> <> <> <>\n", ran.output());
+    assertEquals(host.path(TestHost.COPY) + "\n0022\n<of the container> <> <> <>\n", result.output());
   }
 
   @Test
@@ -112,16 +112,16 @@ class InterruptTest {
     Files.createDirectories(host.path("/sbin"));
     Files.createSymbolicLink(host.path("/sbin/systemctl"), Path.of("/usr/bin/systemctl"));
 
-    Ran ran = host.interrupt("{\"type\":\"service_restart\"}");
+    RunResult result = host.interrupt("{\"type\":\"service_restart\"}");
 
-    assertEquals(0, ran.exit(), ran.stderr());
+    assertEquals(0, result.exit(), result.stderr());
     assertEquals(List.of("systemctl daemon-reload"), host.calls());
   }
 
   @Test
   @DisplayName("daemon-reload and each restart get a timestamped marker")
   void markerContent() throws IOException {
-    host.interrupt(AND_B);
+    host.interrupt(TWO_SERVICES);
 
     for (int n = 0; n < 3; n++) {
       String marker = MARKERS + "/service_restart_" + n + ".complete";
@@ -134,11 +134,11 @@ class InterruptTest {
 
   @Test
   @DisplayName("commands that have a marker are skipped")
-  void goesOn() throws IOException {
+  void resumesAfterMarkers() throws IOException {
     host.write(MARKERS + "/service_restart_0.complete", "2026-01-01 00:00:00\n");
     host.write(MARKERS + "/service_restart_1.complete", "");
 
-    assertEquals(0, host.interrupt(AND_B).exit());
+    assertEquals(0, host.interrupt(TWO_SERVICES).exit());
     assertEquals(List.of("systemctl restart b.service"), host.calls());
   }
 
@@ -149,7 +149,7 @@ class InterruptTest {
     List<String> calls = host.calls();
     List<String> logs = host.names(LOGS);
 
-    Ran again = host.interrupt(json);
+    RunResult again = host.interrupt(json);
 
     assertEquals(0, again.exit());
     assertTrue(
@@ -161,7 +161,7 @@ class InterruptTest {
 
   static Stream<Arguments> done() {
     return Stream.of(
-        arguments("services", AND_B),
+        arguments("services", TWO_SERVICES),
         arguments("all services", "{\"type\":\"restart_all_services\"}"),
         arguments("nothing", NO_OP));
   }
@@ -172,7 +172,7 @@ class InterruptTest {
     host.hostProgram(
         "systemctl", "ls " + host.path(MARKERS) + " >> " + host.path("/seen") + " 2>&1; true");
 
-    host.interrupt(AND_B);
+    host.interrupt(TWO_SERVICES);
 
     List<String> seen = host.read("/seen").lines().toList();
     assertEquals(
@@ -188,10 +188,10 @@ class InterruptTest {
   @DisplayName("a new generation runs the commands again and keeps the old markers")
   void newGeneration() throws IOException {
     host.interrupt(NO_OP);
-    host.interrupt(AND_B);
+    host.interrupt(TWO_SERVICES);
     host.set("SKYHOOK_RESOURCE_ID", "demo-u-4_tuning_1.1.6");
 
-    assertEquals(0, host.interrupt(AND_B).exit());
+    assertEquals(0, host.interrupt(TWO_SERVICES).exit());
     assertEquals(6, host.calls().size());
     assertEquals(4, host.names(MARKERS).size());
     assertEquals(3, host.names(MARKERS.replace("u-3", "u-4")).size());
@@ -202,7 +202,7 @@ class InterruptTest {
   void logsOff() throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", "false");
 
-    assertEquals(0, host.interrupt(AND_B).exit());
+    assertEquals(0, host.interrupt(TWO_SERVICES).exit());
     assertFalse(host.exists("/var/log"));
   }
 
@@ -211,9 +211,9 @@ class InterruptTest {
   void log() throws IOException {
     for (int generation = 1; generation <= 6; generation++) {
       host.set("SKYHOOK_RESOURCE_ID", "demo-u-" + generation + "_tuning_1.1.6");
-      Ran ran = host.interrupt(AND_B);
-      assertEquals("told\ntold\ntold\n", ran.output());
-      assertTrue(ran.stderr().contains("warned\n"), ran.stderr());
+      RunResult result = host.interrupt(TWO_SERVICES);
+      assertEquals("told\ntold\ntold\n", result.output());
+      assertTrue(result.stderr().contains("warned\n"), result.stderr());
     }
 
     List<String> names = host.names(LOGS);
@@ -230,9 +230,9 @@ class InterruptTest {
   @DisplayName("an interrupt needs neither a valid config.json nor a package directory")
   void needsNoPackage() throws IOException {
     host.config("{");
-    assertEquals(0, host.interrupt(AND_B).exit());
+    assertEquals(0, host.interrupt(TWO_SERVICES).exit());
 
-    TestHost bare = givePrograms(new TestHost(directory.resolve("bare")));
+    TestHost bare = installStubs(new TestHost(directory.resolve("bare")));
     Files.delete(bare.path(TestHost.COPY + "/skyhook_dir"));
     Files.delete(bare.path(TestHost.COPY));
     assertEquals(0, bare.interrupt(NO_OP).exit());

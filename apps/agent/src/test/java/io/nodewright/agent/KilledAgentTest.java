@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.agent.json.Json;
-import io.nodewright.agent.json.JsonFault;
+import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class KilledAgentTest {
 
   private static final int STEPS = 10;
   private static final List<String> MODES = List.of("apply", "apply-check");
-  private static final String LEDGER = TestHost.STATE + "/history/tuning.json";
+  private static final String HISTORY_FILE = TestHost.STATE + "/history/tuning.json";
 
   @TempDir Path directory;
 
@@ -61,18 +61,18 @@ class KilledAgentTest {
       for (String mode : MODES) {
         while (kills < times && killedIn(host, mode, random)) {
           kills++;
-          assertWhole(host);
+          assertNoPartialFiles(host);
         }
-        Ran ran = host.run(mode);
-        assertEquals(0, ran.exit(), ran.stderr());
+        RunResult result = host.run(mode);
+        assertEquals(0, result.exit(), result.stderr());
       }
-      assertAlike(wanted, endState(host));
+      assertSameState(wanted, endState(host));
       assertHistory(host);
     }
   }
 
   /// Compares only the differing entries, to keep a failure message readable.
-  private static void assertAlike(Map<String, String> wanted, Map<String, String> found) {
+  private static void assertSameState(Map<String, String> wanted, Map<String, String> found) {
     Map<String, String> missing = new TreeMap<>(wanted);
     missing.entrySet().removeAll(found.entrySet());
     Map<String, String> other = new TreeMap<>(found);
@@ -107,14 +107,14 @@ class KilledAgentTest {
     try (AgentProcess agent = AgentProcess.start(host, mode)) {
       LockSupport.parkNanos(Duration.ofMillis(150 + random.nextInt(550)).toNanos());
       agent.kill();
-      int exit = agent.end().exit();
+      int exit = agent.awaitExit().exit();
       assertTrue(exit == 0 || exit == 137, "exit " + exit);
       return exit == 137;
     }
   }
 
   /// Asserts that no marker, copied file or history file is partially written.
-  private static void assertWhole(TestHost host) throws IOException {
+  private static void assertNoPartialFiles(TestHost host) throws IOException {
     for (String name : host.names(TestHost.FLAGS)) {
       if (!name.startsWith(".nw-")) {
         String marker = host.read(TestHost.FLAGS + name);
@@ -127,7 +127,7 @@ class KilledAgentTest {
         assertEquals("content ".repeat(1000) + number, host.read("/etc/laid/" + name));
       }
     }
-    if (host.exists(LEDGER)) {
+    if (host.exists(HISTORY_FILE)) {
       assertHistory(host);
     }
   }
@@ -136,13 +136,13 @@ class KilledAgentTest {
   /// again.
   private static void assertHistory(TestHost host) throws IOException {
     try {
-      Json.Obj ledger = (Json.Obj) JsonReader.read(Files.readAllBytes(host.path(LEDGER))).value();
+      Json.Obj ledger = (Json.Obj) JsonReader.read(Files.readAllBytes(host.path(HISTORY_FILE))).value();
       assertEquals(new Json.Text("1.1.6"), ledger.fields().get("current-version"));
       Json.Arr entries = assertInstanceOf(Json.Arr.class, ledger.fields().get("history"));
       for (Json entry : entries.items()) {
         assertEquals(new Json.Text("1.1.6"), ((Json.Obj) entry).fields().get("version"));
       }
-    } catch (JsonFault e) {
+    } catch (InvalidJsonException e) {
       throw new AssertionError("the history file is corrupt: " + e.reason(), e);
     }
   }
@@ -157,7 +157,7 @@ class KilledAgentTest {
     }
     for (Path file : all) {
       String name = host.root.relativize(file).toString();
-      if (name.startsWith("var/log") || name.equals(LEDGER.substring(1))) {
+      if (name.startsWith("var/log") || name.equals(HISTORY_FILE.substring(1))) {
         continue;
       }
       String content = Files.isRegularFile(file) ? Files.readString(file) : "";

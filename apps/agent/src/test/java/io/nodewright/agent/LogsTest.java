@@ -43,10 +43,10 @@ class LogsTest {
   void twoStreams() throws IOException {
     host.script("a.sh", "printf 'a\\n'; printf 'b\\r\\377' >&2");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertTrue(ran.output().endsWith("\na\n"), ran.output());
-    assertTrue(ran.stderr().endsWith("b\r\ufffd"), ran.stderr());
+    assertTrue(result.output().endsWith("\na\n"), result.output());
+    assertTrue(result.stderr().endsWith("b\r\ufffd"), result.stderr());
     Path log = host.path(DIRECTORY + "/" + host.names(DIRECTORY).getFirst());
     String text = Files.readString(log, StandardCharsets.ISO_8859_1);
     assertTrue(List.of("a\nb\r\u00ff", "b\r\u00ffa\n").contains(text), text);
@@ -58,11 +58,11 @@ class LogsTest {
   void muchOutput() throws IOException {
     host.script("a.sh", "head -c 1000000 /dev/zero & head -c 1000000 /dev/zero >&2; wait");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(0, ran.exit(), ran.stderr());
-    assertEquals(1_000_000, ran.stdout().chars().filter(c -> c == 0).count());
-    assertEquals(1_000_000, ran.stderr().chars().filter(c -> c == 0).count());
+    assertEquals(0, result.exit(), result.stderr());
+    assertEquals(1_000_000, result.stdout().chars().filter(c -> c == 0).count());
+    assertEquals(1_000_000, result.stderr().chars().filter(c -> c == 0).count());
     Path log = host.path(DIRECTORY + "/" + host.names(DIRECTORY).getFirst());
     assertEquals(2_000_000, Files.size(log));
   }
@@ -168,13 +168,13 @@ class LogsTest {
   void logCannotBeMade() throws IOException {
     host.write(TestHost.LOGS, "a file in the directory's place");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("log: cannot be created for step \"a.sh\": "),
-        ran.stderr());
-    assertFalse(ran.output().contains("ran\n"));
+        result.errors().getFirst().contains("log: cannot be created for step \"a.sh\": "),
+        result.stderr());
+    assertFalse(result.output().contains("ran\n"));
   }
 
   @Test
@@ -185,14 +185,14 @@ class LogsTest {
         "a.sh",
         "cd \"$SKYHOOK_DIR/../../../../log/skyhook/demo/tuning\" && mv 1.1.6 x && ln -s x 1.1.6");
 
-    Ran first = host.run("apply");
+    RunResult first = host.run("apply");
     assertEquals(1, first.exit());
     assertTrue(
         first.errors().getFirst().contains("log: old logs of step \"a.sh\" cannot be removed"),
         first.stderr());
     assertEquals(2, host.names(TestHost.FLAGS).size());
 
-    Ran second = host.run("apply");
+    RunResult second = host.run("apply");
     assertEquals(0, second.exit(), second.stderr());
     assertEquals("", second.output());
   }

@@ -221,16 +221,16 @@ class ManifestTest {
   @MethodSource("refused")
   void isRefused(String rule, String json, String text) throws IOException {
     host.config(json);
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.exit());
-    assertEquals("", ran.output());
-    assertEquals(1, ran.errors().size(), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
-    assertTrue(ran.stderr().lines().allMatch(line -> line.startsWith("time=")), ran.stderr());
-    assertEquals(before, host.everything());
+    assertEquals(1, result.exit());
+    assertEquals("", result.output());
+    assertEquals(1, result.errors().size(), result.stderr());
+    assertTrue(result.errors().getFirst().contains(text), result.stderr());
+    assertTrue(result.stderr().lines().allMatch(line -> line.startsWith("time=")), result.stderr());
+    assertEquals(before, host.snapshot());
   }
 
   @Test
@@ -273,9 +273,9 @@ class ManifestTest {
             .without("expected_config_files")
             .steps("apply", aStep("a.sh").without("on_host").codes("")));
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    String error = ran.errors().getFirst();
+    String error = result.errors().getFirst();
     assertTrue(error.contains("required property \"expected_config_files\" is missing"), error);
     assertTrue(error.contains("/modes/apply/0: required property \"on_host\" is missing"), error);
     assertTrue(error.contains("/modes/apply/0/returncodes: at least one"), error);
@@ -296,9 +296,9 @@ class ManifestTest {
     return top(rule, aPackage().steps("apply", step).steps("apply-check", aCheck()), text);
   }
 
-  private static void assertRefused(Ran ran, String text) {
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size(), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
+  private static void assertRefused(RunResult result, String text) {
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size(), result.stderr());
+    assertTrue(result.errors().getFirst().contains(text), result.stderr());
   }
 }

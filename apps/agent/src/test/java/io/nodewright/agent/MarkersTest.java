@@ -46,9 +46,9 @@ class MarkersTest {
   }
 
   private boolean runs(String mode) {
-    Ran ran = host.run(mode);
-    assertEquals(0, ran.exit(), ran.stderr());
-    return ran.output().contains("ran\n");
+    RunResult result = host.run(mode);
+    assertEquals(0, result.exit(), result.stderr());
+    return result.output().contains("ran\n");
   }
 
   private void configure(StepJson step) throws IOException {
@@ -112,11 +112,11 @@ class MarkersTest {
   void olderMarkerCounts(String rule, String name) throws IOException {
     host.write(TestHost.FLAGS + name, "last_run: 2024-01-01\nstep_always_runs: false");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(0, ran.exit());
-    assertEquals("", ran.output());
-    assertTrue(ran.stderr().contains("level=INFO msg=\"step \"a.sh\" already done\""));
+    assertEquals(0, result.exit());
+    assertEquals("", result.output());
+    assertTrue(result.stderr().contains("level=INFO msg=\"step \"a.sh\" already done\""));
     assertEquals(List.of(name), host.names(TestHost.FLAGS), "an older agent's marker is left alone");
   }
 
@@ -239,17 +239,17 @@ class MarkersTest {
     // Check that a real run agrees.
     StepJson json = alwaysRuns ? aStep("a.sh").alwaysRuns() : aStep("a.sh");
     host.config(
-        aPackage().steps(mode.word(), json).steps(mode.check().orElseThrow().word(), aCheck()));
+        aPackage().steps(mode.id(), json).steps(mode.check().orElseThrow().id(), aCheck()));
     if (marker) {
       host.write(LEGACY, "step_always_runs: " + alwaysRuns);
     }
     host.set("OVERLAY_ALWAYS_RUN_STEP", Boolean.toString(always));
-    Ran ran = host.run(mode.word());
-    assertEquals(expected != StepDecision.SKIP, ran.output().contains("ran\n"), ran.output());
+    RunResult result = host.run(mode.id());
+    assertEquals(expected != StepDecision.SKIP, result.output().contains("ran\n"), result.output());
     assertEquals(
         expected == StepDecision.RUN_AGAIN,
-        ran.stderr().contains("because of OVERLAY_ALWAYS_RUN_STEP"),
-        ran.stderr());
+        result.stderr().contains("because of OVERLAY_ALWAYS_RUN_STEP"),
+        result.stderr());
   }
 
   static Stream<Arguments> links() {
@@ -269,11 +269,11 @@ class MarkersTest {
     Files.createDirectories(at.resolveSibling("."));
     Files.createSymbolicLink(at, Path.of("/elsewhere"));
 
-    Ran ran = host.run(mode);
+    RunResult result = host.run(mode);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("\"" + link + "\" is a symbolic link"), ran.stderr());
+        result.errors().getFirst().contains("\"" + link + "\" is a symbolic link"), result.stderr());
     assertEquals(List.of("x"), host.names("/elsewhere"));
     assertEquals("untouched", host.read("/elsewhere/x"));
   }
@@ -294,12 +294,12 @@ class MarkersTest {
   void markerIsDirectory() throws IOException {
     Files.createDirectories(host.path(LEGACY));
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("marker: \"" + LEGACY + "\" is not a regular file"),
-        ran.stderr());
+        result.errors().getFirst().contains("marker: \"" + LEGACY + "\" is not a regular file"),
+        result.stderr());
   }
 
   @Test
@@ -316,14 +316,14 @@ class MarkersTest {
             .fingerprint();
     Files.writeString(host.step("fp"), fingerprint);
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains("marker: step \"a.sh\" is done but could not be recorded: "),
-        ran.stderr());
+        result.stderr());
     assertEquals(List.of("a.sh-" + fingerprint + ".flag"), host.names(TestHost.FLAGS));
 
     Files.delete(host.path(TestHost.FLAGS + "a.sh-" + fingerprint + ".flag"));

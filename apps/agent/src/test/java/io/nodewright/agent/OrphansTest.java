@@ -41,8 +41,8 @@ class OrphansTest {
         AgentProcess.start(
             AS_PROCESS_1, List.of(), host.env, "apply", host.root.toString(), TestHost.COPY)) {
       agent.awaitStdout("left behind by 1");
-      Ran ran = agent.end();
-      assertEquals(0, ran.exit(), ran.stdout() + ran.stderr());
+      RunResult result = agent.awaitExit();
+      assertEquals(0, result.exit(), result.stdout() + result.stderr());
     }
   }
 }

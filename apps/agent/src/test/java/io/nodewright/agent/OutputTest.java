@@ -39,16 +39,16 @@ class OutputTest {
   void aHost() throws IOException, InterruptedException {
     host = new TestHost(directory);
     host.script("a_check.sh", "true").config(anApplyPackage());
-    assertEquals(0, new ProcessBuilder("mkfifo", gate().toString()).start().waitFor());
+    assertEquals(0, new ProcessBuilder("mkfifo", fifo().toString()).start().waitFor());
   }
 
-  private Path gate() {
+  private Path fifo() {
     return host.path("/gate");
   }
 
-  private void openGate() {
+  private void unblockStep() {
     try {
-      Files.writeString(gate(), "go\n");
+      Files.writeString(fifo(), "go\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -57,23 +57,23 @@ class OutputTest {
   @Test
   @Timeout(value = 60, unit = TimeUnit.SECONDS)
   @DisplayName("output is forwarded immediately, including partial lines")
-  void asItComes() throws IOException {
-    host.script("a.sh", "printf 'half a '; read -r _ < " + gate() + "; echo line");
+  void streamsPartialLines() throws IOException {
+    host.script("a.sh", "printf 'half a '; read -r _ < " + fifo() + "; echo line");
     ByteArrayOutputStream stdout =
         new ByteArrayOutputStream() {
           @Override
           public synchronized void write(byte[] bytes, int from, int count) {
             super.write(bytes, from, count);
             if (toString(StandardCharsets.UTF_8).endsWith("half a ")) {
-              openGate(); // the step is blocked until now
+              unblockStep(); // the step is blocked until now
             }
           }
         };
 
-    Ran ran = host.run(stdout, "apply", host.root.toString(), TestHost.COPY);
+    RunResult result = host.run(stdout, "apply", host.root.toString(), TestHost.COPY);
 
-    assertEquals(0, ran.exit());
-    assertTrue(ran.output().endsWith("half a line\n"));
+    assertEquals(0, result.exit());
+    assertTrue(result.output().endsWith("half a line\n"));
   }
 
   @Test
@@ -99,28 +99,28 @@ class OutputTest {
   @Test
   @DisplayName("32 MiB without a newline is forwarded in bounded memory")
   void muchOutput() throws IOException, InterruptedException {
-    passesOn(32 * MIB);
+    assertForwarded(32 * MIB);
   }
 
   @Tag("slow")
   @Test
   @DisplayName("1 GiB without a newline is forwarded in bounded memory")
   void hugeOutput() throws IOException, InterruptedException {
-    passesOn(1024 * MIB);
+    assertForwarded(1024 * MIB);
   }
 
-  private void passesOn(long bytes) throws IOException, InterruptedException {
+  private void assertForwarded(long bytes) throws IOException, InterruptedException {
     host.script(
-        "a.sh", "head -c " + bytes + " /dev/zero; echo all written >&2; read -r _ < " + gate());
+        "a.sh", "head -c " + bytes + " /dev/zero; echo all written >&2; read -r _ < " + fifo());
     List<String> counted =
         List.of("bash", "-c", "exec \"$@\" > >(wc -c > " + host.path("/count") + ")", "counted");
     String[] arguments = {"apply", host.root.toString(), TestHost.COPY};
     try (AgentProcess agent = AgentProcess.start(counted, List.of(), host.env, arguments)) {
       agent.awaitStderr("all written");
-      long resident = agent.mostResidentMib();
-      openGate();
+      long resident = agent.peakResidentMib();
+      unblockStep();
 
-      assertEquals(0, agent.end().exit());
+      assertEquals(0, agent.awaitExit().exit());
       assertTrue(resident < BOUND_MIB, "resident: " + resident + " MiB");
     }
     Path log = host.path(LOGS + "/" + host.names(LOGS).getFirst());

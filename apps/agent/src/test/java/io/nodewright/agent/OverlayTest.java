@@ -41,11 +41,11 @@ class OverlayTest {
     return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
-  private void assertRefused(Ran ran, String text) {
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size(), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
-    assertFalse(ran.output().contains("ran\n"), ran.output());
+  private void assertRefused(RunResult result, String text) {
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size(), result.stderr());
+    assertTrue(result.errors().getFirst().contains(text), result.stderr());
+    assertFalse(result.output().contains("ran\n"), result.output());
   }
 
   @Test

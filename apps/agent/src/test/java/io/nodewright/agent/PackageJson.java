@@ -1,6 +1,6 @@
 package io.nodewright.agent;
 
-import io.nodewright.agent.json.JsonText;
+import io.nodewright.agent.json.JsonStrings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,13 +45,13 @@ final class PackageJson {
   }
 
   PackageJson version(String version) {
-    return with("package_version", JsonText.quote(version));
+    return with("package_version", JsonStrings.quote(version));
   }
 
   PackageJson expects(String... files) {
     List<String> quoted = new ArrayList<>();
     for (String file : files) {
-      quoted.add(JsonText.quote(file));
+      quoted.add(JsonStrings.quote(file));
     }
     return with("expected_config_files", "[" + String.join(", ", quoted) + "]");
   }
@@ -72,7 +72,7 @@ final class PackageJson {
 
   static String object(Map<String, String> fields) {
     List<String> members = new ArrayList<>();
-    fields.forEach((name, value) -> members.add(JsonText.quote(name) + ": " + value));
+    fields.forEach((name, value) -> members.add(JsonStrings.quote(name) + ": " + value));
     return "{" + String.join(", ", members) + "}";
   }
 }

@@ -51,8 +51,8 @@ class RebootKilledTest {
   }
 
   private void completes() throws IOException {
-    Ran ran = host.interrupt(REBOOT);
-    assertEquals(0, ran.exit(), ran.stderr());
+    RunResult result = host.interrupt(REBOOT);
+    assertEquals(0, result.exit(), result.stderr());
     assertTrue(host.exists(COMPLETE));
     assertFalse(host.exists(PENDING));
   }
@@ -66,7 +66,7 @@ class RebootKilledTest {
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
       agent.awaitStdout("mode: interrupt");
       agent.kill();
-      agent.end();
+      agent.awaitExit();
     }
     assertEquals(List.of(), host.calls());
     assertEquals(List.of(), host.names(InterruptTest.MARKERS));
@@ -88,7 +88,7 @@ class RebootKilledTest {
       agent.awaitStdout("going down");
       assertEquals("boot-id:boot-1\n", host.read(PENDING), "recorded before the reboot request");
       agent.kill();
-      assertEquals(137, agent.end().exit());
+      assertEquals(137, agent.awaitExit().exit());
     }
     reboots();
 
@@ -106,7 +106,7 @@ class RebootKilledTest {
       try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
         agent.awaitStdout("going down");
         agent.kill();
-        agent.end();
+        agent.awaitExit();
       }
     }
     // A third run finds the marker and is killed before it can request the reboot.
@@ -115,7 +115,7 @@ class RebootKilledTest {
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
       agent.awaitStdout("mode: interrupt");
       agent.kill();
-      agent.end();
+      agent.awaitExit();
     }
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
     reboots();
@@ -133,10 +133,10 @@ class RebootKilledTest {
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
       agent.awaitStdout("going down");
       agent.stop();
-      Ran ran = agent.end();
+      RunResult result = agent.awaitExit();
 
-      assertEquals(1, ran.exit());
-      assertTrue(ran.errors().getFirst().contains("stopped by a signal"), ran.stderr());
+      assertEquals(1, result.exit());
+      assertTrue(result.errors().getFirst().contains("stopped by a signal"), result.stderr());
     }
     assertTrue(System.nanoTime() - began < Duration.ofSeconds(10).toNanos());
     assertEquals("boot-id:boot-1\n", host.read(PENDING));
@@ -174,7 +174,7 @@ class RebootKilledTest {
       try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {
         LockSupport.parkNanos(Duration.ofMillis(random.nextInt(900)).toNanos());
         agent.kill();
-        agent.end();
+        agent.awaitExit();
       }
       if (host.calls().size() > calls) {
         assertEquals("boot-id:boot-" + boots + "\n", host.read(PENDING));

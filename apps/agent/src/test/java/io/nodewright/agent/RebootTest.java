@@ -37,17 +37,17 @@ class RebootTest {
 
   @Test
   @DisplayName("if shutdown terminates the command, the run succeeds and records the boot ID")
-  void asked() throws IOException {
-    Ran ran = host.interrupt(REBOOT);
+  void requestRecordsBootId() throws IOException {
+    RunResult result = host.interrupt(REBOOT);
 
-    assertEquals(0, ran.exit(), ran.stderr());
+    assertEquals(0, result.exit(), result.stderr());
     assertEquals("boot-id:A\n", host.read(PENDING));
     assertEquals(List.of("reboot"), host.calls());
   }
 
   @Test
   @DisplayName("a changed boot ID completes the interrupt without another reboot")
-  void proven() throws IOException {
+  void newBootIdCompletes() throws IOException {
     host.interrupt(REBOOT);
     host.bootId("B");
 
@@ -58,15 +58,15 @@ class RebootTest {
 
   @Test
   @DisplayName("a completed reboot is never repeated, whatever the boot ID")
-  void onceAndForAll() throws IOException {
+  void neverRepeated() throws IOException {
     host.interrupt(REBOOT);
     host.bootId("B").interrupt(REBOOT);
     host.bootId("C");
 
-    Ran ran = host.interrupt(REBOOT);
+    RunResult result = host.interrupt(REBOOT);
 
-    assertEquals(0, ran.exit());
-    assertTrue(ran.stderr().contains("already done for this resource id"), ran.stderr());
+    assertEquals(0, result.exit());
+    assertTrue(result.stderr().contains("already done for this resource id"), result.stderr());
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
     assertEquals(0, host.interrupt(REBOOT).exit());
     assertEquals(List.of("reboot"), host.calls());
@@ -74,7 +74,7 @@ class RebootTest {
 
   @Test
   @DisplayName("an unchanged boot ID requests the reboot again")
-  void askedAgain() throws IOException {
+  void sameBootIdRequestsAgain() throws IOException {
     host.write(PENDING, "boot-id:A\n");
 
     assertEquals(0, host.interrupt(REBOOT).exit());
@@ -88,17 +88,17 @@ class RebootTest {
     host.hostProgram("reboot", "");
     long began = System.nanoTime();
 
-    Ran ran = host.interrupt(REBOOT);
+    RunResult result = host.interrupt(REBOOT);
 
     Duration took = Duration.ofNanos(System.nanoTime() - began);
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains(
                 "interrupt \"node_restart\": reboot was accepted, but the host is still up after"
                     + " 10 s"),
-        ran.stderr());
+        result.stderr());
     assertTrue(took.toMillis() >= 10_000 && took.toMillis() < 20_000, took.toString());
     assertEquals("boot-id:A\n", host.read(PENDING));
   }
@@ -115,13 +115,13 @@ class RebootTest {
   void refused(String rule, String body, String named) throws IOException {
     host.hostProgram("reboot", body);
 
-    Ran ran = host.interrupt(REBOOT);
+    RunResult result = host.interrupt(REBOOT);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("interrupt \"node_restart\": command failed"),
-        ran.stderr());
-    assertTrue(ran.errors().getFirst().contains("command=\"reboot\" " + named), ran.stderr());
+        result.errors().getFirst().contains("interrupt \"node_restart\": command failed"),
+        result.stderr());
+    assertTrue(result.errors().getFirst().contains("command=\"reboot\" " + named), result.stderr());
     assertEquals("boot-id:A\n", host.read(PENDING));
     host.hostProgram("reboot", ENDED_BY_SHUTDOWN);
     assertEquals(0, host.interrupt(REBOOT).exit());
@@ -133,12 +133,12 @@ class RebootTest {
   void notOnTheHost() throws IOException {
     Files.delete(host.path("/usr/bin/reboot"));
 
-    Ran ran = host.interrupt(REBOOT);
+    RunResult result = host.interrupt(REBOOT);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("interrupt command \"reboot\" was not found on the host"),
-        ran.stderr());
+        result.errors().getFirst().contains("interrupt command \"reboot\" was not found on the host"),
+        result.stderr());
     assertEquals("boot-id:A\n", host.read(PENDING));
   }
 
@@ -147,11 +147,11 @@ class RebootTest {
   void unreadableMarker(String content) throws IOException {
     host.write(PENDING, content);
 
-    Ran ran = host.interrupt(REBOOT);
+    RunResult result = host.interrupt(REBOOT);
 
-    assertEquals(0, ran.exit());
-    assertEquals(1, ran.warnings().stream().filter(w -> w.contains("reboot marker")).count());
-    assertTrue(ran.stderr().contains("unreadable reboot marker replaced"), ran.stderr());
+    assertEquals(0, result.exit());
+    assertEquals(1, result.warnings().stream().filter(w -> w.contains("reboot marker")).count());
+    assertTrue(result.stderr().contains("unreadable reboot marker replaced"), result.stderr());
     assertEquals("boot-id:A\n", host.read(PENDING));
     assertEquals(List.of("reboot"), host.calls());
   }
@@ -173,9 +173,9 @@ class RebootTest {
   @DisplayName("a missing or empty boot ID fails the run before any command or marker")
   void noBootId() throws IOException {
     host.bootId("");
-    Ran empty = host.interrupt(REBOOT);
+    RunResult empty = host.interrupt(REBOOT);
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
-    Ran absent = host.interrupt(REBOOT);
+    RunResult absent = host.interrupt(REBOOT);
 
     assertEquals(List.of(1, 1), List.of(empty.exit(), absent.exit()));
     assertTrue(empty.errors().getFirst().contains("host boot id is empty"), empty.stderr());
@@ -191,12 +191,12 @@ class RebootTest {
   void noLog() throws IOException {
     host.write("/var/log", "a file");
 
-    Ran ran = host.interrupt(REBOOT);
+    RunResult result = host.interrupt(REBOOT);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("log: cannot be created for interrupt \"node_restart\""),
-        ran.stderr());
+        result.errors().getFirst().contains("log: cannot be created for interrupt \"node_restart\""),
+        result.stderr());
     assertEquals(List.of(), host.calls());
     assertEquals(List.of(), host.names(InterruptTest.MARKERS));
   }

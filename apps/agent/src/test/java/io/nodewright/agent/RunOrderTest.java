@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RunOrderTest {
 
   private static final String FLAGS = TestHost.STATE + "/flags";
-  private static final String LEDGER = TestHost.STATE + "/history/tuning.json";
+  private static final String HISTORY_FILE = TestHost.STATE + "/history/tuning.json";
 
   @TempDir Path directory;
   private TestHost host;
@@ -51,8 +51,8 @@ class RunOrderTest {
         .steps("apply-check", aStep("a_check.sh"), aStep("b_check.sh"), aStep("c_check.sh"));
   }
 
-  private static List<String> printed(Ran ran) {
-    return ran.output()
+  private static List<String> printed(RunResult result) {
+    return result.output()
         .lines()
         .filter(line -> line.startsWith("work") || line.startsWith("check"))
         .toList();
@@ -63,10 +63,10 @@ class RunOrderTest {
   void secondStepFails() throws IOException {
     host.script("b.sh", "echo work b; exit 1");
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.exit());
-    assertEquals(List.of("work a", "work b"), printed(ran));
+    assertEquals(1, result.exit());
+    assertEquals(List.of("work a", "work b"), printed(result));
     List<String> names = host.names(TestHost.FLAGS);
     assertEquals(2, names.size());
     assertTrue(names.stream().allMatch(name -> name.startsWith("a.sh")), names.toString());
@@ -87,16 +87,16 @@ class RunOrderTest {
   void secondCheckFails() throws IOException {
     host.script("b_check.sh", "echo check b; exit 1");
 
-    Ran ran = host.run("apply-check");
+    RunResult result = host.run("apply-check");
 
-    assertEquals(1, ran.exit());
-    assertEquals(List.of("check a", "check b", "check c"), printed(ran));
+    assertEquals(1, result.exit());
+    assertEquals(List.of("check a", "check b", "check c"), printed(result));
     assertEquals(
         "a_check.sh False\nb_check.sh True\nc_check.sh False", host.read(FLAGS + "/check_results"));
-    assertFalse(host.exists(LEDGER));
+    assertFalse(host.exists(HISTORY_FILE));
     assertFalse(host.exists(FLAGS + "/apply-check_ALL_CHECKED"));
-    assertEquals(1, ran.errors().size());
-    assertTrue(ran.errors().getFirst().contains("step=\"b_check.sh\""), ran.stderr());
+    assertEquals(1, result.errors().size());
+    assertTrue(result.errors().getFirst().contains("step=\"b_check.sh\""), result.stderr());
   }
 
   @Test
@@ -104,11 +104,11 @@ class RunOrderTest {
   void twoChecksFail() throws IOException {
     host.script("a_check.sh", "exit 7").script("b_check.sh", "exit 8");
 
-    Ran ran = host.run("apply-check");
+    RunResult result = host.run("apply-check");
 
-    assertEquals(1, ran.errors().size());
-    assertTrue(ran.errors().getFirst().contains("step=\"a_check.sh\" exit_code=\"7\""));
-    assertTrue(ran.warnings().getLast().contains("step=\"b_check.sh\" exit_code=\"8\""));
+    assertEquals(1, result.errors().size());
+    assertTrue(result.errors().getFirst().contains("step=\"a_check.sh\" exit_code=\"7\""));
+    assertTrue(result.warnings().getLast().contains("step=\"b_check.sh\" exit_code=\"8\""));
   }
 
   static Stream<Arguments> unexecutable() {
@@ -124,10 +124,10 @@ class RunOrderTest {
     Files.writeString(host.step("b_check.sh"), script);
     host.config(threeSteps().steps("apply-check", aStep("a_check.sh"), check, aStep("c_check.sh")));
 
-    Ran ran = host.run("apply-check");
+    RunResult result = host.run("apply-check");
 
-    assertEquals(1, ran.exit());
-    assertEquals(List.of("check a", "check c"), printed(ran));
+    assertEquals(1, result.exit());
+    assertEquals(List.of("check a", "check c"), printed(result));
     assertEquals(
         "a_check.sh False\nb_check.sh True\nc_check.sh False", host.read(FLAGS + "/check_results"));
   }
@@ -151,13 +151,13 @@ class RunOrderTest {
     host.config(
         aPackage().steps("config", aStep("a.sh")).steps("config-check", aStep("a_check.sh")));
 
-    Ran apply = host.run("apply");
-    Ran check = host.run("apply-check");
+    RunResult apply = host.run("apply");
+    RunResult check = host.run("apply-check");
 
     assertEquals(List.of(0, 0), List.of(apply.exit(), check.exit()));
     assertTrue(apply.warnings().getLast().contains("no steps for \"apply\": nothing to do"));
     assertTrue(check.warnings().getLast().contains("no steps for \"apply-check\""));
-    assertTrue(host.read(LEDGER).contains("\"current-version\": \"1.1.6\""));
+    assertTrue(host.read(HISTORY_FILE).contains("\"current-version\": \"1.1.6\""));
     assertFalse(host.exists(FLAGS + "/check_results"));
     assertFalse(host.exists(FLAGS + "/apply-check_ALL_CHECKED"));
   }
@@ -209,8 +209,8 @@ class RunOrderTest {
 
     try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
       for (int round = 0; round < 10; round++) {
-        Future<Ran> passing = threads.submit(() -> host.run("apply-check"));
-        Future<Ran> failing = threads.submit(() -> other.run("apply-check"));
+        Future<RunResult> passing = threads.submit(() -> host.run("apply-check"));
+        Future<RunResult> failing = threads.submit(() -> other.run("apply-check"));
 
         assertEquals(0, passing.get().exit(), passing.get().stderr());
         assertEquals(1, failing.get().exit(), failing.get().stderr());
@@ -224,14 +224,14 @@ class RunOrderTest {
   @Test
   @DisplayName("a stop signal before the run leaves the host unchanged")
   void stoppedBefore() throws IOException {
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
     host.stop.raise();
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.exit());
-    assertTrue(ran.errors().getFirst().contains("stopped by a signal"), ran.stderr());
-    assertEquals(before, host.everything());
+    assertEquals(1, result.exit());
+    assertTrue(result.errors().getFirst().contains("stopped by a signal"), result.stderr());
+    assertEquals(before, host.snapshot());
   }
 
   @Test
@@ -239,16 +239,16 @@ class RunOrderTest {
   void failedStep() throws IOException {
     Files.writeString(host.container.terminationLog(), "x".repeat(5000));
     host.script("b.sh", "exit 9");
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(1, ran.errors().size());
-    String error = ran.errors().getFirst();
+    assertEquals(1, result.errors().size());
+    String error = result.errors().getFirst();
     String log = TestHost.LOGS + "/tuning/1.1.6/";
     String cause = "step \"b.sh\": step failed";
     String details = " stage=\"apply\" step=\"b.sh\" exit_code=\"9\" accepted=\"0\" log=\"" + log;
     assertTrue(error.contains("msg=\"" + cause + "\"" + details), error);
-    String told = Files.readString(host.container.terminationLog());
-    assertTrue(told.startsWith(cause + details), told);
+    String terminationMessage = Files.readString(host.container.terminationLog());
+    assertTrue(terminationMessage.startsWith(cause + details), terminationMessage);
     String path = error.substring(error.indexOf("log=\"") + 5, error.length() - 1);
     assertTrue(host.exists(path), path);
   }
@@ -261,9 +261,9 @@ class RunOrderTest {
 
     host.run("apply");
 
-    byte[] told = Files.readAllBytes(host.container.terminationLog());
-    assertTrue(told.length == 4096 || told.length == 4095, Integer.toString(told.length));
-    assertTrue(new String(told, java.nio.charset.StandardCharsets.UTF_8).endsWith("é"));
+    byte[] terminationMessage = Files.readAllBytes(host.container.terminationLog());
+    assertTrue(terminationMessage.length == 4096 || terminationMessage.length == 4095, Integer.toString(terminationMessage.length));
+    assertTrue(new String(terminationMessage, java.nio.charset.StandardCharsets.UTF_8).endsWith("é"));
   }
 
   @Test

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs the sample packages through their modes in a real chroot.
 class SamplesTest {
 
-  private static final long MOST_SHOWN = 4096;
+  private static final long MAX_CONTENT_BYTES = 4096;
   private static final String COPY = "/var/lib/skyhook/demo/sample";
 
   @TempDir Path directory;
@@ -54,7 +54,7 @@ class SamplesTest {
 
   /// Installs the programs that the host needs for a chroot.
   TestHost changingRoot(TestHost bare) throws IOException, InterruptedException {
-    return bare.changingRoot();
+    return bare.withChroot();
   }
 
   private List<String> withProc(String... command) {
@@ -81,17 +81,17 @@ class SamplesTest {
     host.set("SKYHOOK_RESOURCE_ID", "demo-u-1_" + key + "_" + version);
   }
 
-  private Ran run(String mode) throws IOException, InterruptedException {
+  private RunResult run(String mode) throws IOException, InterruptedException {
     String[] arguments = {mode, host.root.toString(), COPY};
     try (AgentProcess agent = AgentProcess.start(withProc(), List.of(), host.env, arguments)) {
-      return agent.end();
+      return agent.awaitExit();
     }
   }
 
-  private Ran passes(String mode) throws IOException, InterruptedException {
-    Ran ran = run(mode);
-    assertEquals(0, ran.exit(), ran.stdout() + ran.stderr());
-    return ran;
+  private RunResult passes(String mode) throws IOException, InterruptedException {
+    RunResult result = run(mode);
+    assertEquals(0, result.exit(), result.stdout() + result.stderr());
+    return result;
   }
 
   @Test
@@ -126,13 +126,13 @@ class SamplesTest {
     host.write("/etc/sysctl.d/99-tune.conf", "old");
     host.write(TestHost.STATE + "/history/sysctl-lite.json", "{\"current-version\": \"1.4.0\"}");
 
-    Ran upgrade = passes("upgrade");
+    RunResult upgrade = passes("upgrade");
     assertTrue(upgrade.stdout().contains("upgrading from 1.4.0 to 2.0.0"), upgrade.stdout());
     passes("upgrade-check");
     assertFalse(host.exists("/etc/sysctl.d/99-tune.conf"));
     assertTrue(host.read("/etc/sysctl.d/90-nodewright-tune.conf").contains("no.such_key=1"));
 
-    Ran live = passes("post-interrupt-check");
+    RunResult live = passes("post-interrupt-check");
     assertTrue(live.stderr().contains("is unknown to this kernel"), live.stderr());
     passes("config");
     passes("config-check");
@@ -145,13 +145,13 @@ class SamplesTest {
   ///
   /// @param config the ConfigMap entries for the first apply
   /// @param changed the entries that a config update changes; empty if the package has no config
-  /// @param there files that already exist on the host, by path
-  record Life(
+  /// @param existingFiles files that already exist on the host, by path
+  record SampleCase(
       String name,
       String version,
       Map<String, String> config,
       Map<String, String> changed,
-      Map<String, String> there) {
+      Map<String, String> existingFiles) {
 
     @Override
     public String toString() {
@@ -159,33 +159,33 @@ class SamplesTest {
     }
   }
 
-  static Stream<Life> lifecycles() {
+  static Stream<SampleCase> lifecycles() {
     return Stream.of(
-        new Life(
+        new SampleCase(
             "systemd-dropin",
             "1.0.0",
             Map.of("unit", "kubelet.service\n", "override.conf", "[Service]\nNice=-5\n"),
             Map.of("unit", "containerd.service\n"),
             Map.of("/etc/systemd/system/kubelet.service.d/10-host.conf", "[Service]\n")),
-        new Life(
+        new SampleCase(
             "containerd-config",
             "1.0.0",
             Map.of("drop-in.toml", "oom_score = -999\n"),
             Map.of("drop-in.toml", "oom_score = -500\n"),
             Map.of("/etc/containerd/config.toml", "version = 2\n\n[grpc]\n  gid = 7\n")),
-        new Life(
+        new SampleCase(
             "containerd-config",
             "1.0.0",
             Map.of("drop-in.toml", "oom_score = -999\n"),
             Map.of("drop-in.toml", "oom_score = -500\n"),
             Map.of()),
-        new Life(
+        new SampleCase(
             "file-tree",
             "2.0.0",
             Map.of(),
             Map.of(),
             Map.of("/etc/profile.d/50-nodewright-proxy.sh", "export no_proxy=old\n")),
-        new Life(
+        new SampleCase(
             "scheduled-job",
             "2.0.0",
             Map.of("schedule", "30 2 * * *\n", "command", "sync\n"),
@@ -196,13 +196,13 @@ class SamplesTest {
   @ParameterizedTest(
       name = "{0}: an uninstall restores the host after apply, config and upgrade")
   @MethodSource("lifecycles")
-  void life(Life life) throws IOException, InterruptedException {
-    for (Map.Entry<String, String> file : life.there().entrySet()) {
+  void lifecycle(SampleCase sampleCase) throws IOException, InterruptedException {
+    for (Map.Entry<String, String> file : sampleCase.existingFiles().entrySet()) {
       host.write(file.getKey(), file.getValue());
     }
     Files.createDirectories(host.path(TestHost.LOGS));
-    install(life.name(), "sample", life.version());
-    configure(life.config());
+    install(sampleCase.name(), "sample", sampleCase.version());
+    configure(sampleCase.config());
     SortedMap<String, String> before = tree();
 
     passes("apply");
@@ -212,18 +212,18 @@ class SamplesTest {
     passes("apply");
     assertEquals("", difference(applied, tree()));
 
-    if (!life.changed().isEmpty()) {
-      configure(life.changed());
+    if (!sampleCase.changed().isEmpty()) {
+      configure(sampleCase.changed());
       passes("config");
       passes("config-check");
       assertNotEquals("", difference(applied, tree()));
     }
     host.write(
-        TestHost.STATE + "/history/" + life.name() + ".json", "{\"current-version\": \"0.9.0\"}");
+        TestHost.STATE + "/history/" + sampleCase.name() + ".json", "{\"current-version\": \"0.9.0\"}");
     passes("upgrade");
     passes("upgrade-check");
 
-    for (String key : life.config().keySet()) {
+    for (String key : sampleCase.config().keySet()) {
       Files.delete(host.path(COPY + "/configmaps/" + key)); // uninstall must work without it
     }
     passes("uninstall");
@@ -263,19 +263,19 @@ class SamplesTest {
   }
 
   private static String shown(Path entry) throws IOException {
-    String rights =
+    String permissions =
         PosixFilePermissions.toString(
             Files.getPosixFilePermissions(entry, LinkOption.NOFOLLOW_LINKS));
     return Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)
         ? "%s %s %d %s"
             .formatted(
-                rights,
+                permissions,
                 Files.getLastModifiedTime(entry),
                 Files.size(entry),
-                Files.size(entry) > MOST_SHOWN
+                Files.size(entry) > MAX_CONTENT_BYTES
                     ? ""
                     : Files.readString(entry, StandardCharsets.ISO_8859_1))
-        : rights;
+        : permissions;
   }
 
   @Test
@@ -286,10 +286,10 @@ class SamplesTest {
     passes("apply");
     Files.delete(host.path(COPY + "/configmaps/message"));
 
-    Ran ran = run("config");
+    RunResult result = run("config");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("expected config files missing: message"), ran.stderr());
+        result.errors().getFirst().contains("expected config files missing: message"), result.stderr());
   }
 }

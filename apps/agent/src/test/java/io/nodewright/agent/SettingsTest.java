@@ -47,17 +47,17 @@ class SettingsTest {
   void badResourceIdTouchesNothing(String rule, String id, String text) throws IOException {
     TestHost host = new TestHost(directory);
     host.config(PackageJson.anApplyPackage());
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
     for (String mode : List.of("apply", "uninstall-check", "config")) {
-      Ran ran = host.set("SKYHOOK_RESOURCE_ID", id).run(mode);
+      RunResult result = host.set("SKYHOOK_RESOURCE_ID", id).run(mode);
 
-      assertEquals(1, ran.exit());
-      assertEquals("", ran.stdout());
-      assertEquals(1, ran.errors().size(), ran.stderr());
-      assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
+      assertEquals(1, result.exit());
+      assertEquals("", result.stdout());
+      assertEquals(1, result.errors().size(), result.stderr());
+      assertTrue(result.errors().getFirst().contains(text), result.stderr());
     }
-    assertEquals(before, host.everything());
+    assertEquals(before, host.snapshot());
   }
 
   @Test
@@ -65,13 +65,13 @@ class SettingsTest {
   void noResourceId() throws IOException {
     TestHost host = new TestHost(directory);
     host.env.remove("SKYHOOK_RESOURCE_ID");
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
-    Ran ran =
+    RunResult result =
         host.runArguments("interrupt", host.root.toString(), "/pkg", "eyJ0eXBlIjoibm9fb3AifQ==");
 
-    assertEquals(1, ran.exit());
-    assertEquals(before, host.everything());
+    assertEquals(1, result.exit());
+    assertEquals(before, host.snapshot());
   }
 
   @Test
@@ -91,16 +91,16 @@ class SettingsTest {
     TestHost host = new TestHost(directory);
     host.script("a.sh", "true").script("a_check.sh", "true").config(PackageJson.anApplyPackage());
 
-    Ran ran = host.set("SKYHOOK_AGENT_WRITE_LOGS", "yes").run("apply");
+    RunResult result = host.set("SKYHOOK_AGENT_WRITE_LOGS", "yes").run("apply");
 
-    assertEquals(0, ran.exit());
-    assertTrue(ran.stdout().contains("SKYHOOK_AGENT_WRITE_LOGS: False\n"));
+    assertEquals(0, result.exit());
+    assertTrue(result.stdout().contains("SKYHOOK_AGENT_WRITE_LOGS: False\n"));
     assertTrue(
-        ran.stderr()
+        result.stderr()
             .contains(
                 "SKYHOOK_AGENT_WRITE_LOGS is neither true nor false: taken as false\""
                     + " value=\"yes\""),
-        ran.stderr());
+        result.stderr());
     assertFalse(host.exists(TestHost.LOGS));
   }
 
@@ -116,15 +116,15 @@ class SettingsTest {
   void climbingRootIsRefused(String rule, String name, String value) throws IOException {
     TestHost host = new TestHost(directory);
     host.script("a.sh", "true").script("a_check.sh", "true").config(PackageJson.anApplyPackage());
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
-    Ran ran = host.set(name, value).run("apply");
+    RunResult result = host.set(name, value).run("apply");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains(name + " \"" + value + "\" leads out of the host root"),
-        ran.stderr());
-    assertEquals(before, host.everything());
+        result.errors().getFirst().contains(name + " \"" + value + "\" leads out of the host root"),
+        result.stderr());
+    assertEquals(before, host.snapshot());
     assertFalse(Files.exists(directory.resolve("x")));
   }
 

@@ -1,6 +1,6 @@
 package io.nodewright.agent;
 
-import io.nodewright.agent.json.JsonText;
+import io.nodewright.agent.json.JsonStrings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -11,8 +11,8 @@ final class StepJson {
   private final Map<String, String> fields = new LinkedHashMap<>();
 
   private StepJson(String path) {
-    with("name", JsonText.quote("a-step"));
-    with("path", JsonText.quote(path));
+    with("name", JsonStrings.quote("a-step"));
+    with("path", JsonStrings.quote(path));
     with("arguments", "[]");
     with("returncodes", "[0]");
     with("on_host", "true");
@@ -37,7 +37,7 @@ final class StepJson {
   StepJson arguments(String... arguments) {
     StringBuilder json = new StringBuilder();
     for (String argument : arguments) {
-      json.append(json.isEmpty() ? "" : ", ").append(JsonText.quote(argument));
+      json.append(json.isEmpty() ? "" : ", ").append(JsonStrings.quote(argument));
     }
     return with("arguments", "[" + json + "]");
   }

@@ -36,7 +36,7 @@ class StepResultTest {
     host.script("a_check.sh", "true");
   }
 
-  private Ran apply(StepJson step, String script) throws IOException {
+  private RunResult apply(StepJson step, String script) throws IOException {
     host.script("a.sh", script);
     host.config(aPackage().steps("apply", step).steps("apply-check", aCheck()));
     return host.run("apply");
@@ -55,11 +55,11 @@ class StepResultTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("results")
   void result(String rule, String codes, String script, int exit, String named) throws IOException {
-    Ran ran = apply(aStep("a.sh").codes(codes), script);
+    RunResult result = apply(aStep("a.sh").codes(codes), script);
 
-    assertEquals(exit, ran.exit(), ran.stderr());
-    assertEquals(exit, ran.errors().size());
-    assertTrue(ran.stderr().contains(named), ran.stderr());
+    assertEquals(exit, result.exit(), result.stderr());
+    assertEquals(exit, result.errors().size());
+    assertTrue(result.stderr().contains(named), result.stderr());
   }
 
   @ParameterizedTest(name = "a background process that holds stdout only causes a warning (logs: {0})")
@@ -68,25 +68,25 @@ class StepResultTest {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", writeLogs);
     long before = System.nanoTime();
 
-    Ran ran = apply(aStep("a.sh"), "sleep 60 & echo $!");
+    RunResult result = apply(aStep("a.sh"), "sleep 60 & echo $!");
 
     Duration took = Duration.ofNanos(System.nanoTime() - before);
-    String pid = ran.output().lines().toList().getLast();
+    String pid = result.output().lines().toList().getLast();
     ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
-    assertEquals(0, ran.exit(), ran.stderr());
+    assertEquals(0, result.exit(), result.stderr());
     assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, took.toString());
-    assertTrue(ran.warnings().getLast().contains("holds its output"), ran.stderr());
+    assertTrue(result.warnings().getLast().contains("holds its output"), result.stderr());
   }
 
   @Test
   @DisplayName("a background process with redirected output causes no wait and no warning")
   void detachedProcess() throws IOException {
-    Ran ran = apply(aStep("a.sh"), "sleep 60 > /dev/null 2>&1 & echo $!");
+    RunResult result = apply(aStep("a.sh"), "sleep 60 > /dev/null 2>&1 & echo $!");
 
-    String pid = ran.output().lines().toList().getLast();
+    String pid = result.output().lines().toList().getLast();
     ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
-    assertEquals(0, ran.exit());
-    assertEquals(1, ran.warnings().size(), ran.stderr());
+    assertEquals(0, result.exit());
+    assertEquals(1, result.warnings().size(), result.stderr());
   }
 
   @Test
@@ -108,11 +108,11 @@ class StepResultTest {
           }
         };
 
-    Ran ran = host.run(closed, "apply", host.root.toString(), TestHost.COPY);
+    RunResult result = host.run(closed, "apply", host.root.toString(), TestHost.COPY);
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors().getFirst().contains("output cannot be forwarded: closed"), ran.stderr());
+        result.errors().getFirst().contains("output cannot be forwarded: closed"), result.stderr());
     assertTrue(host.exists(TestHost.COPY + "/done"));
   }
 
@@ -169,10 +169,10 @@ class StepResultTest {
     assertStepError(host.run("apply"), text);
   }
 
-  private static void assertStepError(Ran ran, String text) {
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size(), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains(text), ran.stderr());
-    assertTrue(ran.errors().getFirst().contains("msg=\"step \"a.sh\""), ran.stderr());
+  private static void assertStepError(RunResult result, String text) {
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size(), result.stderr());
+    assertTrue(result.errors().getFirst().contains(text), result.stderr());
+    assertTrue(result.errors().getFirst().contains("msg=\"step \"a.sh\""), result.stderr());
   }
 }

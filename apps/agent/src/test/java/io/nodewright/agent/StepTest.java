@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A step's command, arguments and environment. These tests do not chroot; [ChangedRootTest] does.
+/// A step's command, arguments and environment. These tests do not chroot; [ChrootTest] does.
 class StepTest {
 
   @TempDir Path directory;
@@ -34,16 +34,16 @@ class StepTest {
     host.script("a_check.sh", "true");
   }
 
-  private Ran apply(StepJson step, String script) throws IOException {
+  private RunResult apply(StepJson step, String script) throws IOException {
     host.script("a.sh", script);
     host.config(aPackage().steps("apply", step).steps("apply-check", aCheck()));
     return host.run("apply");
   }
 
   private String printed(StepJson step, String script) throws IOException {
-    Ran ran = apply(step, script);
-    assertEquals(0, ran.exit(), ran.stderr());
-    return ran.output().substring(ran.output().indexOf('\n') + 1);
+    RunResult result = apply(step, script);
+    assertEquals(0, result.exit(), result.stderr());
+    return result.output().substring(result.output().indexOf('\n') + 1);
   }
 
   @Test
@@ -83,12 +83,12 @@ class StepTest {
   @Test
   @DisplayName("in prefix mode, an on-host step gets prefixed paths and the usual markers")
   void prefixMode() throws IOException {
-    Ran ran = apply(aStep("a.sh"), "echo $STEP_ROOT; pwd");
+    RunResult result = apply(aStep("a.sh"), "echo $STEP_ROOT; pwd");
 
     String copy = host.root + TestHost.COPY;
     assertTrue(
-        ran.output().endsWith(" True\n" + copy + "/skyhook_dir\n" + copy + "\n"), ran.output());
-    assertTrue(ran.warnings().getFirst().contains("root mode is prefix"), ran.stderr());
+        result.output().endsWith(" True\n" + copy + "/skyhook_dir\n" + copy + "\n"), result.output());
+    assertTrue(result.warnings().getFirst().contains("root mode is prefix"), result.stderr());
     assertTrue(host.exists(TestHost.FLAGS + "a.sh_W11fWzBd"));
   }
 
@@ -97,14 +97,14 @@ class StepTest {
   void unknownRootMode() throws IOException {
     host.set("NODEWRIGHT_AGENT_ROOT_MODE", "Prefix");
 
-    Ran ran = apply(aStep("a.sh"), "true");
+    RunResult result = apply(aStep("a.sh"), "true");
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains("NODEWRIGHT_AGENT_ROOT_MODE \"Prefix\" is neither chroot nor prefix"),
-        ran.stderr());
+        result.stderr());
   }
 
   @Test
@@ -175,16 +175,16 @@ class StepTest {
   void missingVariables() throws IOException {
     StepJson step = aStep("a.sh").arguments("env:NOPE1", "env:NOPE2", "env:NOPE1");
 
-    Ran ran = apply(step, "echo ran");
+    RunResult result = apply(step, "echo ran");
 
-    assertEquals(1, ran.exit());
-    assertEquals(1, ran.errors().size());
+    assertEquals(1, result.exit());
+    assertEquals(1, result.errors().size());
     assertTrue(
-        ran.errors()
+        result.errors()
             .getFirst()
             .contains("step \"a.sh\" needs environment variables that are not set: NOPE1, NOPE2\""),
-        ran.stderr());
-    assertFalse(ran.stdout().contains("ran\n"));
+        result.stderr());
+    assertFalse(result.stdout().contains("ran\n"));
     assertFalse(host.exists(TestHost.LOGS));
   }
 
@@ -193,9 +193,9 @@ class StepTest {
   void missingEmptyName() throws IOException {
     StepJson step = aStep("a.sh").arguments("env:", "env:OWN").with("env", "{\"OWN\": \"x\"}");
 
-    Ran ran = apply(step, "true");
+    RunResult result = apply(step, "true");
 
-    assertTrue(ran.errors().getFirst().contains("that are not set: \"\", OWN"), ran.stderr());
+    assertTrue(result.errors().getFirst().contains("that are not set: \"\", OWN"), result.stderr());
   }
 
   @Test
@@ -204,10 +204,10 @@ class StepTest {
     host.script("real.sh", "echo real").config(anApplyPackage());
     Files.createSymbolicLink(host.step("a.sh"), Path.of(TestHost.COPY + "/skyhook_dir/real.sh"));
 
-    Ran ran = host.run("apply");
+    RunResult result = host.run("apply");
 
-    assertEquals(0, ran.exit(), ran.stderr());
-    assertTrue(ran.output().endsWith("real\n"), ran.output());
+    assertEquals(0, result.exit(), result.stderr());
+    assertTrue(result.output().endsWith("real\n"), result.output());
   }
 
   @Test
@@ -216,10 +216,10 @@ class StepTest {
     host.set("TOKEN", "s3cr3t");
     StepJson step = aStep("a.sh").arguments("env:TOKEN").with("env", "{\"P\": \"s3cr3t\"}");
 
-    Ran passed = apply(step, "[[ $1 == s3cr3t ]]");
-    Ran skipped = host.run("apply");
-    Ran checked = host.run("apply-check");
-    Ran failed = apply(step.codes("0"), "exit 9");
+    RunResult passed = apply(step, "[[ $1 == s3cr3t ]]");
+    RunResult skipped = host.run("apply");
+    RunResult checked = host.run("apply-check");
+    RunResult failed = apply(step.codes("0"), "exit 9");
 
     assertEquals(0, passed.exit());
     assertEquals(0, skipped.exit());
@@ -228,12 +228,12 @@ class StepTest {
     host.set("OVERLAY_ALWAYS_RUN_STEP", "true");
     failed = host.run("apply");
     assertEquals(1, failed.exit());
-    for (Ran ran : new Ran[] {passed, skipped, checked, failed}) {
-      assertFalse((ran.stdout() + ran.stderr()).contains("s3cr3t"), ran.toString());
+    for (RunResult result : new RunResult[] {passed, skipped, checked, failed}) {
+      assertFalse((result.stdout() + result.stderr()).contains("s3cr3t"), result.toString());
     }
     Files.delete(host.path(TestHost.COPY + "/config.json"));
     assertTrue(
-        host.everything().stream()
+        host.snapshot().stream()
             .noneMatch(file -> file.contains("s3cr3t") && !file.contains("/skyhook_dir/")));
   }
 }

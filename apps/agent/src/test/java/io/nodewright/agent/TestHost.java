@@ -29,7 +29,7 @@ final class TestHost {
   final Path root;
   final Map<String, String> env = new LinkedHashMap<>();
   final StopSignal stop = new StopSignal();
-  final Container container;
+  final ContainerPaths container;
 
   private final Path data;
   private final String copy;
@@ -44,7 +44,7 @@ final class TestHost {
     root = directory.resolve("root");
     data = directory.resolve("image");
     container =
-        new Container(
+        new ContainerPaths(
             root.toString(),
             directory.resolve("container-resolv.conf"),
             directory.resolve("node-files"),
@@ -61,7 +61,7 @@ final class TestHost {
   }
 
   /// Switches to a real chroot, which needs `CAP_SYS_CHROOT`, and installs basic programs in it.
-  TestHost changingRoot() throws IOException {
+  TestHost withChroot() throws IOException {
     env.remove("NODEWRIGHT_AGENT_ROOT_MODE");
     HostPrograms.install(root);
     return this;
@@ -135,7 +135,7 @@ final class TestHost {
   }
 
   /// The path and content of every file on the host, for asserting that nothing changed.
-  List<String> everything() throws IOException {
+  List<String> snapshot() throws IOException {
     List<String> all = new ArrayList<>();
     try (Stream<Path> entries = Files.walk(root)) {
       for (Path entry : (Iterable<Path>) entries.sorted()::iterator) {
@@ -167,7 +167,7 @@ final class TestHost {
     return this;
   }
 
-  Ran interrupt(String json) {
+  RunResult interrupt(String json) {
     return runArguments("interrupt", root.toString(), copy, base64(json));
   }
 
@@ -175,20 +175,20 @@ final class TestHost {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  Ran run(String mode) {
+  RunResult run(String mode) {
     return runArguments(mode, root.toString(), copy);
   }
 
-  Ran runArguments(String... arguments) {
+  RunResult runArguments(String... arguments) {
     ByteArrayOutputStream stdout = new ByteArrayOutputStream();
     return run(stdout, arguments);
   }
 
-  Ran run(OutputStream stdout, String... arguments) {
+  RunResult run(OutputStream stdout, String... arguments) {
     ByteArrayOutputStream stderr = new ByteArrayOutputStream();
     int exit =
         new Agent(container, InstantSource.system(), stop)
             .run(List.of(arguments), env, stdout, stderr);
-    return new Ran(exit, stdout.toString(), stderr.toString(StandardCharsets.UTF_8));
+    return new RunResult(exit, stdout.toString(), stderr.toString(StandardCharsets.UTF_8));
   }
 }

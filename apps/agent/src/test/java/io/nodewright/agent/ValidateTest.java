@@ -36,7 +36,7 @@ class ValidateTest {
     host.script("a.sh", "echo ran").script("a_check.sh", "true").config(anApplyPackage());
   }
 
-  private Ran validate(String... options) {
+  private RunResult validate(String... options) {
     String[] words =
         Stream.concat(Stream.of("validate", copy()), Stream.of(options)).toArray(String[]::new);
     return host.runArguments(words);
@@ -51,9 +51,9 @@ class ValidateTest {
   void samples(String name) {
     Path sample = Path.of(System.getProperty("project.root", "../.."), "samples/packages", name);
 
-    assertEquals(new Ran(0, "", ""), host.runArguments("validate", sample.toString()));
+    assertEquals(new RunResult(0, "", ""), host.runArguments("validate", sample.toString()));
     assertEquals(
-        new Ran(0, "[]\n", ""),
+        new RunResult(0, "[]\n", ""),
         host.runArguments("validate", "--json", "--strict", sample + "/config.json"));
   }
 
@@ -65,19 +65,19 @@ class ValidateTest {
   @MethodSource("badConfigs")
   void isRefused(String rule, String json, String text) throws IOException {
     host.config(json);
-    List<String> before = host.everything();
+    List<String> before = host.snapshot();
 
-    Ran ran = validate();
+    RunResult result = validate();
 
-    assertEquals(1, ran.exit());
-    assertEquals("", ran.stderr());
+    assertEquals(1, result.exit());
+    assertEquals("", result.stderr());
     String found =
         text.replaceFirst("^config.json does not fit schema v1: ", "")
             .replaceFirst("^config.json: ", "");
     assertTrue(
-        ran.stdout().lines().anyMatch(line -> line.startsWith("ERROR /") && line.contains(found)),
-        ran.stdout());
-    assertEquals(before, host.everything());
+        result.stdout().lines().anyMatch(line -> line.startsWith("ERROR /") && line.contains(found)),
+        result.stdout());
+    assertEquals(before, host.snapshot());
   }
 
   @Test
@@ -101,7 +101,7 @@ class ValidateTest {
 
   @Test
   @DisplayName("files and rules are still checked after a schema error")
-  void allBesideASchemaError() throws IOException {
+  void continuesAfterSchemaError() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(
         anApplyPackage()
@@ -123,7 +123,7 @@ class ValidateTest {
 
   @Test
   @DisplayName("files are still checked after a rule violation")
-  void allBesideABrokenRule() throws IOException {
+  void continuesAfterRuleViolation() throws IOException {
     Files.writeString(host.step("a.sh"), "echo x\n");
     host.config(anApplyPackage().expects("../x").steps("config", aStep("a.sh")));
 
@@ -156,7 +156,7 @@ class ValidateTest {
     Files.delete(host.path(TestHost.COPY + "/config.json"));
 
     assertEquals(
-        new Ran(
+        new RunResult(
             1,
             "ERROR /: \"" + copy() + "/config.json\" cannot be read: no such file or directory\n",
             ""),
@@ -171,15 +171,15 @@ class ValidateTest {
     host.config(json);
     Files.setPosixFilePermissions(host.step("a.sh"), PosixFilePermissions.fromString("rw-r--r--"));
 
-    Ran ran = validate();
+    RunResult result = validate();
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertEquals(
         """
         ERROR /modes: duplicate key; the last value is used
         WARN /modes/apply/0/path: step "a.sh" is not executable; chmod 755 it in the package
         """,
-        ran.stdout());
+        result.stdout());
   }
 
   static Stream<Arguments> warnings() {
@@ -204,11 +204,11 @@ class ValidateTest {
   void warns(String rule, PackageJson config, String line) throws IOException {
     host.config(config);
 
-    Ran ran = validate();
+    RunResult result = validate();
 
-    assertEquals(0, ran.exit());
-    assertEquals(1, ran.stdout().lines().count(), ran.stdout());
-    assertTrue(ran.stdout().startsWith("WARN " + line), ran.stdout());
+    assertEquals(0, result.exit());
+    assertEquals(1, result.stdout().lines().count(), result.stdout());
+    assertTrue(result.stdout().startsWith("WARN " + line), result.stdout());
     assertEquals(1, validate("--strict").exit());
   }
 
@@ -224,11 +224,11 @@ class ValidateTest {
   void stepFile(String rule, String content, String text) throws IOException {
     Files.writeString(host.step("a.sh"), content);
 
-    Ran ran = validate();
+    RunResult result = validate();
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.stdout().startsWith("ERROR /modes/apply/0/path: step \"a.sh\" " + text), ran.stdout());
+        result.stdout().startsWith("ERROR /modes/apply/0/path: step \"a.sh\" " + text), result.stdout());
   }
 
   @Test
@@ -245,18 +245,18 @@ class ValidateTest {
 
   @Test
   @DisplayName("a step path with an unpaired surrogate is an error")
-  void halfACharacter() throws IOException {
+  void unpairedSurrogate() throws IOException {
     host.config(anApplyPackage().json().replace("a.sh", "a.sh\\udc00"));
 
-    Ran ran = validate();
+    RunResult result = validate();
 
-    assertEquals(1, ran.exit());
+    assertEquals(1, result.exit());
     assertTrue(
-        ran.stdout()
+        result.stdout()
             .contains(
                 "ERROR /: step \"a.sh\\udc00\" cannot be resolved: file name cannot be encoded;"
                     + " it must be valid UTF-8, in a UTF-8 locale\n"),
-        ran.stdout());
+        result.stdout());
     assertEquals(1, host.run("apply").exit());
   }
 
@@ -266,7 +266,7 @@ class ValidateTest {
     host.config(anApplyPackage().expects("../config.json"));
 
     assertEquals(
-        new Ran(
+        new RunResult(
             1,
             "ERROR /expected_config_files/0: expected config file \"../config.json\" leads out of"
                 + " configmaps\n",
@@ -287,11 +287,11 @@ class ValidateTest {
   @ParameterizedTest(name = "usage: {0}")
   @MethodSource("misuses")
   void misuse(List<String> words, String reason) {
-    Ran ran = host.runArguments(words.toArray(String[]::new));
+    RunResult result = host.runArguments(words.toArray(String[]::new));
 
-    assertEquals(2, ran.exit());
-    assertEquals("", ran.stdout());
-    assertTrue(ran.stderr().startsWith(reason + "\nusage: "), ran.stderr());
+    assertEquals(2, result.exit());
+    assertEquals("", result.stdout());
+    assertTrue(result.stderr().startsWith(reason + "\nusage: "), result.stderr());
   }
 
   static Stream<Arguments> misuses() {

@@ -141,11 +141,11 @@ class VersionChangeTest {
     Files.delete(host.files.path(STARTED));
     Files.createDirectory(host.files.path(STARTED));
 
-    Ran ran = host.use("app", "2.0.0").files.run("upgrade");
+    RunResult result = host.use("app", "2.0.0").files.run("upgrade");
 
-    assertEquals(1, ran.exit());
-    assertEquals("", ran.output());
-    assertTrue(ran.errors().getFirst().contains(STARTED + "\" is not a regular file"));
+    assertEquals(1, result.exit());
+    assertEquals("", result.output());
+    assertTrue(result.errors().getFirst().contains(STARTED + "\" is not a regular file"));
   }
 
   @Test

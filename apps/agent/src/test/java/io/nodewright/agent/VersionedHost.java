@@ -61,9 +61,9 @@ final class VersionedHost {
 
   /// Runs a mode without its checks, and returns the steps that were not skipped.
   List<String> work(String mode) {
-    Ran ran = files.run(mode);
-    assertEquals(0, ran.exit(), ran.stderr());
-    return ran.output()
+    RunResult result = files.run(mode);
+    assertEquals(0, result.exit(), result.stderr());
+    return result.output()
         .lines()
         .filter(line -> line.startsWith("ran "))
         .map(line -> line.substring("ran ".length()))

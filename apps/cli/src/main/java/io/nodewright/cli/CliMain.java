@@ -1,7 +1,7 @@
 package io.nodewright.cli;
 
-import io.nodewright.cli.command.PlainVersion;
-import io.nodewright.cli.command.Run;
+import io.nodewright.cli.command.VersionFastPath;
+import io.nodewright.cli.command.CommandRunner;
 import io.nodewright.cli.command.Session;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
@@ -17,7 +17,7 @@ import java.util.List;
 public final class CliMain {
 
   /// The system property in which the launcher passes the name that it was invoked under.
-  private static final String NAME = "nodewright.program";
+  private static final String PROGRAM_PROPERTY = "nodewright.program";
 
   private static final String PLUGIN = "kubectl-nodewright";
   private static final String LEGACY = "kubectl-skyhook";
@@ -37,28 +37,28 @@ public final class CliMain {
             new BufferedReader(
                 new InputStreamReader(
                     new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8)));
-    String called = System.getProperty(NAME, PLUGIN);
-    if (called.equals(LEGACY)) {
-      console.say("kubectl skyhook is deprecated, use kubectl nodewright instead");
+    String invokedAs = System.getProperty(PROGRAM_PROPERTY, PLUGIN);
+    if (invokedAs.equals(LEGACY)) {
+      console.info("kubectl skyhook is deprecated, use kubectl nodewright instead");
     }
-    List<String> words = List.of(arguments);
-    if (PlainVersion.asked(words)) {
-      console.result(PlainVersion.line());
+    List<String> args = List.of(arguments);
+    if (VersionFastPath.matches(args)) {
+      console.result(VersionFastPath.line());
       console.flush();
       System.exit(0);
     }
 
     int code;
     try (Session session = new Session(console, System.getenv())) {
-      code = new Run(session, shown(called)).exitCode(words);
+      code = new CommandRunner(session, displayName(invokedAs)).run(args);
       console.flush();
     }
     System.exit(code); // do not wait for background threads, such as watches
   }
 
   /// The program name to show in help.
-  private static String shown(String called) {
-    return called.equals(PLUGIN) || called.equals(LEGACY) ? "kubectl nodewright" : called;
+  private static String displayName(String invokedAs) {
+    return invokedAs.equals(PLUGIN) || invokedAs.equals(LEGACY) ? "kubectl nodewright" : invokedAs;
   }
 
   private static PrintStream stream(FileDescriptor descriptor) {

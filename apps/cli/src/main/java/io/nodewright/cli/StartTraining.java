@@ -1,6 +1,6 @@
 package io.nodewright.cli;
 
-import io.nodewright.cli.command.Run;
+import io.nodewright.cli.command.CommandRunner;
 import io.nodewright.cli.command.Session;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
@@ -39,16 +39,16 @@ public final class StartTraining {
   }
 
   private static void run(List<String> line) {
-    Console silent = new Console(silence(), System.err, new BufferedReader(Reader.nullReader()));
+    Console silent = new Console(nullStream(), System.err, new BufferedReader(Reader.nullReader()));
     try (Session session = new Session(silent, System.getenv())) {
-      int code = new Run(session, "kubectl nodewright").exitCode(line);
+      int code = new CommandRunner(session, "kubectl nodewright").run(line);
       if (code != 0) { // Not fatal: the AOT cache only covers fewer classes.
         System.err.println("training: " + line + " ends with " + code);
       }
     }
   }
 
-  private static PrintStream silence() {
+  private static PrintStream nullStream() {
     return new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
   }
 }

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.cli.authoring.Desk;
+import io.nodewright.cli.authoring.AuthoringContext;
 import io.nodewright.cli.authoring.InitCommand;
 import io.nodewright.cli.console.Console;
-import io.nodewright.cli.console.Format;
+import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,13 +33,13 @@ class AuthoringTest {
 
   @TempDir Path folder;
 
-  private Transcript run(String... words) {
-    return Transcript.of(Map.of("HOME", folder.toString()), words);
+  private CommandResult run(String... words) {
+    return CommandResult.of(Map.of("HOME", folder.toString()), words);
   }
 
-  private Path begun() {
+  private Path initDemo() {
     Path demo = folder.resolve("demo");
-    Transcript begun = run("package", "init", "demo", "--directory", demo.toString());
+    CommandResult begun = run("package", "init", "demo", "--directory", demo.toString());
     assertEquals(0, begun.code(), begun::err);
     return demo;
   }
@@ -47,25 +47,25 @@ class AuthoringTest {
   @Test
   @DisplayName("init uses the defaults without a terminal, and the result is valid")
   void initAndValidate() {
-    Path demo = begun();
+    Path demo = initDemo();
     assertTrue(Files.isExecutable(demo.resolve("skyhook_dir/apply.sh")));
     assertEquals(
-        new Transcript(0, demo + ": good\n", ""), run("package", "validate", demo.toString()));
+        new CommandResult(0, demo + ": good\n", ""), run("package", "validate", demo.toString()));
   }
 
   @Test
   @DisplayName("init --dry-run lists the files without writing them")
   void initDryRun() {
     Path demo = folder.resolve("demo");
-    Transcript ran = run("package", "init", "demo", "--directory", demo.toString(), "--dry-run");
-    assertEquals(0, ran.code());
-    assertTrue(ran.out().contains(demo + "/config.json\n"), ran::out);
+    CommandResult result = run("package", "init", "demo", "--directory", demo.toString(), "--dry-run");
+    assertEquals(0, result.code());
+    assertTrue(result.out().contains(demo + "/config.json\n"), result::out);
     assertTrue(Files.notExists(demo));
   }
 
   @Test
   @DisplayName("init rejects an invalid name, stage or interrupt, and an existing directory")
-  void initWrong() {
+  void initRejectsInvalidInput() {
     assertEquals(
         "Error: invalid stage \"aply\": expected one of apply, config, upgrade, post-interrupt,"
             + " uninstall\n",
@@ -75,8 +75,8 @@ class AuthoringTest {
         run("package", "init", "demo", "--interrupt", "restart")
             .err()
             .startsWith("Error: invalid interrupt \"restart\": expected none, reboot,"));
-    Path demo = begun();
-    Transcript again = run("package", "init", "demo", "--directory", demo.toString());
+    Path demo = initDemo();
+    CommandResult again = run("package", "init", "demo", "--directory", demo.toString());
     assertEquals(1, again.code());
     assertEquals(
         "Error: " + demo + ": already exists; choose another path with --directory\n", again.err());
@@ -85,11 +85,11 @@ class AuthoringTest {
   @Test
   @DisplayName("validate exits 1 on errors, and on warnings only with --strict")
   void validateExitCodes() throws IOException {
-    Path demo = begun();
+    Path demo = initDemo();
     Files.writeString(demo.resolve("skyhook_dir/left.sh"), "#!/bin/sh\ntrue\n");
-    Transcript warned = run("package", "validate", demo.toString());
+    CommandResult warned = run("package", "validate", demo.toString());
     assertEquals(
-        new Transcript(
+        new CommandResult(
             0,
             """
             WARN skyhook_dir/left.sh: no step uses this file
@@ -101,7 +101,7 @@ class AuthoringTest {
         warned);
     assertEquals(1, run("package", "validate", demo.toString(), "--strict").code());
     Files.writeString(demo.resolve("skyhook_dir/left.sh"), "#!/bin/sh\nif\n");
-    Transcript refused = run("package", "validate", demo.toString(), "-o", "json");
+    CommandResult refused = run("package", "validate", demo.toString(), "-o", "json");
     assertEquals(1, refused.code());
     assertTrue(
         refused.out().contains("\"file\": \"skyhook_dir/left.sh\",\n    \"place\": \"3\""),
@@ -111,28 +111,28 @@ class AuthoringTest {
   @Test
   @DisplayName(
       "build reports an unreachable registry, warns about a wrong tag and rejects an invalid package")
-  void buildWrong() throws IOException {
-    Path demo = begun();
-    String at = RefusingPort.ADDRESS;
+  void buildReportsErrors() throws IOException {
+    Path demo = initDemo();
+    String at = ClosedPort.ADDRESS;
     assertEquals(
         "Error: cannot reach " + at + ": connection refused\n",
         built(demo, "--base", at + "/busybox:1").err());
     assertEquals(
         "Error: cannot reach nowhere.invalid: no such host\n",
         built(demo, "--base", "nowhere.invalid/busybox:1").err());
-    Transcript tagged = built(demo, "--base", "this-computer", "--tag", "demo:2.0.0", "--dry-run");
+    CommandResult tagged = built(demo, "--base", "this-computer", "--tag", "demo:2.0.0", "--dry-run");
     assertEquals(
         "Warning: the tag is 2.0.0, but the operator pulls tag 1.0.0 for version 1.0.0\n",
         tagged.err());
     Files.writeString(demo.resolve("skyhook_dir/apply.sh"), "#!/bin/sh\nif\n");
-    Transcript broken = built(demo, "--base", "this-computer");
+    CommandResult broken = built(demo, "--base", "this-computer");
     assertEquals(1, broken.code());
     assertTrue(
         broken.err().startsWith("Error: " + demo + ": ERROR skyhook_dir/apply.sh:3: "),
         broken::err);
   }
 
-  private Transcript built(Path source, String... more) {
+  private CommandResult built(Path source, String... more) {
     List<String> words = new ArrayList<>(List.of("package", "build", source.toString()));
     words.addAll(List.of("--layout", folder.resolve("image").toString()));
     words.addAll(List.of(more));
@@ -142,8 +142,8 @@ class AuthoringTest {
   @Test
   @DisplayName(
       "run rejects --change for an unknown key, and an upgrade from the same version")
-  void runWrong() {
-    Path demo = begun();
+  void runRejectsInvalidFlags() {
+    Path demo = initDemo();
     assertEquals(
         "Error: invalid --change \"setings\": there is no such key to change; keys: settings\n",
         run("package", "run", demo.toString(), "--config", "settings=a", "--change", "setings=b")
@@ -156,10 +156,10 @@ class AuthoringTest {
 
   @Test
   @DisplayName("validate fails for a missing directory")
-  void validateNothing() {
-    Transcript ran = run("package", "validate", folder.resolve("no").toString());
-    assertEquals(1, ran.code());
-    assertTrue(ran.out().startsWith("ERROR config.json: "), ran::out);
+  void validateMissingDirectory() {
+    CommandResult result = run("package", "validate", folder.resolve("no").toString());
+    assertEquals(1, result.code());
+    assertTrue(result.out().startsWith("ERROR config.json: "), result::out);
     assertEquals(1, run("package", "validate").code());
   }
 
@@ -167,12 +167,12 @@ class AuthoringTest {
   @DisplayName(
       "push uploads the built image unchanged, and a second push uploads no blobs")
   void buildAndPush() throws IOException {
-    Path demo = begun();
+    Path demo = initDemo();
     Path image = folder.resolve("image");
-    try (StandInRegistry registry = new StandInRegistry("writer", "open-sesame")) {
+    try (FakeRegistry registry = new FakeRegistry("writer", "open-sesame")) {
       Map<String, String> environment = loggedIn(registry);
       String name = registry.address() + "/team/demo:1.0.0";
-      Transcript built =
+      CommandResult built =
           run(
               "package",
               "build",
@@ -185,48 +185,48 @@ class AuthoringTest {
               name);
       assertEquals(0, built.code(), built::err);
       String digest = built.out().strip().substring(name.length() + 1);
-      Transcript pushed = Transcript.of(environment, "package", "push", image.toString(), name);
+      CommandResult pushed = CommandResult.of(environment, "package", "push", image.toString(), name);
       assertEquals(
-          new Transcript(0, "%s@%s (3 blobs uploaded)\n".formatted(name, digest), ""), pushed);
+          new CommandResult(0, "%s@%s (3 blobs uploaded)\n".formatted(name, digest), ""), pushed);
       assertEquals(
           Files.readString(image.resolve("blobs").resolve(digest.replace(':', '/'))),
           registry.content("team/demo", "1.0.0"));
       assertEquals(
           "%s@%s (0 blobs uploaded)\n".formatted(name, digest),
-          Transcript.of(environment, "package", "push", image.toString(), name).out());
-      Transcript stranger = run("package", "push", image.toString(), name);
-      assertEquals(1, stranger.code());
-      assertTrue(stranger.err().contains("docker login " + registry.address()), stranger::err);
+          CommandResult.of(environment, "package", "push", image.toString(), name).out());
+      CommandResult anonymous = run("package", "push", image.toString(), name);
+      assertEquals(1, anonymous.code());
+      assertTrue(anonymous.err().contains("docker login " + registry.address()), anonymous::err);
     }
   }
 
   @Test
   @DisplayName(
       "build produces the same image whether the base comes from a registry or a directory")
-  void buildOnStoredBase() throws IOException {
-    Path demo = begun();
+  void buildOnRegistryBase() throws IOException {
+    Path demo = initDemo();
     Path base = folder.resolve("base");
-    try (StandInRegistry registry = new StandInRegistry("writer", "open-sesame")) {
+    try (FakeRegistry registry = new FakeRegistry("writer", "open-sesame")) {
       Map<String, String> environment = loggedIn(registry);
       String name = registry.address() + "/bases/shell:1";
       writeBase(base);
-      assertEquals(0, Transcript.of(environment, "package", "push", base.toString(), name).code());
+      assertEquals(0, CommandResult.of(environment, "package", "push", base.toString(), name).code());
 
-      Transcript stored = build(environment, demo, name, folder.resolve("stored"));
-      assertEquals(new Transcript(0, stored.out(), ""), stored);
+      CommandResult stored = build(environment, demo, name, folder.resolve("stored"));
+      assertEquals(new CommandResult(0, stored.out(), ""), stored);
       assertEquals(
           build(environment, demo, base.toString(), folder.resolve("own")).out(), stored.out());
 
-      Transcript absent = build(environment, demo, name + "2", folder.resolve("absent"));
+      CommandResult absent = build(environment, demo, name + "2", folder.resolve("absent"));
       assertEquals(
-          new Transcript(1, "", "Error: " + name + "2: image not found in the registry\n"), absent);
-      Transcript stranger = build(Map.of(), demo, name, folder.resolve("stranger"));
-      assertTrue(stranger.err().contains("docker login " + registry.address()), stranger::err);
+          new CommandResult(1, "", "Error: " + name + "2: image not found in the registry\n"), absent);
+      CommandResult anonymous = build(Map.of(), demo, name, folder.resolve("stranger"));
+      assertTrue(anonymous.err().contains("docker login " + registry.address()), anonymous::err);
     }
   }
 
   /// Writes a Docker config as `docker login` would, and returns the environment that selects it.
-  private Map<String, String> loggedIn(StandInRegistry registry) throws IOException {
+  private Map<String, String> loggedIn(FakeRegistry registry) throws IOException {
     Path docker = Files.createDirectories(folder.resolve("docker"));
     Files.writeString(docker.resolve("config.json"), registry.credentials());
     return Map.of("DOCKER_CONFIG", docker.toString());
@@ -242,14 +242,14 @@ class AuthoringTest {
     ImageLayout.write(
         layout,
         "shell:1",
-        Architecture.here(),
+        Architecture.current(),
         new ImageConfig(List.of("/bin/sh"), "0:0", Map.of()),
-        List.of(Packing.pack("base", root, _ -> true, folder.resolve("base.layer"))));
+        List.of(LayerPacker.pack("base", root, _ -> true, folder.resolve("base.layer"))));
   }
 
-  private static Transcript build(
+  private static CommandResult build(
       Map<String, String> environment, Path source, String base, Path layout) {
-    return Transcript.of(
+    return CommandResult.of(
         environment,
         "package",
         "build",
@@ -262,15 +262,15 @@ class AuthoringTest {
 
   @Test
   @DisplayName("build rejects a missing or invalid base, an existing output path and a malformed tag")
-  void buildRefused() throws IOException {
-    Path demo = begun();
+  void buildRejectsInvalidFlags() throws IOException {
+    Path demo = initDemo();
     Path image = Files.createDirectories(folder.resolve("image"));
     Files.writeString(image.resolve("mine"), "x");
     assertTrue(
         run("package", "build", demo.toString(), "--layout", image.toString())
             .err()
             .startsWith("Error: --base is required: pass an image that has a shell"));
-    Transcript there =
+    CommandResult there =
         run(
             "package",
             "build",
@@ -281,7 +281,7 @@ class AuthoringTest {
             image.toString());
     assertEquals(
         "Error: " + image + ": already exists; remove it or choose another path\n", there.err());
-    Transcript none =
+    CommandResult none =
         run(
             "package",
             "build",
@@ -294,7 +294,7 @@ class AuthoringTest {
         none.err().contains(": not an OCI image layout or archive; create one with: skopeo"),
         none::err);
     for (String wrong : List.of("demo", "demo:", "a b:1", "http://x/demo:1")) {
-      Transcript ran =
+      CommandResult result =
           run(
               "package",
               "build",
@@ -305,8 +305,8 @@ class AuthoringTest {
               folder.resolve("other").toString(),
               "--tag",
               wrong);
-      assertEquals(1, ran.code());
-      assertTrue(ran.err().startsWith("Error: invalid image name \"" + wrong + "\""), ran::err);
+      assertEquals(1, result.code());
+      assertTrue(result.err().startsWith("Error: invalid image name \"" + wrong + "\""), result::err);
     }
     assertTrue(Files.notExists(folder.resolve("other")));
   }
@@ -314,12 +314,12 @@ class AuthoringTest {
   @Test
   @DisplayName("diff lists the differences between two versions")
   void diff() throws IOException {
-    Path demo = begun();
+    Path demo = initDemo();
     Path newer = folder.resolve("newer");
     run("package", "init", "demo", "--directory", newer.toString(), "--package-version", "1.1.0");
     Files.writeString(newer.resolve("skyhook_dir/files/defaults"), "color = white\n");
     assertEquals(
-        new Transcript(
+        new CommandResult(
             0,
             """
             ~ version 1.0.0: now 1.1.0
@@ -328,13 +328,13 @@ class AuthoringTest {
             ""),
         run("package", "diff", demo.toString(), newer.toString()));
     assertEquals(
-        new Transcript(0, "", "No difference.\n"),
+        new CommandResult(0, "", "No difference.\n"),
         run("package", "diff", demo.toString(), demo.toString()));
   }
 
   @Test
   @DisplayName("init prompts on a terminal for options that are not set, and an empty answer takes the default")
-  void initAsks() {
+  void initPrompts() {
     ByteArrayOutputStream asked = new ByteArrayOutputStream();
     Console console =
         new Console(
@@ -342,9 +342,9 @@ class AuthoringTest {
             new PrintStream(asked, false, StandardCharsets.UTF_8),
             new BufferedReader(new StringReader("config, uninstall\n\n")));
     Path demo = folder.resolve("demo");
-    Desk desk = new Desk(console, () -> Format.TABLE, () -> false, () -> true, Map.of());
+    AuthoringContext context = new AuthoringContext(console, () -> OutputFormat.TABLE, () -> false, () -> true, Map.of());
     int code =
-        new CommandLine(new InitCommand(desk))
+        new CommandLine(new InitCommand(context))
             .execute("demo", "--directory", demo.toString(), "--package-version", "2.0.0");
     assertEquals(0, code);
     String questions = asked.toString(StandardCharsets.UTF_8);

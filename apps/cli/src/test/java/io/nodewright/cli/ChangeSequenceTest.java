@@ -83,7 +83,7 @@ class ChangeSequenceTest {
   }
 
   private static Optional<String> plugin(Path kubeconfig, String... arguments) {
-    Transcript result = Transcript.of(Map.of("KUBECONFIG", kubeconfig.toString()), arguments);
+    CommandResult result = CommandResult.of(Map.of("KUBECONFIG", kubeconfig.toString()), arguments);
     return result.code() == 0 ? Optional.empty() : Optional.of(result.err());
   }
 }

@@ -26,16 +26,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Authenticates to a real API server with client keys in the formats that common tools write.
 @Tag("sandbox")
-@ExtendWith(RealCluster.Shared.class)
+@ExtendWith(ApiServerFixture.Shared.class)
 class ClientKeysTest {
 
   private static final String DATA = "client-key-data: ";
 
-  private final RealCluster cluster;
+  private final ApiServerFixture cluster;
 
   @TempDir Path folder;
 
-  ClientKeysTest(RealCluster cluster) {
+  ClientKeysTest(ApiServerFixture cluster) {
     this.cluster = cluster;
   }
 
@@ -46,7 +46,7 @@ class ClientKeysTest {
   @ParameterizedTest(name = "an EC key {0}")
   @DisplayName("an EC key is accepted in every format that kubectl accepts")
   @MethodSource("forms")
-  void reads(String form) throws IOException {
+  void acceptsEcKey(String form) throws IOException {
     cluster.clean();
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
     String line = line(kubeconfig);
@@ -67,15 +67,15 @@ class ClientKeysTest {
         };
     assertTrue(key.startsWith("-----BEGIN EC PRIVATE KEY-----"), "unexpected sandbox kubeconfig");
 
-    Transcript ran = ranWith(kubeconfig.replace(line, now));
+    CommandResult result = runWith(kubeconfig.replace(line, now));
 
-    assertEquals(0, ran.code(), ran::err);
-    assertEquals("No resources found.\n", ran.err());
+    assertEquals(0, result.code(), result::err);
+    assertEquals("No resources found.\n", result.err());
   }
 
   @Test
   @DisplayName("a credential plugin may return a certificate and key instead of a token")
-  void ofPlugin() throws IOException {
+  void certificateFromCredentialPlugin() throws IOException {
     cluster.clean();
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
     Matcher user =
@@ -93,12 +93,12 @@ class ClientKeysTest {
                 .formatted(inJson(user.group(1)), inJson(user.group(2))));
     Files.setPosixFilePermissions(plugin, PosixFilePermissions.fromString("rwx------"));
 
-    Transcript ran =
-        ranWith(
+    CommandResult result =
+        runWith(
             user.replaceFirst(
                 "exec: {apiVersion: client.authentication.k8s.io/v1, command: " + plugin + "}"));
 
-    assertEquals("No resources found.\n", ran.err());
+    assertEquals("No resources found.\n", result.err());
   }
 
   private static String inJson(String data) {
@@ -107,21 +107,21 @@ class ClientKeysTest {
 
   @Test
   @DisplayName("an unusable key produces a one-line error")
-  void refuses() throws IOException {
+  void rejectsUnusableKey() throws IOException {
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
 
-    Transcript ran = ranWith(kubeconfig.replace(line(kubeconfig), DATA + encoded("no key")));
+    CommandResult result = runWith(kubeconfig.replace(line(kubeconfig), DATA + encoded("no key")));
 
-    assertEquals(1, ran.code());
+    assertEquals(1, result.code());
     assertEquals(
         "Error: context \"sandbox\": credentials cannot be used: the client key is not an"
             + " unencrypted private key in PEM\n",
-        ran.err());
+        result.err());
   }
 
-  private Transcript ranWith(String kubeconfig) throws IOException {
+  private CommandResult runWith(String kubeconfig) throws IOException {
     Path file = Files.writeString(folder.resolve("config"), kubeconfig);
-    return Transcript.of(
+    return CommandResult.of(
         Map.of("KUBECONFIG", file.toString(), "HOME", folder.toString()), "node", "status");
   }
 

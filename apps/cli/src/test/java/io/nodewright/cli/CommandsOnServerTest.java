@@ -1,7 +1,7 @@
 package io.nodewright.cli;
 
-import static io.nodewright.cli.RealCluster.STATE;
-import static io.nodewright.cli.RealCluster.TUNE;
+import static io.nodewright.cli.ApiServerFixture.STATE;
+import static io.nodewright.cli.ApiServerFixture.TUNE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,14 +19,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The output and effects of commands against a real API server.
 @Tag("sandbox")
-@ExtendWith(RealCluster.Shared.class)
+@ExtendWith(ApiServerFixture.Shared.class)
 class CommandsOnServerTest {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  private final RealCluster cluster;
+  private final ApiServerFixture cluster;
 
-  CommandsOnServerTest(RealCluster cluster) {
+  CommandsOnServerTest(ApiServerFixture cluster) {
     this.cluster = cluster;
   }
 
@@ -37,9 +37,9 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName("pause, resume, disable and enable change one annotation and not the generation")
-  void verbs() {
+  void lifecycleCommands() {
     long generation = cluster.tune().getMetadata().getGeneration();
-    Transcript paused = cluster.run("pause", TUNE, "-y");
+    CommandResult paused = cluster.run("pause", TUNE, "-y");
     assertEquals("NodeWright \"kernel-tune\" paused\n", paused.out(), paused::err);
     assertEquals("true", annotations().get(Keys.PAUSE));
     assertEquals(
@@ -48,7 +48,7 @@ class CommandsOnServerTest {
     assertEquals(0, cluster.run("lifecycle", "disable", TUNE, "--confirm").code());
     assertEquals("true", annotations().get(Keys.DISABLE));
 
-    Transcript resumed = cluster.run("resume", TUNE, "--confirm");
+    CommandResult resumed = cluster.run("resume", TUNE, "--confirm");
     assertEquals("NodeWright \"kernel-tune\" resumed\n", resumed.out());
     assertTrue(
         resumed.err().endsWith("Note: nodewright \"kernel-tune\" is still disabled\n"),
@@ -62,22 +62,22 @@ class CommandsOnServerTest {
 
   @Test
   @DisplayName("a prompt accepts only y or yes; declining exits 0, and a closed stdin exits 1")
-  void questions() {
+  void confirmationPrompt() {
     String preview =
         """
         This will pause NodeWright "kernel-tune":
           running stages are stopped and re-run after resume
           NodeWrights ordered after it wait on the same nodes
         Continue? [y/N]:\s""";
-    Transcript nobody = cluster.run("pause", TUNE);
+    CommandResult nobody = cluster.run("pause", TUNE);
     assertEquals(1, nobody.code());
     assertEquals(
         preview + "\nError: confirmation required: run again with --confirm\n", nobody.err());
-    Transcript declined = Transcript.answered("sure\n", cluster.environment(), "pause", TUNE);
+    CommandResult declined = CommandResult.withStdin("sure\n", cluster.environment(), "pause", TUNE);
     assertEquals(0, declined.code());
     assertEquals(preview + "Aborted\n", declined.err());
     assertFalse(annotations().containsKey(Keys.PAUSE));
-    Transcript yes = Transcript.answered("YES\n", cluster.environment(), "pause", TUNE);
+    CommandResult yes = CommandResult.withStdin("YES\n", cluster.environment(), "pause", TUNE);
     assertEquals("NodeWright \"kernel-tune\" paused\n", yes.out());
   }
 
@@ -125,16 +125,16 @@ class CommandsOnServerTest {
     assertEquals("No resources found.\n", cluster.run("node", "status").err());
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, "{not json"));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
-    Transcript ran = cluster.run("node", "status", "-o", "json");
+    CommandResult result = cluster.run("node", "status", "-o", "json");
     assertEquals(
         "Warning: node \"gpu1\": annotation nodewright.nvidia.com/nodeState_kernel-tune is not valid"
             + " JSON\n",
-        ran.err());
-    JsonNode rows = JSON.readTree(ran.out());
+        result.err());
+    JsonNode rows = JSON.readTree(result.out());
     assertTrue(rows.get(0).get("packagesTotal").isNull());
     assertEquals("grub@1.4.0:interrupt", rows.get(1).get("erroringPackages").get(0).stringValue());
     assertEquals(TUNE, rows.get(1).get("skyhookName").stringValue());
-    Transcript yaml = cluster.run("node", "status", "gpu2", "-o", "yaml");
+    CommandResult yaml = cluster.run("node", "status", "gpu2", "-o", "yaml");
     JsonNode read = tools.jackson.dataformat.yaml.YAMLMapper.builder().build().readTree(yaml.out());
     assertEquals(rows.get(1), read.get(0));
   }
@@ -145,7 +145,7 @@ class CommandsOnServerTest {
   void updateState() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     cluster.node("gpu3", Map.of());
-    Transcript ran =
+    CommandResult result =
         cluster.run(
             "update-state",
             TUNE,
@@ -160,13 +160,13 @@ class CommandsOnServerTest {
             "-y");
     assertEquals(
         "node \"gpu2\": grub@1.4.0 interrupt/erroring -> config/complete\n1 of 1 nodes updated\n",
-        ran.out());
+        result.out());
     assertEquals(
         """
         Warning: nodewright "kernel-tune" is not paused; the operator may overwrite this edit
         Warning: node "gone": does not exist; skipped
         """,
-        ran.err());
+        result.err());
     assertEquals(
         STATE
             .replace("\"stage\":\"interrupt\"", "\"stage\":\"config\"")
@@ -174,7 +174,7 @@ class CommandsOnServerTest {
         cluster.annotation("gpu2", "nodeState_" + TUNE));
     String[] add = {"update-state", TUNE, "grub", "1.4.0", "apply", "in_progress", "-y", "--add"};
     assertEquals("Error: --add needs --node or --selector\n", cluster.run(add).err());
-    Transcript added = Transcript.of(cluster.environment(), concat(add, "-l", "pool=gpu"));
+    CommandResult added = CommandResult.of(cluster.environment(), concat(add, "-l", "pool=gpu"));
     assertTrue(
         added.err().contains("node \"gpu2\" already has an entry for grub@1.4.0; skipped"),
         added::err);
@@ -191,7 +191,7 @@ class CommandsOnServerTest {
                 "accepts 5 argument(s), received 1",
                 List.of("update-state", TUNE))
             .entrySet()) {
-      Transcript refused = cluster.run(wrong.getValue().toArray(String[]::new));
+      CommandResult refused = cluster.run(wrong.getValue().toArray(String[]::new));
       assertEquals(1, refused.code());
       assertTrue(refused.err().startsWith("Error: " + wrong.getKey()), refused::err);
     }
@@ -204,7 +204,7 @@ class CommandsOnServerTest {
     cluster.node("worker-1", Map.of());
     cluster.node("worker-10", Map.of("nodeState_" + TUNE, STATE));
     int before = cluster.writes().size();
-    Transcript none = cluster.run("node", "ignore", "worker-1", "gpu-.*");
+    CommandResult none = cluster.run("node", "ignore", "worker-1", "gpu-.*");
     assertEquals("Error: no node matches \"gpu-.*\"\n", none.err());
     assertEquals(1, none.code());
     for (List<String> dry :
@@ -215,10 +215,10 @@ class CommandsOnServerTest {
             List.of("node", "reset", "worker-10", "--nodewright", TUNE),
             List.of("package", "rerun", "grub", "--nodewright", TUNE, "--node", "worker-10"),
             List.of("update-state", TUNE, "grub", "1.4.0", "config", "complete"))) {
-      Transcript ran =
-          Transcript.of(cluster.environment(), concat(dry.toArray(String[]::new), "--dry-run"));
-      assertEquals(0, ran.code(), ran::err);
-      assertTrue(ran.out().lines().allMatch(line -> line.startsWith("[dry-run] ")), ran::out);
+      CommandResult result =
+          CommandResult.of(cluster.environment(), concat(dry.toArray(String[]::new), "--dry-run"));
+      assertEquals(0, result.code(), result::err);
+      assertTrue(result.out().lines().allMatch(line -> line.startsWith("[dry-run] ")), result::out);
     }
     assertEquals(before, cluster.writes().size());
 
@@ -235,8 +235,8 @@ class CommandsOnServerTest {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     String[] rerun = {"package", "rerun", "grub", "--nodewright", TUNE, "--node", "gpu2", "-y"};
     assertEquals(
-        1, Transcript.of(cluster.environment(), concat(rerun, "--stage", "upgrade")).code());
-    Transcript staged = Transcript.of(cluster.environment(), concat(rerun, "--stage", "config"));
+        1, CommandResult.of(cluster.environment(), concat(rerun, "--stage", "upgrade")).code());
+    CommandResult staged = CommandResult.of(cluster.environment(), concat(rerun, "--stage", "config"));
     assertEquals(
         "node \"gpu2\": grub@1.4.0 set to config/in_progress\n1 of 1 nodes updated\n",
         staged.out());
@@ -251,9 +251,9 @@ class CommandsOnServerTest {
   @Test
   @DisplayName("--skyhook is a deprecated alias and must not contradict --nodewright")
   void legacyFlag() {
-    Transcript ran = cluster.run("node", "list", "--skyhook", TUNE);
-    assertEquals(0, ran.code());
-    assertTrue(ran.err().startsWith("Flag --skyhook is deprecated, use --nodewright instead\n"));
+    CommandResult result = cluster.run("node", "list", "--skyhook", TUNE);
+    assertEquals(0, result.code());
+    assertTrue(result.err().startsWith("Flag --skyhook is deprecated, use --nodewright instead\n"));
     assertEquals(1, cluster.run("node", "list", "--skyhook", TUNE, "--nodewright", "x").code());
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CompletionTest {
 
-  private static final Map<String, String> NOWHERE = Map.of("HOME", "/nonexistent");
+  private static final Map<String, String> NO_KUBECONFIG = Map.of("HOME", "/nonexistent");
   private static final String NODES = "GET /api/v1/nodes";
   private static final String NODEWRIGHTS = "GET /apis/nodewright.nvidia.com/v1alpha1/nodewrights";
   private static final String TWO = "{\"items\":[%s,%s]}";
@@ -26,59 +26,59 @@ class CompletionTest {
   @Test
   @DisplayName("commands and flag values complete without a cluster, and unknown shells are rejected")
   void withoutCluster() {
-    assertEquals("package\npause\n:4\n", offered(NOWHERE, "pa"));
-    assertEquals("list\n:4\n", offered(NOWHERE, "node", "l"));
-    assertEquals(":4\n", offered(NOWHERE, "pause", ""));
-    assertEquals("wide\n:4\n", offered(NOWHERE, "node", "status", "--output=w"));
-    assertEquals("json\n:4\n", offered(NOWHERE, "node", "status", "-o", "j"));
-    assertEquals("--nodewright\n:4\n", offered(NOWHERE, "node", "list", "--node"));
+    assertEquals("package\npause\n:4\n", complete(NO_KUBECONFIG, "pa"));
+    assertEquals("list\n:4\n", complete(NO_KUBECONFIG, "node", "l"));
+    assertEquals(":4\n", complete(NO_KUBECONFIG, "pause", ""));
+    assertEquals("wide\n:4\n", complete(NO_KUBECONFIG, "node", "status", "--output=w"));
+    assertEquals("json\n:4\n", complete(NO_KUBECONFIG, "node", "status", "-o", "j"));
+    assertEquals("--nodewright\n:4\n", complete(NO_KUBECONFIG, "node", "list", "--node"));
     assertTrue(
-        offered(NOWHERE, "package", "rerun", "x", "--stage", "").contains("\npost-interrupt\n"));
+        complete(NO_KUBECONFIG, "package", "rerun", "x", "--stage", "").contains("\npost-interrupt\n"));
     assertEquals(
-        "erroring\n:4\n", offered(NOWHERE, "update-state", "a", "b", "1", "config", "err"));
+        "erroring\n:4\n", complete(NO_KUBECONFIG, "update-state", "a", "b", "1", "config", "err"));
     for (String shell : List.of("bash", "zsh", "fish")) {
-      assertEquals(0, Transcript.of(NOWHERE, "completion", shell).code());
+      assertEquals(0, CommandResult.of(NO_KUBECONFIG, "completion", shell).code());
     }
-    assertEquals(1, Transcript.of(NOWHERE, "completion", "tcsh").code());
+    assertEquals(1, CommandResult.of(NO_KUBECONFIG, "completion", "tcsh").code());
   }
 
   @Test
   @DisplayName("NodeWright, node and package names are completed from the cluster")
   void liveNames() {
-    try (StandInCluster cluster = aCluster()) {
+    try (FakeApiServer cluster = aCluster()) {
       Map<String, String> here = cluster.environment();
-      assertEquals("tune\ntweak\n:4\n", offered(here, "pause", "t"));
-      assertEquals("tune\n:4\n", offered(here, "node", "list", "--nodewright", "tun"));
-      assertEquals("gpu1\ngpu2\n:4\n", offered(here, "node", "ignore", ""));
-      assertEquals("gpu1\ngpu2\ntune\ntweak\n:4\n", offered(here, "explain", ""));
+      assertEquals("tune\ntweak\n:4\n", complete(here, "pause", "t"));
+      assertEquals("tune\n:4\n", complete(here, "node", "list", "--nodewright", "tun"));
+      assertEquals("gpu1\ngpu2\n:4\n", complete(here, "node", "ignore", ""));
+      assertEquals("gpu1\ngpu2\ntune\ntweak\n:4\n", complete(here, "explain", ""));
       for (String flag : List.of("--nodewright=tune", "--skyhook=tune")) {
-        assertEquals("grub\nsysctl\n:4\n", offered(here, "package", "logs", flag, ""));
+        assertEquals("grub\nsysctl\n:4\n", complete(here, "package", "logs", flag, ""));
       }
-      assertEquals("sysctl\n:4\n", offered(here, "update-state", "tune", "s"));
+      assertEquals("sysctl\n:4\n", complete(here, "update-state", "tune", "s"));
       assertEquals(
           "tune\n:4\n",
-          offered(
-              NOWHERE,
+          complete(
+              NO_KUBECONFIG,
               "--kubeconfig",
               Objects.requireNonNull(here.get("KUBECONFIG")),
               "reset",
               "tun"));
-      assertEquals(":4\n", offered(here, "--context", "gone", "reset", "tun"));
+      assertEquals(":4\n", complete(here, "--context", "gone", "reset", "tun"));
     }
   }
 
   @Test
   @DisplayName("completion waits for a slow cluster but gives up on an unresponsive one")
   void slowCluster() {
-    try (StandInCluster cluster = aCluster()) {
+    try (FakeApiServer cluster = aCluster()) {
       cluster.answersAfter(
           Duration.ofMillis(700), NODES, TWO.formatted(named("gpu1"), named("gpu2")));
-      assertEquals("gpu1\n:4\n", offered(cluster.environment(), "node", "ignore", "gpu1"));
+      assertEquals("gpu1\n:4\n", complete(cluster.environment(), "node", "ignore", "gpu1"));
 
       cluster.answersAfter(Duration.ofMinutes(5), NODES, "{}");
       cluster.answersAfter(Duration.ofMinutes(5), NODEWRIGHTS, "{}");
       long began = System.nanoTime();
-      assertEquals(":4\n", offered(cluster.environment(), "explain", ""));
+      assertEquals(":4\n", complete(cluster.environment(), "explain", ""));
       Duration took = Duration.ofNanos(System.nanoTime() - began);
       assertTrue(took.toSeconds() < 10, () -> "both look-ups together took " + took);
     }
@@ -98,7 +98,7 @@ class CompletionTest {
         esac
         """);
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Files.writeString(folder.resolve("script"), Transcript.of(NOWHERE, "completion", "bash").out());
+    Files.writeString(folder.resolve("script"), CommandResult.of(NO_KUBECONFIG, "completion", "bash").out());
     Process bash =
         new ProcessBuilder(
                 "bash",
@@ -111,8 +111,8 @@ class CompletionTest {
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .start();
-    String said = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, bash.waitFor(), said);
+    String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, bash.waitFor(), output);
     assertEquals(
         """
         complete -o default -F __kubectl_nodewright_complete kubectl-nodewright
@@ -120,11 +120,11 @@ class CompletionTest {
         tune
         complete
         """,
-        said);
+        output);
   }
 
-  private static StandInCluster aCluster() {
-    StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
+  private static FakeApiServer aCluster() {
+    FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
     cluster.answers(NODES, TWO.formatted(named("gpu1"), named("gpu2")));
     cluster.answers(NODEWRIGHTS, TWO.formatted(named("tune"), named("tweak")));
     cluster.answers(NODEWRIGHTS + "/tune", "{\"spec\":{\"packages\":{\"sysctl\":{},\"grub\":{}}}}");
@@ -135,13 +135,13 @@ class CompletionTest {
     return "{\"metadata\":{\"name\":\"" + name + "\"}}";
   }
 
-  private static String offered(Map<String, String> environment, String... words) {
+  private static String complete(Map<String, String> environment, String... words) {
     String[] all = new String[words.length + 1];
     all[0] = "__complete";
     System.arraycopy(words, 0, all, 1, words.length);
-    Transcript ran = Transcript.of(environment, all);
-    assertEquals(0, ran.code());
-    assertEquals("", ran.err());
-    return ran.out();
+    CommandResult result = CommandResult.of(environment, all);
+    assertEquals(0, result.code());
+    assertEquals("", result.err());
+    return result.out();
   }
 }

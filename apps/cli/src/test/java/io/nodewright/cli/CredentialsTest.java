@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Checks the authentication and impersonation headers that each kind of kubeconfig user produces.
 class CredentialsTest {
 
-  private final StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
+  private final FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
 
   @TempDir Path folder;
 
@@ -54,8 +54,8 @@ class CredentialsTest {
   @DisplayName("a token file is read as kubectl reads it")
   void tokenFile(String rule, String user, String token) throws IOException {
     Files.writeString(folder.resolve("token"), "written\n");
-    Transcript ran = ranAs(user);
-    assertEquals(0, ran.code(), ran::err);
+    CommandResult result = runAs(user);
+    assertEquals(0, result.code(), result::err);
     assertEquals(Set.of("Bearer " + token), Set.copyOf(cluster.headers("Authorization")));
   }
 
@@ -63,20 +63,20 @@ class CredentialsTest {
   @DisplayName("an unreadable token file produces a one-line error before any request")
   void noTokenFile() throws IOException {
     String named = "user \"u\": token file \"" + folder.resolve("token") + "\" cannot be read: ";
-    Transcript ran = ranAs("\"tokenFile\":\"token\"");
-    assertEquals(1, ran.code());
-    assertEquals("Error: " + named + "no such file\n", ran.err());
+    CommandResult result = runAs("\"tokenFile\":\"token\"");
+    assertEquals(1, result.code());
+    assertEquals("Error: " + named + "no such file\n", result.err());
     Files.writeString(folder.resolve("token"), "\n");
-    assertEquals("Error: " + named + "it is empty\n", ranAs("\"tokenFile\":\"token\"").err());
+    assertEquals("Error: " + named + "it is empty\n", runAs("\"tokenFile\":\"token\"").err());
     assertEquals(0, cluster.calls().size());
   }
 
   @Test
   @DisplayName("impersonation sends the user, UID and groups")
   void impersonated() throws IOException {
-    Transcript ran =
-        ranAs("\"token\":\"t\",\"as\":\"ann\",\"as-uid\":\"1-2\",\"as-groups\":[\"ops\"]");
-    assertEquals(0, ran.code(), ran::err);
+    CommandResult result =
+        runAs("\"token\":\"t\",\"as\":\"ann\",\"as-uid\":\"1-2\",\"as-groups\":[\"ops\"]");
+    assertEquals(0, result.code(), result::err);
     assertEquals(Set.of("ann"), Set.copyOf(cluster.headers("Impersonate-User")));
     assertEquals(Set.of("1-2"), Set.copyOf(cluster.headers("Impersonate-Uid")));
     assertEquals(Set.of("ops"), Set.copyOf(cluster.headers("Impersonate-Group")));
@@ -91,9 +91,9 @@ class CredentialsTest {
         case $KUBERNETES_EXEC_INFO in *'"kind":"ExecCredential"'*) ;; *) exit 3 ;; esac
         printf '{"apiVersion":"client.authentication.k8s.io/v1","status":{"token":"%s|%s|%s"}}' "$1" "$2" "$STAGE"
         """);
-    Transcript ran =
-        ranAs(exec(",\"args\":[\"a b\",\"$HOME\"],\"env\":[{\"name\":\"STAGE\",\"value\":\"x\"}]"));
-    assertEquals(0, ran.code(), ran::err);
+    CommandResult result =
+        runAs(exec(",\"args\":[\"a b\",\"$HOME\"],\"env\":[{\"name\":\"STAGE\",\"value\":\"x\"}]"));
+    assertEquals(0, result.code(), result::err);
     assertEquals(Set.of("Bearer a b|$HOME|x"), Set.copyOf(cluster.headers("Authorization")));
   }
 
@@ -102,16 +102,16 @@ class CredentialsTest {
   void noPlugin() throws IOException {
     String named = "Error: user \"u\": credential plugin \"./plugin\" ";
     String hint = ",\"installHint\":\"get it from\\nexample.org\\n\"";
-    Transcript missing = ranAs(exec(hint));
+    CommandResult missing = runAs(exec(hint));
     assertEquals(1, missing.code());
     assertEquals(named + "is not installed; get it from example.org\n", missing.err());
     script("exit 254");
-    assertEquals(named + "failed with exit code 254\n", ranAs(exec("")).err());
+    assertEquals(named + "failed with exit code 254\n", runAs(exec("")).err());
     script("echo please log in");
-    assertEquals(named + "did not return JSON\n", ranAs(exec("")).err());
+    assertEquals(named + "did not return JSON\n", runAs(exec("")).err());
     script("echo '{\"apiVersion\":\"client.authentication.k8s.io/v1\",\"status\":{}}'");
     assertEquals(
-        named + "returned neither a token nor a certificate and its key\n", ranAs(exec("")).err());
+        named + "returned neither a token nor a certificate and its key\n", runAs(exec("")).err());
     assertEquals(0, cluster.calls().size());
   }
 
@@ -127,10 +127,10 @@ class CredentialsTest {
         + "}";
   }
 
-  private Transcript ranAs(String user) throws IOException {
+  private CommandResult runAs(String user) throws IOException {
     String given = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
     Path file = Files.writeString(folder.resolve("config"), given.replace("\"token\":\"t\"", user));
-    return Transcript.of(
+    return CommandResult.of(
         Map.of("KUBECONFIG", file.toString(), "HOME", folder.toString()), "node", "status");
   }
 }

@@ -37,12 +37,12 @@ class DashboardTest {
 
   @AutoClose private Browser browser;
   @AutoClose private RunningDashboard dashboard;
-  @AutoClose private LiveCluster cluster;
+  @AutoClose private OperatorSandbox cluster;
 
   @BeforeAll
   void start() throws IOException {
     browser = new Browser();
-    cluster = new LiveCluster(options -> options.withNodes(1).withHollowNodes(5).withAudit());
+    cluster = new OperatorSandbox(options -> options.withNodes(1).withHollowNodes(5).withAudit());
     cluster.sandbox().images().addPackage("example/driver:1.0.0", FIXTURES.resolve("driver"));
     label("node-0", "gpu", "eu-west-1b");
     for (int i = 0; i < 5; i++) {

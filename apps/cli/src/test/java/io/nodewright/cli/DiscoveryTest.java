@@ -20,7 +20,7 @@ class DiscoveryTest {
   @Test
   @DisplayName("commands fail after one request if the cluster serves only the Skyhook API group")
   void legacyOnly() {
-    try (StandInCluster cluster = new StandInCluster(LEGACY)) {
+    try (FakeApiServer cluster = new FakeApiServer(LEGACY)) {
       for (List<String> words :
           List.of(
               List.of("node", "status"),
@@ -28,13 +28,13 @@ class DiscoveryTest {
               List.of("reset", "tune", "-y"),
               List.of("explain", "tune"),
               List.of("package", "logs", "p", "--nodewright", "tune"))) {
-        Transcript ran = cluster.run(words.toArray(String[]::new));
-        assertEquals(1, ran.code(), words::toString);
+        CommandResult result = cluster.run(words.toArray(String[]::new));
+        assertEquals(1, result.code(), words::toString);
         assertEquals(
             "Error: this cluster serves skyhook.nvidia.com but not nodewright.nvidia.com; upgrade"
                 + " the operator to a NodeWright-capable version to use this CLI\n",
-            ran.err());
-        assertEquals("", ran.out());
+            result.err());
+        assertEquals("", result.out());
       }
       assertTrue(cluster.calls().stream().allMatch("GET /apis"::equals), cluster.calls()::toString);
     }
@@ -43,29 +43,29 @@ class DiscoveryTest {
   @Test
   @DisplayName("commands fail if the cluster serves neither API group")
   void neither() {
-    try (StandInCluster cluster = new StandInCluster("apps")) {
-      Transcript ran = cluster.run("node", "status");
-      assertEquals(1, ran.code());
+    try (FakeApiServer cluster = new FakeApiServer("apps")) {
+      CommandResult result = cluster.run("node", "status");
+      assertEquals(1, result.code());
       assertEquals(
           "Error: this cluster does not serve nodewright.nvidia.com; is the NodeWright operator"
               + " installed?\n",
-          ran.err());
+          result.err());
     }
   }
 
   @Test
   @DisplayName("version skips the API group check and exits 0 without an operator")
   void versionWithoutOperator() {
-    try (StandInCluster cluster = new StandInCluster(LEGACY)) {
+    try (FakeApiServer cluster = new FakeApiServer(LEGACY)) {
       cluster.answers(DEPLOYMENTS.formatted("elsewhere"), "{\"items\":[]}");
-      Transcript ran = cluster.run("version", "-n", "elsewhere");
-      assertEquals(0, ran.code());
+      CommandResult result = cluster.run("version", "-n", "elsewhere");
+      assertEquals(0, result.code());
       assertTrue(
-          ran.out()
+          result.out()
               .endsWith(
                   "NodeWright operator:\tunknown (no operator deployment found in namespace"
                       + " \"elsewhere\")\n"),
-          ran::out);
+          result::out);
       assertFalse(cluster.calls().contains("GET /apis"));
     }
   }
@@ -73,7 +73,7 @@ class DiscoveryTest {
   @Test
   @DisplayName("--client-only, --version, help and completion send no requests")
   void noCalls() {
-    try (StandInCluster cluster = new StandInCluster(OURS)) {
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
       for (List<String> words :
           List.of(
               List.of("version", "--client-only"),
@@ -91,22 +91,22 @@ class DiscoveryTest {
   @Test
   @DisplayName("version fails with a one-line error if there is no kubeconfig")
   void noKubeconfig() {
-    Transcript ran = Transcript.of(Map.of("HOME", "/nonexistent"), "version");
-    assertEquals(1, ran.code());
+    CommandResult result = CommandResult.of(Map.of("HOME", "/nonexistent"), "version");
+    assertEquals(1, result.code());
     assertEquals(
         "Error: no kubeconfig found: set KUBECONFIG, pass --kubeconfig, or put one at"
             + " ~/.kube/config\n",
-        ran.err());
+        result.err());
   }
 
   @Test
   @DisplayName("the nodewright namespace is searched first, without any message")
   void inNodewright() {
-    try (StandInCluster cluster = new StandInCluster(OURS)) {
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
       cluster.operator("nodewright", "example/operator:v0.21.0@sha256:abc");
-      Transcript ran = cluster.run("version");
-      assertTrue(ran.out().endsWith("NodeWright operator:\tv0.21.0\n"), ran::out);
-      assertEquals("", ran.err());
+      CommandResult result = cluster.run("version");
+      assertTrue(result.out().endsWith("NodeWright operator:\tv0.21.0\n"), result::out);
+      assertEquals("", result.err());
       assertEquals(List.of(DEPLOYMENTS.formatted("nodewright")), cluster.calls());
     }
   }
@@ -114,15 +114,15 @@ class DiscoveryTest {
   @Test
   @DisplayName("an operator in the skyhook namespace is found after a 403 in nodewright, with a note")
   void inSkyhook() {
-    try (StandInCluster cluster = new StandInCluster(OURS)) {
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
       cluster.refuses(DEPLOYMENTS.formatted("nodewright"), 403, "forbidden");
       cluster.operator("skyhook", "example/operator:0.21.0");
-      Transcript ran = cluster.run("version");
-      assertTrue(ran.out().endsWith("NodeWright operator:\tv0.21.0\n"), ran::out);
+      CommandResult result = cluster.run("version");
+      assertTrue(result.out().endsWith("NodeWright operator:\tv0.21.0\n"), result::out);
       assertEquals(
           "Note: operator found in legacy namespace \"skyhook\"; new installs default to"
               + " \"nodewright\" (pass --namespace skyhook to hide this note)\n",
-          ran.err());
+          result.err());
       assertEquals("", cluster.run("version", "--namespace", "skyhook").err());
     }
   }
@@ -130,46 +130,46 @@ class DiscoveryTest {
   @Test
   @DisplayName("an operator in another namespace is found by a cluster-wide list, with a warning if there are several")
   void elsewhere() {
-    try (StandInCluster cluster = new StandInCluster(OURS)) {
-      nobodyIn(cluster, "nodewright", "skyhook");
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
+      noOperatorIn(cluster, "nodewright", "skyhook");
       cluster.answers(
           "GET /apis/apps/v1/deployments",
           "{\"items\":["
-              + StandInCluster.DEPLOYMENT.formatted("zeta", "x/o:v0.20.0")
+              + FakeApiServer.DEPLOYMENT.formatted("zeta", "x/o:v0.20.0")
               + ","
-              + StandInCluster.DEPLOYMENT.formatted("alpha", "x/o:v0.19.0")
+              + FakeApiServer.DEPLOYMENT.formatted("alpha", "x/o:v0.19.0")
               + ",{\"metadata\":{\"name\":\"foreign\",\"namespace\":\"aaa\"}}]}");
-      Transcript ran = cluster.run("version");
-      assertTrue(ran.out().endsWith("NodeWright operator:\tv0.19.0\n"), ran::out);
+      CommandResult result = cluster.run("version");
+      assertTrue(result.out().endsWith("NodeWright operator:\tv0.19.0\n"), result::out);
       assertEquals(
           "Warning: operators found in several namespaces (alpha, zeta); using \"alpha\"\n",
-          ran.err());
+          result.err());
     }
   }
 
   @Test
   @DisplayName("a forbidden cluster-wide list is skipped silently")
   void forbiddenElsewhere() {
-    try (StandInCluster cluster = new StandInCluster(OURS)) {
-      nobodyIn(cluster, "nodewright", "skyhook");
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
+      noOperatorIn(cluster, "nodewright", "skyhook");
       cluster.refuses("GET /apis/apps/v1/deployments", 403, "forbidden");
-      Transcript ran = cluster.run("version");
-      assertEquals("", ran.err());
+      CommandResult result = cluster.run("version");
+      assertEquals("", result.err());
       assertTrue(
-          ran.out().contains("no operator deployment found in namespace \"nodewright\""), ran::out);
+          result.out().contains("no operator deployment found in namespace \"nodewright\""), result::out);
     }
   }
 
   @Test
   @DisplayName("a user who cannot list Deployments sees the RBAC error instead of a missing operator")
-  void unseen() {
-    try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
+  void deploymentsForbidden() {
+    try (FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com")) {
       for (String place : List.of("namespaces/nodewright/", "namespaces/skyhook/", "")) {
         cluster.refuses("GET /apis/apps/v1/" + place + "deployments", 403, "you may not list them");
       }
-      Transcript ran = cluster.run("version");
-      assertEquals(0, ran.code());
-      assertTrue(ran.out().endsWith("operator:\tunknown (you may not list them)\n"), ran::out);
+      CommandResult result = cluster.run("version");
+      assertEquals(0, result.code());
+      assertTrue(result.out().endsWith("operator:\tunknown (you may not list them)\n"), result::out);
       assertFalse(cluster.run("explain", "tune").err().contains("no operator"));
     }
   }
@@ -177,35 +177,35 @@ class DiscoveryTest {
   @Test
   @DisplayName("the error for an invalid selector quotes it")
   void selector() {
-    try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
+    try (FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com")) {
       cluster.answers(
           "GET " + TUNE,
           nodeWright("v0.21.0")
               .replace("{}", "{\"packages\":{\"p\":{\"version\":\"1.0.0\",\"image\":\"e/p\"}}}"));
       cluster.refuses("GET /api/v1/nodes", 400, "unable to parse requirement");
-      Transcript ran =
+      CommandResult result =
           cluster.run("update-state", "tune", "p", "1.0.0", "apply", "complete", "-l", "a in (b");
-      assertEquals(1, ran.code());
+      assertEquals(1, result.code());
       assertTrue(
-          ran.err()
+          result.err()
               .endsWith("Error: invalid --selector \"a in (b\": unable to parse requirement\n"),
-          ran::err);
+          result::err);
     }
   }
 
   @Test
   @DisplayName("an outdated operator is an error, and an unknown version is a warning")
-  void gates() {
-    try (StandInCluster cluster = new StandInCluster(OURS)) {
+  void operatorVersionCheck() {
+    try (FakeApiServer cluster = new FakeApiServer(OURS)) {
       cluster.answers("GET " + TUNE, nodeWright("v0.7.9"));
-      Transcript old = cluster.run("pause", "tune", "-y");
+      CommandResult old = cluster.run("pause", "tune", "-y");
       assertEquals(1, old.code());
       assertEquals("Error: \"pause\" needs operator v0.8.0 or later, found v0.7.9\n", old.err());
 
       cluster.answers("GET " + TUNE, nodeWright(""));
       cluster.operator("nodewright", "x/o:latest");
       cluster.answers("PATCH " + TUNE, nodeWright(""));
-      Transcript unknown = cluster.run("pause", "tune", "-y");
+      CommandResult unknown = cluster.run("pause", "tune", "-y");
       assertEquals(0, unknown.code());
       assertTrue(
           unknown
@@ -218,31 +218,31 @@ class DiscoveryTest {
   @Test
   @DisplayName("a response that is not from an API server produces a one-line error")
   void noApiServer() {
-    try (StandInCluster cluster = new StandInCluster()) {
+    try (FakeApiServer cluster = new FakeApiServer()) {
       cluster.answers("GET /apis", "<html>Please log in</html>");
-      Transcript ran = cluster.run("node", "status");
-      assertEquals(1, ran.code());
+      CommandResult result = cluster.run("node", "status");
+      assertEquals(1, result.code());
       assertEquals(
           "Error: the response from %s is not JSON; is it an API server? (GET /apis)\n"
               .formatted(cluster.address()),
-          ran.err());
+          result.err());
     }
   }
 
   @Test
   @DisplayName("an unreachable cluster produces a one-line error and exit code 1")
   void unreachable() {
-    StandInCluster cluster = new StandInCluster(OURS);
+    FakeApiServer cluster = new FakeApiServer(OURS);
     Map<String, String> environment = cluster.environment();
     cluster.stop();
-    Transcript ran = Transcript.of(environment, "node", "status");
+    CommandResult result = CommandResult.of(environment, "node", "status");
     cluster.close();
-    assertEquals(1, ran.code());
-    assertTrue(ran.err().startsWith("Error: cannot reach the API server at "), ran::err);
-    assertEquals(1, ran.err().lines().count(), ran::err);
+    assertEquals(1, result.code());
+    assertTrue(result.err().startsWith("Error: cannot reach the API server at "), result::err);
+    assertEquals(1, result.err().lines().count(), result::err);
   }
 
-  private static void nobodyIn(StandInCluster cluster, String... namespaces) {
+  private static void noOperatorIn(FakeApiServer cluster, String... namespaces) {
     for (String namespace : namespaces) {
       cluster.answers(DEPLOYMENTS.formatted(namespace), "{\"items\":[]}");
     }

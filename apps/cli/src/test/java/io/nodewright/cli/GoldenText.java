@@ -22,15 +22,15 @@ final class GoldenText {
   private final StringBuilder text = new StringBuilder();
 
   /// Appends a command line and its result.
-  GoldenText add(Transcript ran, String... words) {
+  GoldenText add(CommandResult result, String... words) {
     text.append("$ kubectl nodewright");
     for (String word : words) {
       text.append(' ').append(word.matches("[-A-Za-z0-9_=:./,]+") ? word : "'" + word + "'");
     }
-    text.append('\n').append(ran.out());
-    text.append(ran.err().lines().map(line -> "2> " + line + "\n").collect(Collectors.joining()));
-    if (ran.code() != 0) {
-      text.append("exit ").append(ran.code()).append('\n');
+    text.append('\n').append(result.out());
+    text.append(result.err().lines().map(line -> "2> " + line + "\n").collect(Collectors.joining()));
+    if (result.code() != 0) {
+      text.append("exit ").append(result.code()).append('\n');
     }
     text.append('\n');
     return this;

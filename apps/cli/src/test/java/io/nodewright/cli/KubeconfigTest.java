@@ -38,7 +38,7 @@ class KubeconfigTest {
       - {name: u, user: {token: t}}
       """;
 
-  private final StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
+  private final FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
 
   @TempDir Path folder;
 
@@ -77,8 +77,8 @@ class KubeconfigTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("variants")
   void sendsTheToken(String name, String config, String flags, String token) throws IOException {
-    Transcript ran = run(config, flags);
-    assertEquals(0, ran.code(), ran::err);
+    CommandResult result = run(config, flags);
+    assertEquals(0, result.code(), result::err);
     assertEquals(Set.of("Bearer " + token), Set.copyOf(cluster.headers("Authorization")));
   }
 
@@ -107,7 +107,7 @@ class KubeconfigTest {
     cluster.answers(
         "GET /.well-known/openid-configuration",
         "{\"token_endpoint\":\"" + cluster.address() + "/token\"}");
-    Transcript rejected = run(config, "");
+    CommandResult rejected = run(config, "");
     assertTrue(rejected.err().endsWith("did not issue a new token; log in again\n"), rejected::err);
     String fresh = jwt(Instant.now().getEpochSecond() + 3600);
     cluster.answers("POST /token", "{\"id_token\":\"" + fresh + "\",\"refresh_token\":\"second\"}");
@@ -131,10 +131,10 @@ class KubeconfigTest {
         + ".x";
   }
 
-  private Transcript run(String config, String flags) throws IOException {
+  private CommandResult run(String config, String flags) throws IOException {
     Path file =
         Files.writeString(folder.resolve("config"), config.replace("SERVER", cluster.address()));
-    return Transcript.of(
+    return CommandResult.of(
         Map.of("KUBECONFIG", file.toString()),
         ("node status" + flags.replace("SERVER", cluster.address())).split(" ", -1));
   }

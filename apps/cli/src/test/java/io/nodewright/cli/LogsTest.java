@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.LogStream;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.LogPrinter;
 import io.nodewright.cli.cluster.PackagePods;
-import io.nodewright.cli.cluster.Target;
+import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -38,12 +38,12 @@ class LogsTest {
   private static final String JOBS = "GET /apis/batch/v1/namespaces/nodewright/jobs";
   private static final String[] LOGS = {"package", "logs", "grub", "--nodewright", "tune"};
 
-  private static final Duration BOUND = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TEST_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String RUNNING = "{\"running\":{}}";
   private static final String ENDED = "{\"terminated\":{\"exitCode\":0}}";
-  private static final String TURN = "{\"waiting\":{\"reason\":\"PodInitializing\"}}";
+  private static final String INITIALIZING = "{\"waiting\":{\"reason\":\"PodInitializing\"}}";
 
   private static final String BUSY =
       items("{\"metadata\":%s,\"status\":{}}".formatted(meta("job")));
@@ -53,12 +53,12 @@ class LogsTest {
               .formatted(meta("job")));
 
   /// Two attempts, listed newest first to test sorting.
-  private static final String TWO =
+  private static final String TWO_ATTEMPTS =
       items(
           pod("try-b", "2026-01-01T00:05:00Z", "Running", ENDED, RUNNING),
           pod("try-a", "2026-01-01T00:00:00Z", "Failed", ENDED, ENDED));
 
-  private final StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
+  private final FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
 
   LogsTest() {
     cluster.operator("nodewright", "x/o:v0.21.0");
@@ -76,9 +76,9 @@ class LogsTest {
   @Test
   @DisplayName("logs are printed by attempt start time and container order, each with a header")
   void inOrder() {
-    cluster.answers(PODS, TWO);
-    Transcript ran = cluster.run(LOGS);
-    assertEquals(0, ran.code(), ran::err);
+    cluster.answers(PODS, TWO_ATTEMPTS);
+    CommandResult result = cluster.run(LOGS);
+    assertEquals(0, result.code(), result::err);
     assertEquals(
         """
         ==> gpu2/try-a [grub-apply] <==
@@ -91,7 +91,7 @@ class LogsTest {
         ==> gpu2/try-b [grub-applycheck] <==
         passed
         """,
-        ran.out());
+        result.out());
     assertEquals(
         "==> gpu2/try-a [grub-apply] <==",
         run("--failed", "first").out().lines().findFirst().orElse(""));
@@ -101,11 +101,11 @@ class LogsTest {
   @Test
   @DisplayName("--tail applies to each container, and --node and --stage filter on the server")
   void tail() {
-    cluster.answers(PODS, TWO);
+    cluster.answers(PODS, TWO_ATTEMPTS);
     cluster.answers(log("try-a") + "?container=grub-apply&tailLines=1", "a2\n");
-    Transcript ran = run("--tail", "1", "--node", "gpu2", "--stage", "apply");
-    assertEquals(0, ran.code(), ran::err);
-    assertTrue(ran.out().startsWith("==> gpu2/try-a [grub-apply] <==\na2\n==>"), ran::out);
+    CommandResult result = run("--tail", "1", "--node", "gpu2", "--stage", "apply");
+    assertEquals(0, result.code(), result::err);
+    assertTrue(result.out().startsWith("==> gpu2/try-a [grub-apply] <==\na2\n==>"), result::out);
     assertEquals(
         4, cluster.queries().stream().filter(query -> query.contains("tailLines=1")).count());
     assertTrue(
@@ -120,15 +120,15 @@ class LogsTest {
   @Test
   @DisplayName("-f continues with the next container and attempt, and ends when the Job does")
   void follow() {
-    cluster.answersInTurn(
+    cluster.answersInSequence(
         PODS,
-        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)), // existence check
-        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)),
+        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)), // existence check
+        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)),
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", ENDED, RUNNING)),
-        TWO);
-    cluster.answersInTurn(JOBS, BUSY, BUSY, BUSY, DONE);
-    Transcript ran = run("-f");
-    assertEquals(0, ran.code(), ran::err);
+        TWO_ATTEMPTS);
+    cluster.answersInSequence(JOBS, BUSY, BUSY, BUSY, DONE);
+    CommandResult result = run("-f");
+    assertEquals(0, result.code(), result::err);
     assertEquals(
         List.of(
             "[gpu2/grub-apply] a1",
@@ -136,8 +136,8 @@ class LogsTest {
             "[gpu2/grub-apply] b1",
             "[gpu2/grub-applycheck] not yet",
             "[gpu2/grub-applycheck] passed"),
-        ran.out().lines().sorted().toList());
-    List<String> lines = ran.out().lines().toList();
+        result.out().lines().sorted().toList());
+    List<String> lines = result.out().lines().toList();
     assertTrue(
         lines.indexOf("[gpu2/grub-apply] a2") < lines.indexOf("[gpu2/grub-applycheck] not yet"));
     assertTrue(
@@ -147,49 +147,49 @@ class LogsTest {
   @Test
   @DisplayName("-f shows the new log of a restarted container")
   void restartInPlace() {
-    String once = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN);
+    String once = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING);
     String again =
         once.replace("\"name\":\"grub-apply\",", "\"name\":\"grub-apply\",\"restartCount\":1,");
-    cluster.answersInTurn(PODS, items(once), items(once), items(again));
-    cluster.answersInTurn(JOBS, BUSY, BUSY, BUSY, DONE);
-    cluster.answersInTurn(
+    cluster.answersInSequence(PODS, items(once), items(once), items(again));
+    cluster.answersInSequence(JOBS, BUSY, BUSY, BUSY, DONE);
+    cluster.answersInSequence(
         log("try-a") + "?container=grub-apply&follow=true", "first\n", "second\n");
-    Transcript ran = run("-f");
-    assertEquals(0, ran.code(), ran::err);
+    CommandResult result = run("-f");
+    assertEquals(0, result.code(), result::err);
     assertEquals(
-        List.of("[gpu2/grub-apply] first", "[gpu2/grub-apply] second"), ran.out().lines().toList());
+        List.of("[gpu2/grub-apply] first", "[gpu2/grub-apply] second"), result.out().lines().toList());
   }
 
   @Test
   @DisplayName("-f waits beyond the request timeout for a step's first line")
-  void quiet() {
-    cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)));
+  void followWaitsForFirstLine() {
+    cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)));
     cluster.answers(JOBS, DONE);
     cluster.answersAfter(
-        BOUND.multipliedBy(4), log("try-a") + "?container=grub-apply&follow=true", "late\n");
-    Transcript ran = followed();
-    assertEquals("", ran.err());
-    assertEquals("[gpu2/grub-apply] late\n", ran.out());
+        REQUEST_TIMEOUT.multipliedBy(4), log("try-a") + "?container=grub-apply&follow=true", "late\n");
+    CommandResult result = followed();
+    assertEquals("", result.err());
+    assertEquals("[gpu2/grub-apply] late\n", result.out());
   }
 
   @Test
   @DisplayName("-f closes an idle log when its pod is deleted or listing pods fails")
-  void gone() {
-    String pod = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN);
-    cluster.answersInTurn(PODS, items(pod), items());
+  void followEndsWhenPodIsDeleted() {
+    String pod = pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING);
+    cluster.answersInSequence(PODS, items(pod), items());
     cluster.answers(JOBS, DONE);
     cluster.answersAfter(
         Duration.ofMinutes(2), log("try-a") + "?container=grub-apply&follow=true", "never\n");
-    assertTimeoutPreemptively(PATIENCE, () -> assertEquals(new Transcript(0, "", ""), followed()));
+    assertTimeoutPreemptively(TEST_TIMEOUT, () -> assertEquals(new CommandResult(0, "", ""), followed()));
 
-    cluster.answersInTurn(PODS, items(pod), "{");
-    assertTimeoutPreemptively(PATIENCE, () -> assertThrows(RuntimeException.class, this::followed));
+    cluster.answersInSequence(PODS, items(pod), "{");
+    assertTimeoutPreemptively(TEST_TIMEOUT, () -> assertThrows(RuntimeException.class, this::followed));
   }
 
   @Test
   @DisplayName("-f ends when stdout is closed, as by `| head -1`")
-  void unheard() {
-    cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, TURN)));
+  void followEndsWhenStdoutCloses() {
+    cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)));
     cluster.answers(JOBS, BUSY);
     OutputStream closed =
         new OutputStream() {
@@ -198,14 +198,14 @@ class LogsTest {
             throw new IOException("Broken pipe");
           }
         };
-    assertTimeoutPreemptively(PATIENCE, () -> follow(closed, new ByteArrayOutputStream()));
+    assertTimeoutPreemptively(TEST_TIMEOUT, () -> follow(closed, new ByteArrayOutputStream()));
   }
 
-  private Transcript followed() {
+  private CommandResult followed() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     follow(out, err);
-    return new Transcript(
+    return new CommandResult(
         0, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
@@ -216,17 +216,17 @@ class LogsTest {
             new PrintStream(out, false, StandardCharsets.UTF_8),
             new PrintStream(err, false, StandardCharsets.UTF_8),
             new BufferedReader(new StringReader("")));
-    try (ApiServer api =
-        ApiServer.connect(
-            new Target(Map.of(), List.of()),
+    try (ApiClient api =
+        ApiClient.connect(
+            new KubeconfigOverrides(Map.of(), List.of()),
             "test",
-            BOUND,
+            REQUEST_TIMEOUT,
             cluster.environment(),
             console::detail)) {
-      new LogStream(api, console, -1)
+      new LogPrinter(api, console, -1)
           .follow(
               new PackagePods(api, "nodewright", false),
-              new PackagePods.Wanted("tune", "grub", "", "", PackagePods.Attempts.ALL));
+              new PackagePods.Query("tune", "grub", "", "", PackagePods.AttemptFilter.ALL));
     }
     console.flush();
   }
@@ -242,10 +242,10 @@ class LogsTest {
                 "2026-01-01T00:00:00Z",
                 "Pending",
                 "{\"waiting\":{\"reason\":\"ImagePullBackOff\"}}",
-                TURN)));
-    Transcript ran = cluster.run(LOGS);
-    assertEquals("", ran.out());
-    assertEquals("gpu2/try-a [grub-apply] has not started: ImagePullBackOff\n", ran.err());
+                INITIALIZING)));
+    CommandResult result = cluster.run(LOGS);
+    assertEquals("", result.out());
+    assertEquals("gpu2/try-a [grub-apply] has not started: ImagePullBackOff\n", result.err());
   }
 
   static Stream<Arguments> copies() {
@@ -254,7 +254,7 @@ class LogsTest {
             "its image cannot be pulled",
             "{\"waiting\":{\"reason\":\"ImagePullBackOff\"}}",
             "has not started: ImagePullBackOff"),
-        arguments("it is starting", TURN, "has not started: PodInitializing"),
+        arguments("it is starting", INITIALIZING, "has not started: PodInitializing"),
         arguments(
             "it has failed",
             "{\"terminated\":{\"exitCode\":3,\"reason\":\"Error\"}}",
@@ -264,31 +264,31 @@ class LogsTest {
   @ParameterizedTest(name = "the init container that copies the package is reported without -v: {0}")
   @MethodSource("copies")
   @DisplayName("a pending or failed init container that copies the package is reported without -v")
-  void copy(String rule, String state, String told) {
-    String pod = pod("try-a", "2026-01-01T00:00:00Z", "Pending", TURN, TURN);
+  void copy(String rule, String state, String message) {
+    String pod = pod("try-a", "2026-01-01T00:00:00Z", "Pending", INITIALIZING, INITIALIZING);
     cluster.answers(PODS, items(pod.replaceFirst(Pattern.quote(ENDED), state)));
-    Transcript ran = cluster.run(LOGS);
-    assertEquals(0, ran.code());
-    assertEquals("", ran.out());
-    assertEquals("gpu2/try-a [grub-init] " + told + "\n", ran.err());
+    CommandResult result = cluster.run(LOGS);
+    assertEquals(0, result.code());
+    assertEquals("", result.out());
+    assertEquals("gpu2/try-a [grub-init] " + message + "\n", result.err());
   }
 
   @Test
   @DisplayName("logs fails if there are no pods or if the output format is JSON")
-  void none() {
+  void noPods() {
     cluster.answers(PODS, items());
-    Transcript ran = cluster.run(LOGS);
-    assertEquals(1, ran.code());
+    CommandResult result = cluster.run(LOGS);
+    assertEquals(1, result.code());
     assertEquals(
         "Error: no pods found for package \"grub\" of nodewright \"tune\"; finished Jobs are kept"
             + " only for a while, and logs on the host are under <agentLogRoot>/tune on the node\n",
-        ran.err());
-    Transcript json = run("-o", "json");
+        result.err());
+    CommandResult json = run("-o", "json");
     assertEquals(1, json.code());
     assertTrue(json.err().startsWith("Error: invalid output format \"json\": "), json::err);
   }
 
-  private Transcript run(String... more) {
+  private CommandResult run(String... more) {
     return cluster.run(Stream.concat(Stream.of(LOGS), Stream.of(more)).toArray(String[]::new));
   }
 

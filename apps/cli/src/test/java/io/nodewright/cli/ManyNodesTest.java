@@ -24,7 +24,7 @@ class ManyNodesTest {
   @Test
   @DisplayName("2,000 nodes are listed in pages of 500, and NodeWrights are listed once")
   void paged() {
-    try (StandInCluster cluster = new StandInCluster("nodewright.nvidia.com")) {
+    try (FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com")) {
       List<String> nodes = new ArrayList<>();
       for (int number = 0; number < NODES; number++) {
         nodes.add(NODE.replace("\n", "").formatted(number));
@@ -32,12 +32,12 @@ class ManyNodesTest {
       cluster.pages(LIST, nodes);
       cluster.answers(NODEWRIGHTS, "{\"items\":[]}");
 
-      Transcript ran = cluster.run("node", "status");
+      CommandResult result = cluster.run("node", "status");
 
-      assertEquals(0, ran.code(), ran::err);
-      assertEquals(NODES + 1, ran.out().lines().count());
+      assertEquals(0, result.code(), result::err);
+      assertEquals(NODES + 1, result.out().lines().count());
       assertTrue(
-          ran.out().endsWith("node-1999  tune        complete  1/1       false     false\n"));
+          result.out().endsWith("node-1999  tune        complete  1/1       false     false\n"));
       assertEquals(4, cluster.calls().stream().filter(LIST::equals).count());
       assertEquals(1, cluster.calls().stream().filter(NODEWRIGHTS::equals).count());
       assertEquals(6, cluster.calls().size(), cluster.calls()::toString);

@@ -34,7 +34,7 @@ class MigrateFilesTest {
   @ValueSource(strings = {"authored.yaml", "exported.yaml", "exported.json"})
   void converts(String name) throws IOException {
     for (String input : List.of(name, "converted-" + name)) {
-      Transcript result = migrate(FIXTURES.resolve(input));
+      CommandResult result = migrate(FIXTURES.resolve(input));
       assertEquals(fixture("converted-" + name), result.out(), result.err());
     }
   }
@@ -95,7 +95,7 @@ class MigrateFilesTest {
     Path valid = Files.writeString(folder.resolve("a.yaml"), HEADER);
     Files.writeString(folder.resolve("b.yaml"), HEADER + line + "\n");
 
-    Transcript result = migrate(folder, "--in-place");
+    CommandResult result = migrate(folder, "--in-place");
 
     assertEquals(1, result.code());
     assertTrue(result.err().contains("b.yaml:3: " + message), result.err());
@@ -117,8 +117,8 @@ class MigrateFilesTest {
     return Files.readString(FIXTURES.resolve(name));
   }
 
-  private static Transcript migrate(Path path, String... flags) {
-    return Transcript.of(
+  private static CommandResult migrate(Path path, String... flags) {
+    return CommandResult.of(
         Map.of(),
         Stream.concat(Stream.of("migrate", "-f", path.toString()), Stream.of(flags))
             .toArray(String[]::new));

@@ -69,7 +69,7 @@ class MigrationTest {
   @Order(1)
   @DisplayName("before the upgrade, --check lists the blockers")
   void precheck() {
-    Transcript check = cluster.plugin("migrate", "--check");
+    CommandResult check = cluster.plugin("migrate", "--check");
     assertContains(
         check.out() + check.err(),
         "NotMirrored",

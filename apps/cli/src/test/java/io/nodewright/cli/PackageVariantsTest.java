@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.oci.layer.TarReader;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -38,12 +38,12 @@ class PackageVariantsTest {
     write("demo/profiles/a", "x", 0664);
     Files.setAttribute(folder.resolve("demo/profiles"), "unix:mode", 0700);
 
-    Transcript built = succeed("build @demo --base this-computer --layout @image");
+    CommandResult built = succeed("build @demo --base this-computer --layout @image");
 
     assertTrue(built.out().startsWith("my_demo:1.0.0-b5 "), built::out);
     assertEquals("Note: including profiles\n", built.err());
     Map<String, Integer> modes = new TreeMap<>();
-    Path layer = new ImageLayout(folder.resolve("image")).layerFiles(Architecture.here()).getLast();
+    Path layer = new ImageLayout(folder.resolve("image")).layerFiles(Architecture.current()).getLast();
     TarReader.eachInLayer(layer, (entry, _) -> modes.put(entry.path(), entry.header().getMode()));
     assertEquals(0600, modes.get("skyhook-package/root_dir/etc/secret"));
     assertEquals(0700, modes.get("skyhook-package/profiles"));
@@ -78,7 +78,7 @@ class PackageVariantsTest {
         "base:1",
         "s390x",
         new ImageConfig(List.of(), "0:0", Map.of()),
-        List.of(Packing.pack("base", folder.resolve("root"), _ -> true, folder.resolve("layer"))));
+        List.of(LayerPacker.pack("base", folder.resolve("root"), _ -> true, folder.resolve("layer"))));
 
     succeed("build @demo --base @base --platform linux/s390x --layout @image");
 
@@ -138,12 +138,12 @@ class PackageVariantsTest {
         """,
         0755);
 
-    Transcript ran =
+    CommandResult result =
         succeed(
             "run @demo --stage apply --seed @seed --config key=x --env LC_ALL=C"
                 + " --env LD_LIBRARY_PATH=/a --env JAVA_TOOL_OPTIONS=-XX:+UseG1GC --env JAVA_HOME=/b");
 
-    assertTrue(ran.out().contains("rich.crt"), ran::out);
+    assertTrue(result.out().contains("rich.crt"), result::out);
     assertEquals("precious", Files.readString(mine));
   }
 
@@ -177,22 +177,22 @@ class PackageVariantsTest {
     return Files.setAttribute(Files.writeString(file, text), "unix:mode", mode);
   }
 
-  private Transcript succeed(String line) {
-    Transcript ran = run(line);
-    assertEquals(0, ran.code(), ran::toString);
-    return ran;
+  private CommandResult succeed(String line) {
+    CommandResult result = run(line);
+    assertEquals(0, result.code(), result::toString);
+    return result;
   }
 
-  private Transcript fail(String line, String message) {
-    Transcript ran = run(line);
-    assertEquals(1, ran.code(), ran::toString);
-    assertTrue(ran.toString().contains(message), ran::toString);
-    return ran;
+  private CommandResult fail(String line, String message) {
+    CommandResult result = run(line);
+    assertEquals(1, result.code(), result::toString);
+    assertTrue(result.toString().contains(message), result::toString);
+    return result;
   }
 
   /// Runs a `package` command. `@` in the line expands to the test's directory.
-  private Transcript run(String line) {
-    return Transcript.of(
+  private CommandResult run(String line) {
+    return CommandResult.of(
         Map.of(),
         Stream.of(("package " + line).split(" ", -1))
             .map(word -> word.replace("@", folder + "/"))

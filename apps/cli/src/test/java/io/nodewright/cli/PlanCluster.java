@@ -115,22 +115,22 @@ final class PlanCluster implements AutoCloseable {
         .waitUntilReady(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  Transcript run(String... words) {
-    Transcript ran =
-        Transcript.of(
+  CommandResult run(String... words) {
+    CommandResult result =
+        CommandResult.of(
             Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()),
             words);
-    return new Transcript(ran.code(), ran.out(), ran.err().replace(folder + "/", ""));
+    return new CommandResult(result.code(), result.out(), result.err().replace(folder + "/", ""));
   }
 
-  Transcript plan(String manifests, String... flags) throws IOException {
+  CommandResult plan(String manifests, String... flags) throws IOException {
     Path file = Files.writeString(folder.resolve("input.yaml"), manifests);
     return run(
         Stream.concat(Stream.of("plan", "-f", file.toString()), Stream.of(flags))
             .toArray(String[]::new));
   }
 
-  static Plan parse(Transcript json) {
+  static Plan parse(CommandResult json) {
     assertEquals(0, json.code(), json.err());
     return JsonMapper.shared().readValue(json.out(), Plan.class);
   }

@@ -161,19 +161,19 @@ class PlanReportTest {
   @Test
   void reportsEveryRejectedObject() throws IOException {
     cluster.rollOut("stored", nodeWright("stored", "9", PLAIN));
-    Transcript ran =
+    CommandResult result =
         cluster.plan(
             nodeWright("stored", "1", PLAIN, "serail: true")
                 + nodeWright("schema", "1", PLAIN, "interruptionBudget: {percent: 101}")
                 + nodeWright("webhook", "1", PLAIN, "deploymentPolicy: missing"));
 
-    assertEquals(1, ran.code());
+    assertEquals(1, result.code());
     assertLinesMatch(
         List.of(
             "Error: input.yaml:2: strict decoding error: unknown field \"spec.serail\"",
             "Error: input.yaml:10: .*spec.interruptionBudget.percent.* 100.*",
             "Error: input.yaml:18: admission webhook .*\"missing\" not found.*"),
-        ran.err().lines().toList());
+        result.err().lines().toList());
   }
 
   @Test
@@ -217,8 +217,8 @@ class PlanReportTest {
             .toArray(String[]::new));
   }
 
-  private static Set<String> reasons(List<Plan.Hold> holds) {
-    return holds.stream().map(Plan.Hold::reason).collect(Collectors.toSet());
+  private static Set<String> reasons(List<Plan.WaitCause> holds) {
+    return holds.stream().map(Plan.WaitCause::reason).collect(Collectors.toSet());
   }
 
   private void enforce(String level) {

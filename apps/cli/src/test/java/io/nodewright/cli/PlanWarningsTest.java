@@ -25,7 +25,7 @@ class PlanWarningsTest {
   private static final String REBOOT =
       "nodeSelectors: {matchLabels: {pool: main}}, interruptionBudget: {count: 2}, packages: {grub: {version: 1.0.0, image: grub, interrupt: {type: reboot}}}";
 
-  @AutoClose private final StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
+  @AutoClose private final FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
   private final List<String> input = new ArrayList<>();
 
   @TempDir Path folder;
@@ -145,7 +145,7 @@ class PlanWarningsTest {
     return PlanCluster.parse(run("json"));
   }
 
-  private Transcript run(String format) throws IOException {
+  private CommandResult run(String format) throws IOException {
     Path file =
         Files.writeString(folder.resolve("input.yaml"), "---\n" + String.join("\n---\n", input));
     return cluster.run("plan", "-f", file.toString(), "-o", format);

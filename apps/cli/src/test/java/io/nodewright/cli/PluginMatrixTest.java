@@ -59,12 +59,12 @@ class PluginMatrixTest {
                         "packagePolicy.enabled=true",
                         "packagePolicy.deny[0].registries[0]=denied.example"))
                 .startOperator()) {
-      Transcript plan = plan(sandbox, folder, NODEWRIGHT);
+      CommandResult plan = plan(sandbox, folder, NODEWRIGHT);
       assertEquals(
           2,
           JsonMapper.shared().readTree(plan.out()).at("/summary/reboots").asInt(0),
           plan::toString);
-      Transcript denied = plan(sandbox, folder, NODEWRIGHT.replace("example/", "denied.example/"));
+      CommandResult denied = plan(sandbox, folder, NODEWRIGHT.replace("example/", "denied.example/"));
       assertTrue(denied.err().contains("ValidatingAdmissionPolicy"), denied::toString);
 
       sandbox.apply(NODEWRIGHT);
@@ -104,9 +104,9 @@ class PluginMatrixTest {
     }
   }
 
-  private static Transcript plan(Sandbox sandbox, Path folder, String manifest) throws IOException {
+  private static CommandResult plan(Sandbox sandbox, Path folder, String manifest) throws IOException {
     Path file = Files.writeString(folder.resolve("manifest.yaml"), manifest);
-    return Transcript.of(
+    return CommandResult.of(
         Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()),
         "plan",
         "-f",

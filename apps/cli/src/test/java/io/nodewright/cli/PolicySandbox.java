@@ -129,8 +129,8 @@ abstract class PolicySandbox {
   }
 
   String plugin(String command) {
-    Transcript result =
-        Transcript.of(
+    CommandResult result =
+        CommandResult.of(
             Map.of("KUBECONFIG", sandbox.kubeconfig().toString()), command.split(" ", -1));
     return result.out() + result.err();
   }

@@ -1,7 +1,7 @@
 package io.nodewright.cli;
 
-import static io.nodewright.cli.RealCluster.STATE;
-import static io.nodewright.cli.RealCluster.TUNE;
+import static io.nodewright.cli.ApiServerFixture.STATE;
+import static io.nodewright.cli.ApiServerFixture.TUNE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Checks what each kind of reset removes and keeps, against a real API server.
 @Tag("sandbox")
-@ExtendWith(RealCluster.Shared.class)
+@ExtendWith(ApiServerFixture.Shared.class)
 class ResetOnServerTest {
 
   private static final String UNINSTALLING =
@@ -33,9 +33,9 @@ class ResetOnServerTest {
       {"grub|1.4.0":{"name":"grub","version":"1.4.0","image":"example/grub",\
       "stage":"uninstall-interrupt","state":"in_progress"}}""";
 
-  private final RealCluster cluster;
+  private final ApiServerFixture cluster;
 
-  ResetOnServerTest(RealCluster cluster) {
+  ResetOnServerTest(ApiServerFixture cluster) {
     this.cluster = cluster;
   }
 
@@ -62,10 +62,10 @@ class ResetOnServerTest {
             Map.entry("nodeState_other", "{}"),
             Map.entry("autoTaint_x", "true")));
 
-    Transcript ran = cluster.run("reset", TUNE, "--confirm");
+    CommandResult result = cluster.run("reset", TUNE, "--confirm");
 
-    assertEquals(0, ran.code(), ran::err);
-    assertEquals("node \"gpu1\": reset (cordon kept)\n1 of 1 nodes updated\n", ran.out());
+    assertEquals(0, result.code(), result::err);
+    assertEquals("node \"gpu1\": reset (cordon kept)\n1 of 1 nodes updated\n", result.out());
     assertEquals(
         Set.of(
             Keys.cordon(TUNE),
@@ -82,7 +82,7 @@ class ResetOnServerTest {
   @Test
   @DisplayName(
       "reset removes the cordon annotation if the NodeWright is deleted or no longer selects the node")
-  void cordonOfTheDeselected() {
+  void cordonOfDeselectedNode() {
     cluster.node(
         "off",
         Map.of(),
@@ -93,14 +93,14 @@ class ResetOnServerTest {
             "true",
             "scaleDownGuards",
             "karpenter.sh/do-not-disrupt"));
-    Transcript ran = cluster.run("reset", TUNE, "-y");
+    CommandResult result = cluster.run("reset", TUNE, "-y");
     assertEquals("", cluster.annotation("off", "cordon_" + TUNE));
     assertEquals("", cluster.annotation("off", "scaleDownGuards"));
     assertTrue(
-        ran.err()
+        result.err()
             .contains(
                 "Note: node \"off\" stays cordoned; run kubectl uncordon once nothing else holds it"),
-        ran::err);
+        result::err);
 
     cluster.node("ghost1", Map.of("cordon_ghost", "true"));
     assertEquals(0, cluster.run("reset", "ghost", "-y").code());
@@ -130,9 +130,9 @@ class ResetOnServerTest {
             .withUnschedulable(true)
             .endSpec());
 
-    Transcript ran = cluster.run("reset", "ghost", "-y");
+    CommandResult result = cluster.run("reset", "ghost", "-y");
 
-    assertEquals(0, ran.code(), ran::err);
+    assertEquals(0, result.code(), result::err);
     assertTrue(cluster.read("shared").getSpec().getUnschedulable());
     assertEquals(new CordonRelease.Uncordon(), release("shared"));
     assertEquals(new CordonRelease.Leave(List.of("field manager repair")), release("claimed"));
@@ -155,7 +155,7 @@ class ResetOnServerTest {
     assertEquals(3, batch());
     assertEquals(7, offset());
 
-    Transcript policy = cluster.run("dp", "reset", TUNE, "-y");
+    CommandResult policy = cluster.run("dp", "reset", TUNE, "-y");
     assertEquals(0, policy.code(), policy::err);
     assertEquals(1, batch());
     assertEquals(7, offset());
@@ -180,15 +180,15 @@ class ResetOnServerTest {
         Map.of(
             "nodeState_" + TUNE, STATE.replace("1.4.0", "1.3.0").replaceAll(",\"sysctl.*", "}")));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
-    Transcript ran = cluster.run("reset", TUNE, "--package", "grub:1.3.0", "-y");
+    CommandResult result = cluster.run("reset", TUNE, "--package", "grub:1.3.0", "-y");
     assertEquals(
         """
         node "gpu1": entry grub|1.3.0 removed
         node "gpu2": has grub 1.4.0; skipped
         1 of 1 nodes updated
         """,
-        ran.out(),
-        ran::err);
+        result.out(),
+        result::err);
     assertFalse(
         cluster.read("gpu1").getMetadata().getAnnotations() != null
             && cluster
@@ -198,7 +198,7 @@ class ResetOnServerTest {
                 .containsKey(Keys.nodeState(TUNE)));
     assertEquals(STATE, cluster.annotation("gpu2", "nodeState_" + TUNE));
     assertEquals(3, batch());
-    Transcript wrong = cluster.run("reset", TUNE, "--package", "grub:", "-y");
+    CommandResult wrong = cluster.run("reset", TUNE, "--package", "grub:", "-y");
     assertEquals(1, wrong.code());
     assertEquals(
         "Error: invalid --package \"grub:\": expected <name> or <name>:<version>\n", wrong.err());
@@ -214,7 +214,7 @@ class ResetOnServerTest {
 
   @Test
   @DisplayName("an uninstall in progress is aborted only with --abandon-uninstall")
-  void guard() {
+  void uninstallInProgress() {
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE));
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, UNINSTALLING));
     int before = cluster.writes().size();
@@ -228,11 +228,11 @@ class ResetOnServerTest {
             List.of("reset", TUNE, "--package", "grub", "--confirm"),
             List.of("node", "reset", "gpu.*", "--nodewright", TUNE, "--confirm"),
             List.of("package", "rerun", "grub", "--nodewright", TUNE, "--node", "gpu.*", "-y"))) {
-      Transcript ran = cluster.run(words.toArray(String[]::new));
-      assertEquals(1, ran.code(), words::toString);
-      assertEquals(refused, ran.err());
+      CommandResult result = cluster.run(words.toArray(String[]::new));
+      assertEquals(1, result.code(), words::toString);
+      assertEquals(refused, result.err());
     }
-    Transcript stage =
+    CommandResult stage =
         cluster.run(
             "package",
             "rerun",
@@ -251,7 +251,7 @@ class ResetOnServerTest {
         stage.err());
     assertEquals(before, cluster.writes().size());
 
-    Transcript abandoned =
+    CommandResult abandoned =
         cluster.run(
             "package",
             "rerun",

@@ -18,7 +18,7 @@ class ResetTest {
       "nodewright.nvidia.com/nodeState_tune":"{\\"grub|1.4.0\\":{\\"name\\":\\"grub\\",\\"version\\":\\"1.4.0\\",\\"image\\":\\"x/grub\\",\\"stage\\":\\"config\\",\\"state\\":\\"complete\\"}}"}}}
       """;
 
-  private final StandInCluster cluster = new StandInCluster("nodewright.nvidia.com");
+  private final FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com");
 
   ResetTest() {
     cluster.answers("GET /api/v1/nodes", "{\"metadata\":{},\"items\":[" + NODE + "]}");
@@ -42,9 +42,9 @@ class ResetTest {
         "status":{"nodeOrderOffset":4}}
         """);
     cluster.refuses("PATCH " + TUNE + "/status", 403, "you may not");
-    Transcript ran = cluster.run("reset", "tune", "-y", "-o", "json");
-    assertEquals(1, ran.code());
-    assertTrue(ran.err().endsWith("Error: you may not\n"), ran::err);
+    CommandResult result = cluster.run("reset", "tune", "-y", "-o", "json");
+    assertEquals(1, result.code());
+    assertTrue(result.err().endsWith("Error: you may not\n"), result::err);
     assertEquals(
         """
         {
@@ -59,7 +59,7 @@ class ResetTest {
           "batchReset": false
         }
         """,
-        ran.out());
+        result.out());
   }
 
   @Test
@@ -76,29 +76,29 @@ class ResetTest {
         """);
     cluster.refuses("PATCH /api/v1/nodes/gpu1", 403, "you may not");
     cluster.answers("PATCH /api/v1/nodes/gpu2", other);
-    Transcript ran = cluster.run("reset", "tune", "-y");
-    assertEquals(1, ran.code());
-    assertEquals("node \"gpu2\": reset\n1 of 2 nodes updated\n", ran.out());
-    assertTrue(ran.err().contains("Error: node \"gpu1\": you may not\n"), ran::err);
+    CommandResult result = cluster.run("reset", "tune", "-y");
+    assertEquals(1, result.code());
+    assertEquals("node \"gpu2\": reset\n1 of 2 nodes updated\n", result.out());
+    assertTrue(result.err().contains("Error: node \"gpu1\": you may not\n"), result::err);
     assertTrue(
-        ran.err().endsWith("batch state not reset, because some nodes could not be reset\n"),
-        ran::err);
+        result.err().endsWith("batch state not reset, because some nodes could not be reset\n"),
+        result::err);
   }
 
   @Test
   @DisplayName("reset --package continues with a warning if the NodeWright cannot be read")
   void unreadable() {
     cluster.refuses("GET " + TUNE, 403, "you may not");
-    Transcript ran = cluster.run("reset", "tune", "--package", "grub", "-y");
-    assertEquals(0, ran.code(), ran::err);
+    CommandResult result = cluster.run("reset", "tune", "--package", "grub", "-y");
+    assertEquals(0, result.code(), result::err);
     assertTrue(
-        ran.err()
+        result.err()
             .contains("Warning: operator version unknown; reset --package needs v0.7.5 or later\n"),
-        ran::err);
+        result::err);
     assertTrue(cluster.calls().contains("PATCH /api/v1/nodes/gpu1"));
 
     cluster.operator("nodewright", "x/o:v0.7.0");
-    Transcript old = cluster.run("reset", "tune", "--package", "grub", "-y");
+    CommandResult old = cluster.run("reset", "tune", "--package", "grub", "-y");
     assertEquals(1, old.code());
     assertEquals(
         "Error: \"reset --package\" needs operator v0.7.5 or later, found v0.7.0\n", old.err());

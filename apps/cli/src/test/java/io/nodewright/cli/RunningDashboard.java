@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// `kubectl nodewright dashboard` as a process, started by the archive's launcher.
-record RunningDashboard(Program.Running process, String url) implements AutoCloseable {
+record RunningDashboard(InstalledPlugin.PluginProcess process, String url) implements AutoCloseable {
 
   static RunningDashboard start(Sandbox sandbox, String... flags) throws IOException {
     Path home = Files.createTempDirectory(sandbox.folder(), "plugin");
-    Program.Running process =
-        new Program(home)
+    InstalledPlugin.PluginProcess process =
+        new InstalledPlugin(home)
             .start(
                 "bin/kubectl-nodewright",
                 Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", home.toString()),
@@ -26,14 +26,14 @@ record RunningDashboard(Program.Running process, String url) implements AutoClos
     Await.until(
         "the dashboard's address",
         Duration.ofMinutes(2),
-        () -> process.seen().endsWith("\n") || !process.runs());
-    assertTrue(process.runs(), () -> process.end().err());
-    return new RunningDashboard(process, process.seen().strip());
+        () -> process.stdout().endsWith("\n") || !process.isAlive());
+    assertTrue(process.isAlive(), () -> process.awaitExit().err());
+    return new RunningDashboard(process, process.stdout().strip());
   }
 
   @Override
   public void close() {
     process.interrupt();
-    assertEquals(130, process.end().code());
+    assertEquals(130, process.awaitExit().code());
   }
 }

@@ -30,9 +30,9 @@ class SamplePackagesTest {
   /// A sample package and its `package run` flags.
   ///
   /// @param older a version to upgrade from; empty if the sample has no upgrade stage
-  record Life(String name, String older, List<String> flags) {
+  record SampleCase(String name, String older, List<String> flags) {
 
-    Life {
+    SampleCase {
       flags = List.copyOf(flags);
     }
 
@@ -42,9 +42,9 @@ class SamplePackagesTest {
     }
   }
 
-  static Stream<Life> sampleCases() {
+  static Stream<SampleCase> sampleCases() {
     return Stream.of(
-        new Life(
+        new SampleCase(
             "motd",
             "",
             List.of(
@@ -54,7 +54,7 @@ class SamplePackagesTest {
                 "message=Changed",
                 "--label",
                 "kubernetes.io/hostname=gpu1")),
-        new Life(
+        new SampleCase(
             "sysctl-lite",
             "1.9.0",
             List.of(
@@ -64,11 +64,11 @@ class SamplePackagesTest {
                 "sysctl.conf=vm.swappiness = 20",
                 "--interrupt",
                 "restartAllServices")),
-        new Life(
+        new SampleCase(
             "kernel-modules",
             "0.9.0",
             List.of("--config", "modules=br_netfilter", "--change", "modules=overlay")),
-        new Life(
+        new SampleCase(
             "systemd-dropin",
             "0.9.0",
             List.of(
@@ -80,7 +80,7 @@ class SamplePackagesTest {
                 "unit=containerd.service",
                 "--interrupt",
                 "service:kubelet")),
-        new Life(
+        new SampleCase(
             "containerd-config",
             "0.9.0",
             List.of(
@@ -88,8 +88,8 @@ class SamplePackagesTest {
                 "drop-in.toml=oom_score = -999",
                 "--change",
                 "drop-in.toml=oom_score = -500")),
-        new Life("file-tree", "1.0.0", List.of()),
-        new Life(
+        new SampleCase("file-tree", "1.0.0", List.of()),
+        new SampleCase(
             "scheduled-job",
             "1.0.0",
             List.of(
@@ -103,25 +103,25 @@ class SamplePackagesTest {
 
   @ParameterizedTest(name = "{0}: every stage succeeds, and uninstall restores the host")
   @MethodSource("sampleCases")
-  void life(Life life) throws IOException {
+  void runsFullLifecycle(SampleCase sampleCase) throws IOException {
     List<String> words =
-        new ArrayList<>(List.of("package", "run", SAMPLES.resolve(life.name()).toString()));
-    words.addAll(life.flags());
-    if (!life.older().isEmpty()) {
-      words.addAll(List.of("--upgrade-from", older(life).toString()));
+        new ArrayList<>(List.of("package", "run", SAMPLES.resolve(sampleCase.name()).toString()));
+    words.addAll(sampleCase.flags());
+    if (!sampleCase.older().isEmpty()) {
+      words.addAll(List.of("--upgrade-from", older(sampleCase).toString()));
     }
-    Transcript ran = Transcript.of(Map.of(), words.toArray(String[]::new));
-    assertEquals(0, ran.code(), ran::toString);
-    assertTrue(ran.out().endsWith(": good; uninstall restored the host\n"), ran::out);
-    assertTrue(ran.out().contains("apply again              ok, nothing changed\n"), ran::out);
+    CommandResult result = CommandResult.of(Map.of(), words.toArray(String[]::new));
+    assertEquals(0, result.code(), result::toString);
+    assertTrue(result.out().endsWith(": good; uninstall restored the host\n"), result::out);
+    assertTrue(result.out().contains("apply again              ok, nothing changed\n"), result::out);
     assertEquals(
-        life.flags().contains("--change"), ran.out().contains("config change            ok\n"));
-    assertEquals(!life.older().isEmpty(), ran.out().contains("upgrade from " + life.older()));
+        sampleCase.flags().contains("--change"), result.out().contains("config change            ok\n"));
+    assertEquals(!sampleCase.older().isEmpty(), result.out().contains("upgrade from " + sampleCase.older()));
   }
 
   /// Copies the sample and gives the copy the older version number.
-  private Path older(Life life) throws IOException {
-    Path sample = SAMPLES.resolve(life.name());
+  private Path older(SampleCase sampleCase) throws IOException {
+    Path sample = SAMPLES.resolve(sampleCase.name());
     Path copy = folder.resolve("older");
     try (Stream<Path> all = Files.walk(sample)) {
       for (Path each : (Iterable<Path>) all::iterator) {
@@ -134,7 +134,7 @@ class SamplePackagesTest {
         Files.readString(config)
             .replaceFirst(
                 "\"package_version\": \"[^\"]*\"",
-                "\"package_version\": \"" + life.older() + "\""));
+                "\"package_version\": \"" + sampleCase.older() + "\""));
     return copy;
   }
 
@@ -146,8 +146,8 @@ class SamplePackagesTest {
       assertEquals(7, folders.size(), folders::toString);
       for (Path sample : folders) {
         assertEquals(
-            new Transcript(0, sample + ": good\n", ""),
-            Transcript.of(Map.of(), "package", "validate", sample.toString(), "--strict"));
+            new CommandResult(0, sample + ": good\n", ""),
+            CommandResult.of(Map.of(), "package", "validate", sample.toString(), "--strict"));
       }
     }
   }

@@ -198,8 +198,8 @@ final class SkyhookCluster implements AutoCloseable {
     return Files.writeString(folder.resolve("manifest.yaml"), content).toString();
   }
 
-  Transcript plugin(String... words) {
-    return Transcript.of(
+  CommandResult plugin(String... words) {
+    return CommandResult.of(
         Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()), words);
   }
 

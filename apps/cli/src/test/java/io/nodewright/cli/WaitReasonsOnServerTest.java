@@ -262,12 +262,12 @@ class WaitReasonsOnServerTest {
   }
 
   private Stream<String> plugin(String... words) {
-    Transcript ran = run(words);
-    return (ran.out() + ran.err()).lines();
+    CommandResult result = run(words);
+    return (result.out() + result.err()).lines();
   }
 
-  private Transcript run(String... words) {
-    return Transcript.of(
+  private CommandResult run(String... words) {
+    return CommandResult.of(
         Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", sandbox.folder().toString()),
         words);
   }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.Target;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.cluster.WatchCache;
 import io.nodewright.sandbox.process.Await;
 import java.time.Duration;
@@ -19,14 +19,14 @@ import tools.jackson.databind.JsonNode;
 
 /// The watch cache against a real API server.
 @Tag("sandbox")
-@ExtendWith(RealCluster.Shared.class)
+@ExtendWith(ApiServerFixture.Shared.class)
 class WatchCacheTest {
 
   /// A large batch needs a pod watch for each node.
   @Test
-  void keepsMoreWatchesOpenThanTheClientHasRequestSlots(RealCluster cluster) {
+  void keepsMoreWatchesOpenThanTheClientHasRequestSlots(ApiServerFixture cluster) {
     cluster.clean();
-    try (ApiServer api = connect(cluster);
+    try (ApiClient api = connect(cluster);
         WatchCache cache = new WatchCache(api)) {
       assertEquals(0, matches(cache));
       cluster.node("gpu1", Map.of());
@@ -37,10 +37,10 @@ class WatchCacheTest {
   }
 
   @Test
-  void treatsAMissingCrdAsEmpty(RealCluster cluster) {
-    try (ApiServer api = connect(cluster);
+  void treatsAMissingCrdAsEmpty(ApiServerFixture cluster) {
+    try (ApiClient api = connect(cluster);
         WatchCache cache = new WatchCache(api);
-        WatchCache.Read read = cache.read()) {
+        WatchCache.CachedLister read = cache.read()) {
       assertEquals(
           List.of(), read.list("/apis/example.com/v1/widgets", JsonNode.class, Optional::of));
       assertEquals(List.of(), read.failures());
@@ -49,7 +49,7 @@ class WatchCacheTest {
   }
 
   private static int matches(WatchCache cache) {
-    try (WatchCache.Read read = cache.read()) {
+    try (WatchCache.CachedLister read = cache.read()) {
       int count = 0;
       for (int i = 0; i < 200; i++) {
         count +=
@@ -60,9 +60,9 @@ class WatchCacheTest {
     }
   }
 
-  private static ApiServer connect(RealCluster cluster) {
-    return ApiServer.connect(
-        new Target(Map.of(), List.of()),
+  private static ApiClient connect(ApiServerFixture cluster) {
+    return ApiClient.connect(
+        new KubeconfigOverrides(Map.of(), List.of()),
         "watch-test",
         Duration.ofSeconds(25),
         cluster.environment(),

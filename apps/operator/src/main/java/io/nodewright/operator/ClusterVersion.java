@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /// Warns about Kubernetes versions that lack Job features the operator relies on.
 final class ClusterVersion {
 
-  private static final int COMPLETE = 31;
+  private static final int FULLY_SUPPORTED_MINOR = 31;
   private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
 
   private ClusterVersion() {}
@@ -19,7 +19,7 @@ final class ClusterVersion {
     try {
       VersionInfo version = client.getKubernetesVersion();
       int minor = Integer.parseInt(version.getMinor().replaceAll("\\D.*", ""));
-      String lost = lostBelow(minor);
+      String lost = limitations(minor);
       if ("1".equals(version.getMajor()) && !lost.isEmpty()) {
         LOG.warn("Kubernetes 1.{} has known limitations: {}", minor, lost);
       }
@@ -29,9 +29,9 @@ final class ClusterVersion {
   }
 
   /// The limitations of a Kubernetes 1.x minor version, separated by semicolons; empty if none.
-  static String lostBelow(int minor) {
+  static String limitations(int minor) {
     StringBuilder lost = new StringBuilder();
-    add(lost, minor, COMPLETE, "a Job stuck on an unreachable node is reported late");
+    add(lost, minor, FULLY_SUPPORTED_MINOR, "a Job stuck on an unreachable node is reported late");
     add(lost, minor, 29, "two attempts may write the host directory at once");
     add(lost, minor, 27, "failed attempts pile up");
     add(lost, minor, 26, "evictions count against the backoff limit");

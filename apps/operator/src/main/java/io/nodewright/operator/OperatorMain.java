@@ -1,7 +1,7 @@
 package io.nodewright.operator;
 
 import io.nodewright.operator.logs.JsonLogs;
-import io.nodewright.operator.settings.InvalidSettings;
+import io.nodewright.operator.settings.InvalidSettingsException;
 import io.nodewright.operator.settings.LogLevel;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class OperatorMain {
     OperatorSettings settings;
     try {
       settings = OperatorSettings.from(System.getenv());
-    } catch (InvalidSettings e) {
+    } catch (InvalidSettingsException e) {
       log.error("invalid configuration: {}", String.join(" | ", e.problems()));
       System.exit(FAILED);
       return;

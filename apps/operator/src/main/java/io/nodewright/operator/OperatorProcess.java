@@ -22,14 +22,14 @@ import io.nodewright.operator.connection.Connection;
 import io.nodewright.operator.health.Probes;
 import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.operator.leadership.Leadership;
-import io.nodewright.operator.leadership.Leading;
+import io.nodewright.operator.leadership.LeaderElection;
 import io.nodewright.operator.legacy.Migration;
 import io.nodewright.operator.legacy.MigrationContext;
 import io.nodewright.operator.metrics.MetricsServer;
 import io.nodewright.operator.metrics.OperatorMetrics;
 import io.nodewright.operator.metrics.RequestCounter;
 import io.nodewright.operator.permissions.PermissionCheck;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,10 +49,10 @@ import org.slf4j.LoggerFactory;
 /// All parts of one running operator, wired together.
 final class OperatorProcess {
 
-  private static final Duration STOP_BOUND = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   /// How long admission requests are still served after shutdown begins.
-  private static final Duration DRAINING = Duration.ofSeconds(3);
+  private static final Duration WEBHOOK_DRAIN_TIME = Duration.ofSeconds(3);
 
   /// Shorter than the kubelet's 3 s probe timeout, so that the probe can report which check failed.
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
@@ -62,14 +62,14 @@ final class OperatorProcess {
   private final OperatorSettings settings;
   private final KubernetesClient client;
   private final SystemScheduler scheduler = new SystemScheduler();
-  private final KubernetesClient probing;
+  private final KubernetesClient probeClient;
   private final RequestCounter requests = new RequestCounter();
   private final OperatorMetrics metrics;
   private final WriteFence fence;
   private final Controller controller;
   private final Migration migration;
   private final ReconcileLoop loop;
-  private final Leading leading;
+  private final LeaderElection election;
   private volatile @Nullable Webhooks webhooks;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean stopping = new AtomicBoolean();
@@ -79,7 +79,7 @@ final class OperatorProcess {
     this.settings = settings;
     String instance = instance();
     client = Connection.open(requests);
-    probing = Connection.withTimeout(client, PROBE_TIMEOUT);
+    probeClient = Connection.withTimeout(client, PROBE_TIMEOUT);
     fence =
         settings.leaderElection()
             ? WriteFence.closed(System::nanoTime, Leadership.RENEW_DEADLINE)
@@ -120,7 +120,7 @@ final class OperatorProcess {
     loop = new ReconcileLoop(client, controller);
     controller.queueDepths().forEach(metrics::watchQueue);
     metrics.watchPolicies(controller::maintenancePolicies);
-    leading = leading(instance);
+    election = election(instance);
   }
 
   /// Starts all components, and returns when the caches have synced.
@@ -132,7 +132,7 @@ final class OperatorProcess {
     serveProbes();
     CompletableFuture<Void> listed = controller.startWatches();
     serveMetrics(); // before the election, so that a port conflict exits before leading
-    leading.start();
+    election.start();
     migration.start();
     loop.start();
     listed.join();
@@ -147,19 +147,19 @@ final class OperatorProcess {
   void stop() {
     stopping.set(true);
     LOG.info("stopping");
-    Instant drained = Instant.now().plus(DRAINING);
+    Instant drained = Instant.now().plus(WEBHOOK_DRAIN_TIME);
     Webhooks serving = webhooks;
     if (serving != null) {
       serving.drain();
     }
     try {
-      controller.stop(STOP_BOUND);
+      controller.stop(STOP_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     scheduler.close();
     migration.close();
-    leading.close();
+    election.close();
     if (serving != null) {
       closeAt(drained, serving);
     }
@@ -178,8 +178,8 @@ final class OperatorProcess {
 
   private @Nullable Webhooks serveWebhooks() throws IOException {
     return switch (settings.webhookListen()) {
-      case Listen.Nowhere _ -> null;
-      case Listen.At at ->
+      case ListenAddress.Disabled _ -> null;
+      case ListenAddress.HostPort at ->
           settings.webhooks()
               ? new Webhooks(
                   at,
@@ -201,12 +201,12 @@ final class OperatorProcess {
   }
 
   /// False during shutdown, so that this replica gets no new admission requests.
-  private boolean admits() {
+  private boolean webhooksReady() {
     Webhooks serving = webhooks;
     return serving == null || (serving.ready() && !stopping.get());
   }
 
-  private Leading leading(String instance) {
+  private LeaderElection election(String instance) {
     return settings.leaderElection()
         ? new Leadership(
             client,
@@ -214,12 +214,12 @@ final class OperatorProcess {
             instance + "_" + UUID.randomUUID(),
             fence,
             controller::healthy,
-            this::leadingBegins)
-        : Leading.alone(this::leadingBegins);
+            this::startedLeading)
+        : LeaderElection.disabled(this::startedLeading);
   }
 
-  private void leadingBegins() {
-    metrics.leadingBegins();
+  private void startedLeading() {
+    metrics.startedLeading();
     controller.startedLeading();
   }
 
@@ -230,26 +230,26 @@ final class OperatorProcess {
         new TreeMap<>(
             Map.of(
                 "api-server",
-                this::apiServerAnswers,
+                this::apiServerReachable,
                 "informers",
                 started::get,
                 "webhooks",
-                this::admits)));
+                this::webhooksReady)));
   }
 
   private void serveMetrics() throws IOException {
     switch (settings.metrics()) {
-      case Listen.Nowhere _ -> {}
-      case Listen.At at -> {
+      case ListenAddress.Disabled _ -> {}
+      case ListenAddress.HostPort at -> {
         metrics.watchJvm();
-        new MetricsServer(at, metrics, probing);
+        new MetricsServer(at, metrics, probeClient);
       }
     }
   }
 
-  private boolean apiServerAnswers() {
+  private boolean apiServerReachable() {
     try {
-      return !probing.raw("/version").isEmpty();
+      return !probeClient.raw("/version").isEmpty();
     } catch (KubernetesClientException e) {
       return false;
     }
@@ -288,7 +288,7 @@ final class OperatorProcess {
 
     @Override
     public void reconciled(Duration took) {
-      metrics.passTook(took);
+      metrics.recordReconcile(took);
     }
   }
 }

@@ -31,8 +31,8 @@ class ClusterVersionTest {
 
     ClusterVersion.check(server.client());
 
-    String said = written.toString(StandardCharsets.UTF_8);
-    assertEquals(warnings, said.lines().filter(line -> line.contains("\"warn\"")).count(), said);
-    assertEquals(losses == 0 ? 0 : losses - 1, said.chars().filter(c -> c == ';').count(), said);
+    String logged = written.toString(StandardCharsets.UTF_8);
+    assertEquals(warnings, logged.lines().filter(line -> line.contains("\"warn\"")).count(), logged);
+    assertEquals(losses == 0 ? 0 : losses - 1, logged.chars().filter(c -> c == ';').count(), logged);
   }
 }

@@ -28,10 +28,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
 /// An HTTP API server with stubbed responses. Other requests get a 404, and watches receive the
-/// events passed to [#tell].
+/// events passed to [#sendWatchEvent].
 public final class FakeApiServer implements AutoCloseable {
 
-  private static final Duration BOUND = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /// A recorded request.
   ///
@@ -39,10 +39,10 @@ public final class FakeApiServer implements AutoCloseable {
   /// @param query URL-decoded; empty if there is none
   public record Request(String line, String query, String body) {}
 
-  private record Answer(int code, String body) {}
+  private record StubResponse(int code, String body) {}
 
   private final KubernetesSerialization json = new KubernetesSerialization();
-  private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+  private final Map<String, StubResponse> answers = new ConcurrentHashMap<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -75,13 +75,13 @@ public final class FakeApiServer implements AutoCloseable {
   }
 
   /// A client whose write fence is always open, as for the leader.
-  public FencedClient leading() {
+  public FencedClient leaderClient() {
     return new FencedClient(client, WriteFence.open());
   }
 
   /// Stubs a 200 response for a method and path, such as `GET /version`.
   public void answers(String line, Object object) {
-    answers.put(line, new Answer(200, json.asJson(object)));
+    answers.put(line, new StubResponse(200, json.asJson(object)));
   }
 
   /// Stubs an error response for a method and path.
@@ -89,13 +89,13 @@ public final class FakeApiServer implements AutoCloseable {
     int code = status.getCode();
     answers.put(
         line,
-        new Answer(code, json.asJson(status.withStatus("Failure").withKind("Status").build())));
+        new StubResponse(code, json.asJson(status.withStatus("Failure").withKind("Status").build())));
   }
 
   /// Sends an event to the open watch.
   ///
   /// @param type such as `MODIFIED`
-  public void tell(String type, Object object) {
+  public void sendWatchEvent(String type, Object object) {
     changes.add("{\"type\":\"%s\",\"object\":%s}\n".formatted(type, json.asJson(object)));
   }
 
@@ -105,8 +105,8 @@ public final class FakeApiServer implements AutoCloseable {
   }
 
   /// Waits for the first matching request.
-  public Request awaited(Predicate<Request> like) throws InterruptedException {
-    long end = System.nanoTime() + BOUND.toNanos();
+  public Request awaitRequest(Predicate<Request> like) throws InterruptedException {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     synchronized (requests) {
       while (true) {
         for (Request each : requests) {
@@ -145,7 +145,7 @@ public final class FakeApiServer implements AutoCloseable {
       watch(exchange);
       return;
     }
-    Answer answer = answers.getOrDefault(request.line(), notThere());
+    StubResponse answer = answers.getOrDefault(request.line(), notFound());
     byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
     exchange.sendResponseHeaders(answer.code(), text.length);
     try (OutputStream out = exchange.getResponseBody()) {
@@ -166,8 +166,8 @@ public final class FakeApiServer implements AutoCloseable {
     }
   }
 
-  private Answer notThere() {
-    return new Answer(
+  private StubResponse notFound() {
+    return new StubResponse(
         404,
         json.asJson(
             new StatusBuilder()

@@ -32,18 +32,18 @@ class OperatorStartTest {
     "AGENT_IMAGE, ''",
     "LOG_LEVEL, loud"
   })
-  void ends(String variable, String value, @TempDir Path folder) throws Exception {
+  void exitsOnInvalidSettings(String variable, String value, @TempDir Path folder) throws Exception {
     Map<String, String> environment = new TreeMap<>(Map.of("AGENT_IMAGE", "example.com/agent:1"));
     environment.put("KUBECONFIG", kubeconfig(folder).toString());
     environment.put("METRICS_PORT", "0");
     environment.put(variable, value);
 
     Process process = start(environment);
-    String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    String stderr = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
 
-    assertEquals(1, process.waitFor(), said);
-    assertEquals(1, said.lines().count(), said);
-    assertTrue(said.contains("\"level\":\"error\"") && said.contains(variable), said);
+    assertEquals(1, process.waitFor(), stderr);
+    assertEquals(1, stderr.lines().count(), stderr);
+    assertTrue(stderr.contains("\"level\":\"error\"") && stderr.contains(variable), stderr);
     assertEquals(List.of(), server.requests());
   }
 

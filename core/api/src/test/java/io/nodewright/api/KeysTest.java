@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// accident.
 class KeysTest {
 
-  private static final String REGISTER =
+  private static final String ALL_KEYS =
       """
       nodewright.nvidia.com/Node.name
       nodewright.nvidia.com/Package.Name
@@ -81,18 +81,18 @@ class KeysTest {
       """;
 
   @Test
-  void theRegisterIsWhole() {
+  void theListOfKeysIsComplete() {
     SortedSet<String> keys =
         Arrays.stream(Keys.class.getDeclaredFields())
             .filter(field -> Modifier.isStatic(field.getModifiers()))
             .map(KeysTest::value)
             .filter(key -> key.contains("/") && !key.endsWith("/"))
             .collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(REGISTER, String.join("\n", keys) + "\n");
+    assertEquals(ALL_KEYS, String.join("\n", keys) + "\n");
   }
 
   @Test
-  void keysOfANodeWright() {
+  void perNodeWrightKeysContainItsName() {
     assertEquals("nodewright.nvidia.com/nodeState_a", Keys.nodeState("a"));
     assertEquals("nodewright.nvidia.com/status_a", Keys.status("a"));
     assertEquals("nodewright.nvidia.com/version_a", Keys.version("a"));

@@ -88,7 +88,7 @@ class NamesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
-  void isNamed(String what, String actual, String expected) {
+  void generatesTheExpectedName(String what, String actual, String expected) {
     assertEquals(expected, actual, what);
   }
 

@@ -14,19 +14,19 @@ import org.junit.jupiter.api.Test;
 class PrefixTest {
 
   @Test
-  void onlyKeysSpellsIt() throws IOException {
+  void onlyKeysContainsThePrefix() throws IOException {
     try (Stream<Path> sources = Files.walk(Path.of("src", "main", "java"))) {
-      List<String> spellers =
+      List<String> filesWithPrefix =
           sources
               .filter(file -> file.toString().endsWith(".java"))
-              .filter(PrefixTest::spellsThePrefix)
+              .filter(PrefixTest::containsThePrefix)
               .map(file -> file.getFileName().toString())
               .toList();
-      assertEquals(List.of("Keys.java"), spellers);
+      assertEquals(List.of("Keys.java"), filesWithPrefix);
     }
   }
 
-  private static boolean spellsThePrefix(Path source) {
+  private static boolean containsThePrefix(Path source) {
     try (Stream<String> lines = Files.lines(source)) {
       return lines
           .filter(line -> !line.strip().startsWith("//"))

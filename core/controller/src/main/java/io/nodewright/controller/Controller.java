@@ -3,7 +3,7 @@ package io.nodewright.controller;
 import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.controller.action.ActionPerformer;
 import io.nodewright.controller.action.ActionRunner;
-import io.nodewright.controller.action.Refusals;
+import io.nodewright.controller.action.RejectedCreates;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.InitialSync;
 import io.nodewright.controller.cache.JobReads;
@@ -20,7 +20,7 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.controller.publish.EventWriter;
-import io.nodewright.controller.publish.RefusalEvents;
+import io.nodewright.controller.publish.RejectedCreateEvents;
 import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.controller.reconcile.Backlog;
 import io.nodewright.controller.reconcile.Planner;
@@ -81,7 +81,7 @@ public final class Controller {
         new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
     pods = new WatchedPods(new PodCaches(api, namespace), queue, scheduler);
     events = new EventWriter(api, scheduler, settings.instance());
-    Refusals refusals = new Refusals(scheduler, new RefusalEvents(events, caches));
+    RejectedCreates refusals = new RejectedCreates(scheduler, new RejectedCreateEvents(events, caches));
     StatusWriter statuses = new StatusWriter(api, scheduler, caches, queue);
     ActionPerformer performer =
         new ActionPerformer(

@@ -51,14 +51,14 @@ class StatusInFlightTest {
             startLimits.add(maxStarts);
             return decisions.remove();
           },
-          new Healthy(),
+          new AlwaysHealthyProbe(),
           new ReconcileHooks() {});
 
   @BeforeEach
   void lead() {
     api.answers("GET /apis/batch/v1/namespaces/nodewright/jobs", new JobList());
     api.answers(WRITE, stored);
-    controller.caches().nodeWrights().answered(stored);
+    controller.caches().nodeWrights().putResponse(stored);
     controller.cachesSynced();
     controller.startedLeading();
     runTasks();
@@ -82,7 +82,7 @@ class StatusInFlightTest {
 
   @ParameterizedTest
   @CsvSource({"true, 1", "false, 0"})
-  void aMemberProceedsUnlessTheWriteDropsIt(boolean kept, int requests) {
+  void aBatchMemberProceedsUnlessTheWriteRemovesIt(boolean kept, int requests) {
     var work = new NodeActions("n1", true, List.of(new Action.PruneAttempt("pod", "uid")));
     api.during(WRITE, () -> reconcile(status(true), List.of(work), List.of()));
 
@@ -137,7 +137,7 @@ class StatusInFlightTest {
     return new ControllerSettings(engine, jobs, "operator", Duration.ofMinutes(1), 64);
   }
 
-  private static final class Healthy implements HealthProbe {
+  private static final class AlwaysHealthyProbe implements HealthProbe {
     @Override
     public Optional<String> validate(String expression) {
       return Optional.empty();

@@ -34,36 +34,36 @@ public final class Engine {
 
   /// Decides what to do about `nodeWright`. The decision has no actions if the snapshot lacks that
   /// NodeWright.
-  public Decision decide(FleetSnapshot seen, String nodeWright, Instant now) {
-    return decide(seen, nodeWright, now, new DecisionCache());
+  public Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
+    return decide(snapshot, nodeWright, now, new DecisionCache());
   }
 
   /// Like [#decide(FleetSnapshot, String, Instant)], but faster, because it reuses earlier results
   /// from the cache.
-  public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, DecisionCache memory) {
-    return decide(seen, nodeWright, now, memory, Integer.MAX_VALUE);
+  public Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache cache) {
+    return decide(snapshot, nodeWright, now, cache, Integer.MAX_VALUE);
   }
 
   /// Like [#decide(FleetSnapshot, String, Instant, DecisionCache)], but starts work on at most
   /// `maxStarts` idle nodes. The others stay in their batch.
   public Decision decide(
-      FleetSnapshot seen, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
-    return memory
-        .get(seen, nodeWright, now)
-        .orElseGet(() -> reconcile(seen, nodeWright, now, memory, maxStarts));
+      FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache cache, int maxStarts) {
+    return cache
+        .get(snapshot, nodeWright, now)
+        .orElseGet(() -> reconcile(snapshot, nodeWright, now, cache, maxStarts));
   }
 
   /// @deprecated pass a [DecisionCache]
   @Deprecated
-  public Decision decide(FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory) {
-    return decide(seen, nodeWright, now, (DecisionCache) memory);
+  public Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now, PlanMemory cache) {
+    return decide(snapshot, nodeWright, now, (DecisionCache) cache);
   }
 
   /// @deprecated pass a [DecisionCache]
   @Deprecated
   public Decision decide(
-      FleetSnapshot seen, String nodeWright, Instant now, PlanMemory memory, int maxStarts) {
-    return decide(seen, nodeWright, now, (DecisionCache) memory, maxStarts);
+      FleetSnapshot snapshot, String nodeWright, Instant now, PlanMemory cache, int maxStarts) {
+    return decide(snapshot, nodeWright, now, (DecisionCache) cache, maxStarts);
   }
 
   /// Decides the slots and status of every MaintenancePolicy.
@@ -71,23 +71,23 @@ public final class Engine {
   /// @param wanted the latest [Decision#slotsWanted] of each NodeWright
   /// @param health by policy name; a policy without an entry passes its checks
   public static Allocation allocate(
-      FleetSnapshot seen,
+      FleetSnapshot snapshot,
       Map<String, List<String>> wanted,
       Map<String, HealthFacts> health,
       Instant now) {
-    return new SlotAllocator(seen, health, now).run(wanted);
+    return new SlotAllocator(snapshot, health, now).run(wanted);
   }
 
   private Decision reconcile(
-      FleetSnapshot seen, String name, Instant now, DecisionCache memory, int maxStarts) {
-    NodeWrightView view = seen.nodeWrights().get(name);
+      FleetSnapshot snapshot, String name, Instant now, DecisionCache cache, int maxStarts) {
+    NodeWrightView view = snapshot.nodeWrights().get(name);
     if (view == null) {
-      Instant resync = now.plus(seen.settings().idleInterval());
+      Instant resync = now.plus(snapshot.settings().idleInterval());
       return new Decision(
           name, List.of(), List.of(), List.of(), PublishedStatus.NONE, List.of(), resync);
     }
     Reconcile.Result result =
-        new Reconcile(new ReconcileContext(seen, view, now), memory.plans(), maxStarts).run(checks);
+        new Reconcile(new ReconcileContext(snapshot, view, now), cache.plans(), maxStarts).run(checks);
     Decision decision =
         new Decision(
             name,
@@ -100,7 +100,7 @@ public final class Engine {
             result.podsWanted(),
             result.emitted(),
             result.slotsWanted());
-    memory.put(decision, result.validity());
+    cache.put(decision, result.validity());
     return decision;
   }
 }

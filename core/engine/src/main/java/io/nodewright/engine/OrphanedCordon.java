@@ -13,13 +13,13 @@ import java.util.List;
 public record OrphanedCordon(NodeView node, String nodeWright) {
 
   /// All orphaned cordons in the snapshot, ordered by node.
-  public static List<OrphanedCordon> of(FleetSnapshot seen) {
+  public static List<OrphanedCordon> of(FleetSnapshot snapshot) {
     List<OrphanedCordon> orphans = new ArrayList<>();
-    for (NodeView node : seen.nodes().values()) {
+    for (NodeView node : snapshot.nodes().values()) {
       node.records()
           .forEach(
               (name, record) -> {
-                if (record.cordons() && !seen.nodeWrights().containsKey(name)) {
+                if (record.cordons() && !snapshot.nodeWrights().containsKey(name)) {
                   orphans.add(new OrphanedCordon(node, name));
                 }
               });

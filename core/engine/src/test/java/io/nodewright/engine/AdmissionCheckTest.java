@@ -56,7 +56,7 @@ class AdmissionCheckTest {
 
   @Test
   void anOpenCheckAlsoSetsTheDeadline() {
-    fleet.check(_ -> new Admission.Open(DEADLINE)).runToTheEnd();
+    fleet.check(_ -> new Admission.Open(DEADLINE)).runToCompletion();
     assertEquals(DEADLINE, fleet.last().requeueAt());
   }
 
@@ -88,7 +88,7 @@ class AdmissionCheckTest {
                 batch.currentBatch() > 1 && fleet.now().isBefore(DEADLINE)
                     ? held(Effect.DELAY, DEADLINE)
                     : Admission.OPEN)
-        .runToTheEnd();
+        .runToCompletion();
 
     assertEquals("1/3", fleet.published("nw").completeNodes());
     assertEquals(List.of(), fleet.cordoned());

@@ -22,7 +22,7 @@ class BatchGrowthTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("sizes")
   void nextSize(
-      String rule,
+      String title,
       Strategy strategy,
       int last,
       boolean failed,
@@ -80,8 +80,8 @@ class BatchGrowthTest {
   }
 
   @Test
-  void aBatchIsNeverEmptyAndExponentialNeverPassesThePopulation() {
-    Seeded.check(
+  void anExponentialBatchIsNeverEmptyNorLargerThanTheFleet() {
+    SeededInputs.check(
         1000,
         seeded -> {
           int last = seeded.between(1, 10_000);
@@ -103,8 +103,8 @@ class BatchGrowthTest {
   }
 
   @Test
-  void aFlatBudgetNeverPassesItsCeilingNorThePopulation() {
-    Seeded.check(
+  void aPercentBudgetIsBetweenOneAndTheNumberOfNodes() {
+    SeededInputs.check(
         1000,
         seeded -> {
           int percent = seeded.between(0, 100);
@@ -115,8 +115,8 @@ class BatchGrowthTest {
   }
 
   @Test
-  void growsWhileBatchesPassAndNeverWhileTheyFailBelowTheLimit() {
-    Seeded.check(
+  void growsAfterASuccessAndShrinksAfterAFailureBelowTheSafetyLimit() {
+    SeededInputs.check(
         1000,
         seeded -> {
           int last = seeded.between(1, 10_000);
@@ -141,8 +141,8 @@ class BatchGrowthTest {
   }
 
   @Test
-  void fixedIsWhatItSays() {
-    Seeded.check(
+  void aFixedBatchNeverChangesSize() {
+    SeededInputs.check(
         1000,
         seeded -> {
           int initial = seeded.between(1, 10_000);

@@ -70,10 +70,10 @@ class BudgetSlotsTest {
   void aTaintedNodeKeepsItsSlotDuringAndBetweenStages() {
     fleet.nodeWright(limited(1)).settle().taint("n1", FOREIGN).settle();
     assertEquals(List.of("n1"), fleet.cordoned());
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertEquals(List.of("n1"), fleet.cordoned());
     assertEquals("BlockedNodes", exhausted().reason());
-    assertEquals(Status.COMPLETE, fleet.taint("n1").runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, fleet.taint("n1").runToCompletion().published("nw").status());
   }
 
   @Test
@@ -83,8 +83,8 @@ class BudgetSlotsTest {
         .settle()
         .taint("n1", FOREIGN)
         .settle();
-    assertEquals(List.of("n1"), fleet.nodesAtWork());
-    assertEquals(List.of("n2"), fleet.complete("n1", "a").settle().nodesAtWork());
+    assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
+    assertEquals(List.of("n2"), fleet.complete("n1", "a").settle().nodesWithRunningJobs());
   }
 
   @Test
@@ -111,20 +111,20 @@ class BudgetSlotsTest {
     fleet.relabel("n1", "gpu", "yes").nodeWright(limited(1)).settle();
     fleet.nodeWright(aNodeWright("first").selecting("gpu", "yes").with(aPackage("b", "1.0.0")));
     assertEquals(List.of("n1"), fleet.settle().cordoned());
-    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
   }
 
   @Test
   void failedNodesShrinkTheBatchAndAreNamedWhenTheyFillIt() {
     fleet.nodeWright(limited(2)).settle();
     fail("n1");
-    assertEquals(List.of("n1", "n3"), fleet.runToTheEndOf("n2").cordoned());
+    assertEquals(List.of("n1", "n3"), fleet.runNodeToCompletion("n2").cordoned());
     fail("n3");
     assertEquals(List.of("n1", "n3"), fleet.cordoned());
     assertEquals("FailedNodes", exhausted().reason());
     assertTrue(exhausted().message().contains("failed nodes (n1, n3)"), exhausted()::message);
-    assertEquals("BUDGET_EXHAUSTED", fleet.verdict("n4", ""));
-    assertEquals(List.of("n4"), fleet.ignore("n1", true).settle().nodesAtWork());
+    assertEquals("BUDGET_EXHAUSTED", fleet.waitReason("n4", ""));
+    assertEquals(List.of("n4"), fleet.ignore("n1", true).settle().nodesWithRunningJobs());
   }
 
   static Stream<Fixtures.PackageBuilder> corrections() {
@@ -140,29 +140,29 @@ class BudgetSlotsTest {
   void aCorrectedSpecProceedsOnTheFailedNode(Fixtures.PackageBuilder corrected) {
     fleet.nodeWright(limited(1)).settle();
     fail("n1");
-    fleet.edit("nw", limited(1).with(corrected)).pass("nw");
+    fleet.edit("nw", limited(1).with(corrected)).reconcile("nw");
     assertEquals(Optional.empty(), fleet.condition("nw", "Stalled"));
-    assertEquals(List.of("n1"), fleet.settle().nodesAtWork());
-    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("nw").status());
+    assertEquals(List.of("n1"), fleet.settle().nodesWithRunningJobs());
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
     assertEquals(List.of(), fleet.cordoned());
   }
 
   @Test
   void correctedConfigProceedsOnTheFailedNodeFirst() {
-    fleet.nodeWright(limited(1)).runToTheEndOf("n1").complete("n2", "a").settle();
+    fleet.nodeWright(limited(1)).runNodeToCompletion("n1").complete("n2", "a").settle();
     fail("n2");
-    fleet.edit("nw", limited(1).with(reboot().config("key", "fixed"))).pass("nw");
+    fleet.edit("nw", limited(1).with(reboot().config("key", "fixed"))).reconcile("nw");
     assertEquals(Optional.empty(), fleet.condition("nw", "Stalled"));
-    assertEquals(List.of("n2"), fleet.settle().nodesAtWork());
-    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("nw").status());
+    assertEquals(List.of("n2"), fleet.settle().nodesWithRunningJobs());
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
   }
 
   @Test
   void aDeletionProceedsOnTheFailedNode() {
-    fleet.nodeWright(limited(1)).runToTheEndOf("n1");
+    fleet.nodeWright(limited(1)).runNodeToCompletion("n1");
     fail("n2");
     assertEquals(List.of("n2"), fleet.delete("nw").settle().cordoned());
-    assertFalse(fleet.runToTheEnd().exists("nw"));
+    assertFalse(fleet.runToCompletion().exists("nw"));
     assertEquals(List.of(), fleet.cordoned());
   }
 
@@ -174,7 +174,7 @@ class BudgetSlotsTest {
   }
 
   @Test
-  void aThresholdDecidesAndCountsTaintedFailures() {
+  void failuresOnTaintedNodesCountTowardsTheThreshold() {
     underPolicy(2);
     fail("n1");
     fleet.taint("n2", FOREIGN).settle();
@@ -189,7 +189,7 @@ class BudgetSlotsTest {
     underPolicy(1);
     fail("n1");
     fleet.jobNames().forEach(fleet::deleteJob);
-    fleet.loseStatus("nw").withoutPolicy("p").settle().policy(policy(1)).runToTheEnd();
+    fleet.loseStatus("nw").withoutPolicy("p").settle().policy(policy(1)).runToCompletion();
     assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
     assertEquals("1/4", fleet.published("nw").completeNodes());
     assertEquals(List.of("n2"), fleet.resetBatches("nw").settle().cordoned());
@@ -207,7 +207,7 @@ class BudgetSlotsTest {
 
   @Test
   void loweringTheCountToZeroFinishesOnlyTheNodesInProgress() {
-    fleet.nodeWright(limited(2)).settle().edit("nw", limited(0)).runToTheEnd();
+    fleet.nodeWright(limited(2)).settle().edit("nw", limited(0)).runToCompletion();
     assertEquals("2/4", fleet.published("nw").completeNodes());
     assertEquals(List.of(), fleet.cordoned());
     assertEquals("ZeroBudget", exhausted().reason());

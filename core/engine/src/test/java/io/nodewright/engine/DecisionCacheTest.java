@@ -21,18 +21,18 @@ import org.junit.jupiter.api.Test;
 class DecisionCacheTest {
 
   @Test
-  void decisionsAreTheSameWithoutMemory() {
-    Seeded.check(
+  void cachedAndUncachedDecisionsAreEqual() {
+    SeededInputs.check(
         60,
         seeded -> {
           List<Integer> steps = seeded.list(5, 40, () -> seeded.between(0, 71));
           TestFleet fleet = aFleet();
           fleet.settle();
           for (int step : steps) {
-            happens(fleet, step / 4, "n" + (step % 4 + 1));
+            applyChange(fleet, step / 4, "n" + (step % 4 + 1));
             for (String name : List.of("base", "late", "tune")) {
               if (fleet.exists(name)) {
-                fleet.pass(name); // asserts that the cached and uncached decisions match
+                fleet.reconcile(name); // asserts that the cached and uncached decisions match
               }
             }
           }
@@ -59,9 +59,9 @@ class DecisionCacheTest {
         .nodeWright(aNodeWright("tune").with(aPackage("sysctl", "1.0.0").config("a", "1")));
   }
 
-  private static void happens(TestFleet fleet, int what, String node) {
+  private static void applyChange(TestFleet fleet, int what, String node) {
     switch (what) {
-      case 0, 1, 2 -> ends(fleet, node);
+      case 0, 1, 2 -> completeAJob(fleet, node);
       case 3 -> fleet.wait(Duration.ofMinutes(3));
       case 4 -> fleet.wait(Duration.ofMillis(500));
       case 5 -> fleet.ignore(node, !fleet.view(node).ignored());
@@ -91,7 +91,7 @@ class DecisionCacheTest {
     }
   }
 
-  private static void ends(TestFleet fleet, String node) {
+  private static void completeAJob(TestFleet fleet, String node) {
     for (String name : List.of("kernel", "agent", "sysctl", "driver")) {
       if (fleet.job(node, name).isPresent()) {
         fleet.complete(node, name);
@@ -111,15 +111,15 @@ class DecisionCacheTest {
   @DisplayName("an idle decision is reused for an unchanged snapshot, with only its requeue time updated")
   void sameViews() {
     TestFleet fleet = aFleet();
-    fleet.runToTheEnd();
-    DecisionCache memory = new DecisionCache();
+    fleet.runToCompletion();
+    DecisionCache cache = new DecisionCache();
     Engine engine = new Engine();
     var time = Fixtures.START.plus(Duration.ofDays(1));
-    Decision first = engine.decide(fleet.snapshot(), "base", time, memory);
-    Decision second = engine.decide(fleet.snapshot(), "base", time.plusSeconds(60), memory);
+    Decision first = engine.decide(fleet.snapshot(), "base", time, cache);
+    Decision second = engine.decide(fleet.snapshot(), "base", time.plusSeconds(60), cache);
     assertSame(first.status(), second.status());
     assertEquals(first.requeueAt().plusSeconds(60), second.requeueAt());
-    Decision earlier = engine.decide(fleet.snapshot(), "base", time.minusSeconds(1), memory);
+    Decision earlier = engine.decide(fleet.snapshot(), "base", time.minusSeconds(1), cache);
     assertNotSame(first.status(), earlier.status());
   }
 }

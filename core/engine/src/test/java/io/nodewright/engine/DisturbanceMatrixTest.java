@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,14 +34,14 @@ class DisturbanceMatrixTest {
   }
 
   static Stream<Arguments> podsLost() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the pod is evicted, preempted or shut down with its node",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }),
         row(
             "a user deletes the pod",
@@ -49,7 +49,7 @@ class DisturbanceMatrixTest {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
               fleet.attempt("n1", "p", 143, "Error", false, true).settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }),
         row(
             "the kubelet rejects the pod",
@@ -58,7 +58,7 @@ class DisturbanceMatrixTest {
               String job = jobUid(fleet);
               for (int i = 0; i < 4; i++) {
                 fleet.attempt("n1", "p", -1, "OutOfpods", false, false).settle();
-                unchanged(fleet, job);
+                assertUnchanged(fleet, job);
               }
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -69,7 +69,7 @@ class DisturbanceMatrixTest {
             () -> {
               TestFleet fleet = applying();
               fleet.attempt("n1", "p", 137, "Error", false, false).settle();
-              retried(fleet, 1);
+              assertRetrying(fleet, 1);
               fleet.complete("n1", "p").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
@@ -79,7 +79,7 @@ class DisturbanceMatrixTest {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
               fleet.attempt("n1", "p", 137, "ContainerStatusUnknown", false, false).settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }),
         row(
             "the node stays NotReady",
@@ -92,7 +92,7 @@ class DisturbanceMatrixTest {
                       new Taint("node.kubernetes.io/not-ready", "", "NoExecute"),
                       new Taint("node.kubernetes.io/unreachable", "", "NoExecute"))
                   .settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }),
         row(
             "the node is NotReady and the user's toleration expires",
@@ -111,7 +111,7 @@ class DisturbanceMatrixTest {
                       .settle();
               String job = jobUid(fleet);
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }),
         row(
             "someone else drains the node",
@@ -120,7 +120,7 @@ class DisturbanceMatrixTest {
               String job = jobUid(fleet);
               fleet.taint("n1", new Taint("node.kubernetes.io/unschedulable", "", "NoSchedule"));
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }),
         row(
             "a replacement pod overlaps its predecessor",
@@ -129,25 +129,25 @@ class DisturbanceMatrixTest {
               String job = jobUid(fleet);
               fleet.waiting("n1", "p", "PodInitializing").settle();
               fleet.attempt("n1", "p", 143, "Error", false, true).settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }));
   }
 
   static Stream<Arguments> podsThatDoNotStart() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the API server rejects the pod",
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
-              fleet.wait(Duration.ofSeconds(119)).pass("nw");
+              fleet.wait(Duration.ofSeconds(119)).reconcile("nw");
               assertTrue(fleet.last().quiet());
-              fleet.wait(Duration.ofSeconds(2)).pass("nw");
+              fleet.wait(Duration.ofSeconds(2)).reconcile("nw");
               assertEquals(2, events(fleet, "PodRejected").size(), "on node and NodeWright");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(1, fleet.events("NodesHeld").size());
-              assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet(), "reported only once");
-              unchanged(fleet, job);
+              assertTrue(fleet.wait(Duration.ofHours(1)).reconcile("nw").quiet(), "reported only once");
+              assertUnchanged(fleet, job);
             }),
         row(
             "the API server rejects the Job",
@@ -158,7 +158,7 @@ class DisturbanceMatrixTest {
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-              assertEquals("REFUSED", fleet.verdict("n1", "p"));
+              assertEquals("REFUSED", fleet.waitReason("n1", "p"));
               fleet.wait(Duration.ofSeconds(31)).settle();
               assertEquals("apply", fleet.running("n1", "p"));
             }),
@@ -166,19 +166,19 @@ class DisturbanceMatrixTest {
             "the image cannot be pulled",
             () -> {
               TestFleet fleet = applying();
-              fleet.waiting("n1", "p", "ImagePullBackOff").pass("nw");
+              fleet.waiting("n1", "p", "ImagePullBackOff").reconcile("nw");
               assertEquals(1, events(fleet, "Apply").size());
-              retried(fleet, 0);
+              assertRetrying(fleet, 0);
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
-              timedOut(fleet);
+              assertTimedOut(fleet);
             }),
         row(
             "the image becomes available",
             () -> {
               TestFleet fleet = applying();
               fleet.waiting("n1", "p", "ErrImageNeverPull").settle();
-              retried(fleet, 0);
+              assertRetrying(fleet, 0);
               fleet.complete("n1", "p").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
@@ -188,18 +188,18 @@ class DisturbanceMatrixTest {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
               fleet.waiting("n1", "p", "CreateContainerConfigError").settle();
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
               assertTrue(
                   fleet.last().requeueAt().isBefore(fleet.now().plus(Duration.ofSeconds(61))));
-              fleet.wait(Duration.ofSeconds(61)).pass("nw");
+              fleet.wait(Duration.ofSeconds(61)).reconcile("nw");
               assertEquals(2, events(fleet, "ContainerNotStarted").size());
-              retried(fleet, 0);
-              assertTrue(fleet.settle().pass("nw").quiet());
+              assertRetrying(fleet, 0);
+              assertTrue(fleet.settle().reconcile("nw").quiet());
             }));
   }
 
   static Stream<Arguments> failures() {
-    return Row.table(
+    return ScenarioRow.table(
         row("the step exits with an error", () -> failsAndTimesOut(1, "Error")),
         row("the step runs out of memory", () -> failsAndTimesOut(137, "OOMKilled")),
         row("the check exits with an error", () -> failsAndTimesOut(3, "Error")),
@@ -207,13 +207,13 @@ class DisturbanceMatrixTest {
   }
 
   static Stream<Arguments> clusterChanges() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the node is deleted",
             () -> {
               TestFleet fleet = applying().deleteNode("n1");
-              fleet.pass("nw");
-              assertTrue(fleet.taken().stream().noneMatch(Action.PatchNode.class::isInstance));
+              fleet.reconcile("nw");
+              assertTrue(fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
               fleet.settle();
               assertEquals(List.of(), fleet.jobNames());
               assertEquals("0/0", fleet.published("nw").completeNodes());
@@ -223,17 +223,17 @@ class DisturbanceMatrixTest {
             () -> {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
-              assertTrue(fleet.pass("nw").quiet(), "all state is stored in the cluster");
-              unchanged(fleet, job);
+              assertTrue(fleet.reconcile("nw").quiet(), "all state is stored in the cluster");
+              assertUnchanged(fleet, job);
             }),
         row(
             "pod garbage collection removes the failed pods",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.loseAttempts("n1", "p").settle();
-              retried(fleet, 1);
+              assertRetrying(fleet, 1);
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
-              timedOut(fleet);
+              assertTimedOut(fleet);
             }),
         row(
             "the TTL controller deletes a timed-out Job",
@@ -249,7 +249,7 @@ class DisturbanceMatrixTest {
   }
 
   static Stream<Arguments> manualChanges() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a user deletes an unfinished Job",
             () -> {
@@ -263,7 +263,7 @@ class DisturbanceMatrixTest {
             "a user removes a completed Job's state-recorded annotation",
             () -> {
               TestFleet fleet = applying().complete("n1", "p").settle();
-              fleet.unmark(fleet.jobNames().getFirst()).settle();
+              fleet.clearProcessed(fleet.jobNames().getFirst()).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertTrue(fleet.jobs().getFirst().processed());
             }),
@@ -272,8 +272,8 @@ class DisturbanceMatrixTest {
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
-              fleet.unmark(fleet.jobNames().getFirst()).settle();
-              timedOut(fleet);
+              fleet.clearProcessed(fleet.jobNames().getFirst()).settle();
+              assertTimedOut(fleet);
             }),
         row(
             "a user suspends the Job",
@@ -282,30 +282,30 @@ class DisturbanceMatrixTest {
               String job = jobUid(fleet);
               fleet.suspend(fleet.jobNames().getFirst(), true).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
-              unchanged(fleet, job);
+              assertUnchanged(fleet, job);
             }));
   }
 
   static Stream<Arguments> reportedEvents() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "an image pull failure after a failed attempt is reported once per Job and image",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
-              fleet.waiting("n1", "p", "ImagePullBackOff").pass("nw");
+              fleet.waiting("n1", "p", "ImagePullBackOff").reconcile("nw");
               assertEquals(1, events(fleet, "Apply").size());
-              assertTrue(fleet.pass("nw").quiet());
-              fleet.waiting("n1", "p", "InvalidImageName").pass("nw");
+              assertTrue(fleet.reconcile("nw").quiet());
+              fleet.waiting("n1", "p", "InvalidImageName").reconcile("nw");
               assertEquals(0, events(fleet, "Apply").size(), "the same image");
             }),
         row(
             "a permanent stage failure is reported once",
             () -> {
               TestFleet fleet = applying().failAttempt("n1", "p").settle();
-              fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
+              fleet.failJob("n1", "p", "BackoffLimitExceeded").reconcile("nw");
               assertEquals(2, events(fleet, "StageFailed").size(), "on node and NodeWright");
               for (int i = 0; i < 5; i++) {
-                fleet.wait(Duration.ofMinutes(1)).pass("nw");
+                fleet.wait(Duration.ofMinutes(1)).reconcile("nw");
                 assertEquals(0, events(fleet, "StageFailed").size());
               }
             }),
@@ -323,14 +323,14 @@ class DisturbanceMatrixTest {
     TestFleet fleet = applying();
     for (int attempt = 1; attempt <= 4; attempt++) {
       fleet.attempt("n1", "p", exitCode, reason, false, false).settle();
-      retried(fleet, attempt);
+      assertRetrying(fleet, attempt);
     }
     fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
-    timedOut(fleet);
+    assertTimedOut(fleet);
   }
 
   /// Asserts that the same Job is still running, with no failure recorded.
-  private static void unchanged(TestFleet fleet, String job) {
+  private static void assertUnchanged(TestFleet fleet, String job) {
     assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
     assertEquals(0, fleet.restarts("n1", "nw", P));
     assertEquals(job, jobUid(fleet));
@@ -338,7 +338,7 @@ class DisturbanceMatrixTest {
   }
 
   /// Asserts that the package is erroring and being retried, while the node is still in progress.
-  private static void retried(TestFleet fleet, int restarts) {
+  private static void assertRetrying(TestFleet fleet, int restarts) {
     assertEquals("apply/erroring", fleet.at("n1", "nw", P));
     assertEquals(restarts, fleet.restarts("n1", "nw", P));
     assertEquals("apply", fleet.running("n1", "p"));
@@ -346,11 +346,11 @@ class DisturbanceMatrixTest {
     assertTrue(fleet.view("n1").conditionsOf("nw").erroring());
   }
 
-  private static void timedOut(TestFleet fleet) {
+  private static void assertTimedOut(TestFleet fleet) {
     assertEquals("apply/erroring", fleet.at("n1", "nw", P));
     assertEquals("none", fleet.running("n1", "p"));
     assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
-    assertEquals("TIMED_OUT", fleet.verdict("n1", "p"));
+    assertEquals("TIMED_OUT", fleet.waitReason("n1", "p"));
   }
 
   private static Fixtures.NodeWrightBuilder nw() {
@@ -366,7 +366,7 @@ class DisturbanceMatrixTest {
   }
 
   private static List<String> events(TestFleet fleet, String action) {
-    return fleet.taken().stream()
+    return fleet.lastActions().stream()
         .filter(Action.RecordEvent.class::isInstance)
         .map(taken -> ((Action.RecordEvent) taken).event())
         .filter(event -> event.action().equals(action))

@@ -1,7 +1,7 @@
 package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.START;
-import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DrainsAcrossWindowsTest extends PolicyFleet {
+class DrainsAcrossWindowsTest extends MaintenancePolicyFixture {
   private static final Duration UNTIL_NEXT_WINDOW = Duration.ofHours(23);
 
   private void startWithUndrainableNode(int budget, Duration timeout) {
     fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod");
     start(
-        aPolicy("p").opening(START),
+        aPolicy("p").dailyWindowFrom(START),
         rebooting("nw")
             .budget(new Budget.Count(budget))
             .draining(new DrainSettings(false, true, true, true, timeout, Duration.ofSeconds(-1))));
@@ -42,7 +42,7 @@ class DrainsAcrossWindowsTest extends PolicyFleet {
     nextWindow();
     for (String node : List.of("n2", "n3", "n4")) {
       assertCordoned(node);
-      fleet.runToTheEndOf(node);
+      fleet.runNodeToCompletion(node);
     }
     assertCordoned("n1");
   }
@@ -81,7 +81,7 @@ class DrainsAcrossWindowsTest extends PolicyFleet {
     nextWindow();
     assertEquals(
         Status.IN_PROGRESS,
-        fleet.runToTheEnd().wait(Duration.ofMinutes(29)).settle().status("n1", "nw"));
+        fleet.runToCompletion().wait(Duration.ofMinutes(29)).settle().status("n1", "nw"));
     assertEquals(Status.ERRORING, fleet.wait(MINUTE).settle().status("n1", "nw"));
 
     fleet

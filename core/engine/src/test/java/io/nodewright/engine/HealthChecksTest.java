@@ -3,7 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,9 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HealthChecksTest extends PolicyFleet {
+class HealthChecksTest extends MaintenancePolicyFixture {
 
-  private TestFleet sick(String... nodes) {
+  private TestFleet setUnhealthy(String... nodes) {
     SortedMap<String, String> failures = new TreeMap<>();
     List.of(nodes).forEach(node -> failures.put(node, "gpus: 0 GPUs"));
     return fleet.health("p", new HealthFacts("", failures));
@@ -55,15 +55,15 @@ class HealthChecksTest extends PolicyFleet {
 
   @Test
   void theLastNodeKeepsItsNodeWrightFromReadyWhileItFails() {
-    sick("n4");
-    start(aPolicy("p")).runToTheEnd();
+    setUnhealthy("n4");
+    start(aPolicy("p")).runToCompletion();
     assertComplete("3/4");
     assertEquals(Status.IN_PROGRESS, fleet.published("nw").status());
     assertHeld("HealthCheckFailing on n4");
     assertHeld("MaintenancePolicy p: gpus: 0 GPUs");
     assertCordoned();
 
-    assertEquals(Status.COMPLETE, sick().settle().published("nw").status());
+    assertEquals(Status.COMPLETE, setUnhealthy().settle().published("nw").status());
     assertEquals(Map.of(), fleet.view("n4").verifications());
   }
 
@@ -74,7 +74,7 @@ class HealthChecksTest extends PolicyFleet {
       fleet.settle().complete("n1", "kernel");
     }
     for (int i = 0; i < 5; i++) {
-      fleet.pass("nw");
+      fleet.reconcile("nw");
     }
     assertFalse(fleet.view("n1").unschedulable());
     assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -83,16 +83,16 @@ class HealthChecksTest extends PolicyFleet {
 
   @Test
   void theNextBatchWaitsWithoutMaxUnavailable() {
-    sick("n1");
-    start(aPolicy("p").unlimited(), oneByOne()).runToTheEnd().wait(HOUR).runToTheEnd();
+    setUnhealthy("n1");
+    start(aPolicy("p").unlimited(), oneByOne()).runToCompletion().wait(HOUR).runToCompletion();
     assertComplete("0/4");
     assertEquals(Map.of(), fleet.entries("n2", "nw"));
   }
 
   @Test
   void freeSlotsStayUnusedWhileANodeFails() {
-    sick("n1");
-    start(aPolicy("p").maxUnavailable(2)).runToTheEndOf("n1").runToTheEnd();
+    setUnhealthy("n1");
+    start(aPolicy("p").maxUnavailable(2)).runNodeToCompletion("n1").runToCompletion();
     assertComplete("1/4");
     assertEquals(Set.of("n1"), fleet.slots("p").keySet());
     assertHeld("OtherNodeUnhealthy on n3");
@@ -100,44 +100,44 @@ class HealthChecksTest extends PolicyFleet {
 
   @Test
   void otherNodeWrightsContinueElsewhere() {
-    sick("n1");
-    start(aPolicy("p").maxUnavailable(2), oneByOne().selecting("zone", "a")).runToTheEnd();
-    fleet.nodeWright(rebooting("other").priority(500)).runToTheEnd();
+    setUnhealthy("n1");
+    start(aPolicy("p").maxUnavailable(2), oneByOne().selecting("zone", "a")).runToCompletion();
+    fleet.nodeWright(rebooting("other").priority(500)).runToCompletion();
     assertEquals("2/4", fleet.published("other").completeNodes());
   }
 
   @Test
   void aDrainingNodeIsHeldAndThenReleased() {
     fleet.pods().add(aPod("training").on("n2").label("protected", "yes"));
-    sick("n1");
+    setUnhealthy("n1");
     start(aPolicy("p").maxUnavailable(2), rebooting("nw").protecting("protected", "yes"))
-        .runToTheEnd();
+        .runToCompletion();
     fleet.pods().gone("training");
     assertCordoned("n2");
-    assertEquals(List.of(), fleet.nodesAtWork());
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
     fleet.wait(Duration.ofMinutes(10));
     assertCordoned();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"good", "better"})
-  void aCorrectedConfigReachesTheFailingNodeAndTheBadOneNoOther(String fix) {
-    start(aPolicy("p"), tuning("good")).runToTheEnd();
-    sick("n1").edit("nw", tuning("bad")).runToTheEnd();
+  void aConfigFixReachesTheFailingNodeAndTheBadConfigDoesNotSpread(String fix) {
+    start(aPolicy("p"), tuning("good")).runToCompletion();
+    setUnhealthy("n1").edit("nw", tuning("bad")).runToCompletion();
     fleet.health(
         "p", new HealthFacts("alerts: NoGpus", new TreeMap<>(Map.of("n1", "gpus: 0 GPUs"))));
     fleet.edit("nw", tuning(fix));
     assertCordoned("n1");
     assertEquals(Map.of("a", fix), fleet.configOfJob("n1", "tuning", Stage.CONFIG));
 
-    assertEquals(Status.COMPLETE, sick().runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, setUnhealthy().runToCompletion().published("nw").status());
     assertEquals(Map.of("a", fix), fleet.configOfJob("n2", "tuning", Stage.CONFIG));
   }
 
   @Test
-  void aFixPassesABarrierThatWaitsForItsSlot() {
-    sick("n1");
-    start(aPolicy("p"), oneByOne().selecting("zone", "a")).runToTheEnd();
+  void aFixBypassesAnEarlierNodeWrightThatWaitsForItsSlot() {
+    setUnhealthy("n1");
+    start(aPolicy("p"), oneByOne().selecting("zone", "a")).runToCompletion();
     fleet
         .nodeWright(
             rebooting("first").priority(1).sequencing(Sequencing.ALL).selecting("zone", "b"))
@@ -148,18 +148,18 @@ class HealthChecksTest extends PolicyFleet {
             .selecting("zone", "a")
             .with(aPackage("kernel", "2.0.0").interrupt(Interrupt.Type.REBOOT)));
     assertCordoned("n1");
-    assertEquals(Status.COMPLETE, sick().runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, setUnhealthy().runToCompletion().published("nw").status());
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aTimeoutCountsTowardsTheFailureThreshold(boolean duringSoak) {
-    sick(duringSoak ? "none" : "n1");
+    setUnhealthy(duringSoak ? "none" : "n1");
     start(aPolicy("p").unlimited().soak(HOUR).healthTimeout(MINUTE), stoppingAtTheFirstFailure())
-        .runToTheEnd();
-    assertEquals(Status.IN_PROGRESS, sick("n1").settle().status("n1", "nw"));
+        .runToCompletion();
+    assertEquals(Status.IN_PROGRESS, setUnhealthy("n1").settle().status("n1", "nw"));
 
-    fleet.wait(MINUTE).runToTheEnd();
+    fleet.wait(MINUTE).runToCompletion();
     assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
     assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
     assertHeld("HealthCheckTimeout on n1");
@@ -168,54 +168,54 @@ class HealthChecksTest extends PolicyFleet {
 
   @Test
   void aTimedOutNodeUsesTheBudgetUntilItPasses() {
-    sick("n1", "n2", "n3");
+    setUnhealthy("n1", "n2", "n3");
     start(
             aPolicy("p").unlimited().healthTimeout(MINUTE),
             rebooting("nw").budget(new Budget.Count(2)))
-        .runToTheEnd()
+        .runToCompletion()
         .wait(HOUR)
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(Map.of(), fleet.entries("n3", "nw"));
     assertEquals(Status.ERRORING, fleet.published("nw").status());
-    assertEquals(Status.COMPLETE, sick().runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, setUnhealthy().runToCompletion().published("nw").status());
   }
 
   @Test
-  void lostStatusesForgetNeitherTheFailureNorItsTime() {
-    sick("n1");
+  void theHealthTimeoutSurvivesLostStatuses() {
+    setUnhealthy("n1");
     start(aPolicy("p").unlimited().healthTimeout(HOUR), oneByOne())
-        .runToTheEnd()
+        .runToCompletion()
         .wait(HOUR.minus(MINUTE));
-    fleet.losePolicyStatus("p").loseStatus("nw").runToTheEnd().wait(MINUTE).runToTheEnd();
+    fleet.losePolicyStatus("p").loseStatus("nw").runToCompletion().wait(MINUTE).runToCompletion();
     assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
     assertEquals(Map.of(), fleet.entries("n2", "nw"));
   }
 
   @Test
   void laterNodeWrightsWaitForTheCheck() {
-    sick("n1");
+    setUnhealthy("n1");
     start(aPolicy("p"), oneByOne())
         .nodeWright(aNodeWright("later").priority(500).with(aPackage("motd", "1.0.0")))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(Map.of(), fleet.entries("n1", "later"));
   }
 
   @Test
-  void afterHealthyNeedsANewBootAndAPassingCheck() {
-    start(aPolicy("p").uncordonAfterHealthy(), oneByOne()).runToTheEnd();
+  void uncordonAfterHealthyNeedsANewBootAndAPassingCheck() {
+    start(aPolicy("p").uncordonAfterHealthy(), oneByOne()).runToCompletion();
     assertCordoned("n1");
     assertHeld("the Node's status is from before the reboot; the node stays cordoned");
-    sick("n1").reboot("n1");
+    setUnhealthy("n1").reboot("n1");
     assertCordoned("n1");
-    sick();
+    setUnhealthy();
     assertCordoned("n2");
   }
 
   @Test
-  void afterHealthyOutlastsTheWindowAndTheSelectorAndLetsAFixRun() {
-    sick("n1");
-    start(aPolicy("p").opening(START).uncordonAfterHealthy(), oneByOne().selecting("zone", "a"))
-        .runToTheEnd()
+  void uncordonAfterHealthyOutlastsWindowAndSelectorAndAllowsAFix() {
+    setUnhealthy("n1");
+    start(aPolicy("p").dailyWindowFrom(START).uncordonAfterHealthy(), oneByOne().selecting("zone", "a"))
+        .runToCompletion()
         .reboot("n1")
         .wait(HOUR);
     assertCordoned("n1");
@@ -226,20 +226,20 @@ class HealthChecksTest extends PolicyFleet {
                 .selecting("zone", "a")
                 .with(aPackage("kernel", "2.0.0").interrupt(Interrupt.Type.REBOOT)))
         .settle();
-    assertEquals(List.of("n1"), fleet.nodesAtWork());
+    assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
 
-    fleet.runToTheEnd().reboot("n1").relabel("n1", "zone", "c");
+    fleet.runToCompletion().reboot("n1").relabel("n1", "zone", "c");
     assertCordoned("n1");
-    sick();
+    setUnhealthy();
     assertCordoned();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anOverrideReleasesAFailingNodeOnlyWhileItLasts(boolean resumedInTime) {
-    sick("n1");
+    setUnhealthy("n1");
     start(aPolicy("p").uncordonAfterHealthy(), oneByOne().selecting("zone", "a"))
-        .runToTheEnd()
+        .runToCompletion()
         .reboot("n1");
     fleet.edit("nw", oneByOne().selecting("zone", "a").paused());
     fleet
@@ -261,18 +261,18 @@ class HealthChecksTest extends PolicyFleet {
 
   @Test
   void aStopIsReportedInsteadOfThePolicysBudget() {
-    sick("n1");
+    setUnhealthy("n1");
     start(aPolicy("p").healthTimeout(MINUTE), stoppingAtTheFirstFailure())
-        .runToTheEnd()
+        .runToCompletion()
         .wait(MINUTE)
-        .runToTheEnd();
-    assertEquals("ROLLOUT_STOPPED", fleet.verdict("n2", ""));
+        .runToCompletion();
+    assertEquals("ROLLOUT_STOPPED", fleet.waitReason("n2", ""));
   }
 
   @Test
-  void aDeletionWaitsForAFailingNodeOnlySoLong() {
-    sick("n1");
-    start(aPolicy("p").uncordonAfterHealthy(), oneByOne()).runToTheEnd().delete("nw");
+  void aDeletionWaitsTenMinutesForAFailingNode() {
+    setUnhealthy("n1");
+    start(aPolicy("p").uncordonAfterHealthy(), oneByOne()).runToCompletion().delete("nw");
     assertCordoned("n1");
     fleet.wait(Duration.ofMinutes(10));
     assertCordoned();
@@ -282,19 +282,19 @@ class HealthChecksTest extends PolicyFleet {
 
   @Test
   void deletingThePolicyEndsTheWait() {
-    sick("n1");
+    setUnhealthy("n1");
     start(aPolicy("p").uncordonAfterHealthy(), oneByOne())
-        .runToTheEnd()
+        .runToCompletion()
         .withoutMaintenance("p")
-        .runToTheEnd();
+        .runToCompletion();
     assertComplete("4/4");
     assertCordoned();
   }
 
   @Test
   void ignoringTheNodeLetsTheOthersContinue() {
-    sick("n1");
-    start(aPolicy("p"), oneByOne()).runToTheEnd().ignore("n1", true).runToTheEnd();
+    setUnhealthy("n1");
+    start(aPolicy("p"), oneByOne()).runToCompletion().ignore("n1", true).runToCompletion();
     assertComplete("3/4");
     assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
   }

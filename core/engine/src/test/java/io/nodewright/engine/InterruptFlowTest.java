@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -55,7 +55,7 @@ class InterruptFlowTest {
   }
 
   static Stream<Arguments> flow() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the interrupt Job runs after config, and interruptPending stays set meanwhile",
             () -> {
@@ -70,7 +70,7 @@ class InterruptFlowTest {
             "a completed interrupt clears interruptPending",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("interrupt/complete", fleet.at("n1", "nw", A));
               assertFalse(fleet.record("n1", "nw", A).interruptPending());
               assertEquals(
@@ -82,7 +82,7 @@ class InterruptFlowTest {
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a").settle();
               assertEquals("post-interrupt", fleet.running("n1", "a"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", A));
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
               assertEquals("schedulable", fleet.cordon("n1"));
@@ -90,8 +90,8 @@ class InterruptFlowTest {
         row(
             "a reconcile after completion writes nothing",
             () -> {
-              TestFleet fleet = atInterrupt(reboot("a"), services("b", "cron")).runToTheEnd();
-              assertTrue(fleet.pass("nw").quiet());
+              TestFleet fleet = atInterrupt(reboot("a"), services("b", "cron")).runToCompletion();
+              assertTrue(fleet.reconcile("nw").quiet());
             }),
         row(
             "the start of an interrupt is reported once, with the Job's name",
@@ -101,7 +101,7 @@ class InterruptFlowTest {
               assertEquals(
                   "Node: [nw] reboot for packages a, b (Job nw-interrupt-reboot-n1)",
                   fleet.events("InterruptStarted").getFirst());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(List.of(), fleet.events("InterruptStarted"));
             }),
         row(
@@ -153,7 +153,7 @@ class InterruptFlowTest {
               assertTrue(fleet.job("n1", "a").orElseThrow().suspended());
               assertEquals("cordoned by nw", fleet.cordon("n1"));
               assertEquals(List.of("evict back"), fleet.pods().calls());
-              assertEquals("DRAINING", fleet.verdict("n1", "a"));
+              assertEquals("DRAINING", fleet.waitReason("n1", "a"));
               fleet.pods().gone("back");
               fleet.settle();
               assertFalse(fleet.job("n1", "a").orElseThrow().suspended());
@@ -177,7 +177,7 @@ class InterruptFlowTest {
   }
 
   static Stream<Arguments> merging() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "two service interrupts share one Job, and the second package is skipped",
             () -> {
@@ -194,8 +194,8 @@ class InterruptFlowTest {
             () -> {
               TestFleet fleet = fleet(services("a", "cron"), services("b", "containerd"));
               SortedSet<String> seen = new TreeSet<>();
-              for (int pass = 0; pass < 40; pass++) {
-                fleet.pass("nw");
+              for (int round = 0; round < 40; round++) {
+                fleet.reconcile("nw");
                 seen.addAll(List.of(fleet.at("n1", "nw", A), fleet.at("n1", "nw", B)));
                 if (fleet.last().nodes().isEmpty()) {
                   fleet.jobs().stream()
@@ -243,7 +243,7 @@ class InterruptFlowTest {
                   fleet.interruptJob("n1", "a").orElseThrow().covers().stream()
                       .map(ref -> ref.name())
                       .toList());
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", "c|1.0.0"));
             }),
         row(
@@ -252,7 +252,7 @@ class InterruptFlowTest {
               TestFleet fleet = readyForInterrupt(reboot("a"));
               fleet.foreignJob("n1", "other").settle();
               assertEquals("none", fleet.running("n1", "a"));
-              assertEquals("WAITS_FOR_INTERRUPT", fleet.verdict("n1", "a"));
+              assertEquals("WAITS_FOR_INTERRUPT", fleet.waitReason("n1", "a"));
               fleet.deleteForeignJob("other").settle();
               assertEquals("interrupt", fleet.running("n1", "a"));
             }),
@@ -261,9 +261,9 @@ class InterruptFlowTest {
             () -> {
               TestFleet fleet = readyForInterrupt(reboot("a"));
               fleet.pods().add(aPod("done").finished());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               Action.ConfirmPods confirm =
-                  fleet.taken().stream()
+                  fleet.lastActions().stream()
                       .filter(Action.ConfirmPods.class::isInstance)
                       .map(Action.ConfirmPods.class::cast)
                       .findFirst()
@@ -275,7 +275,7 @@ class InterruptFlowTest {
                       Action.ConfirmPods.class,
                       Action.PatchNode.class,
                       Action.CreateInterruptJob.class),
-                  fleet.taken().stream()
+                  fleet.lastActions().stream()
                       .map(Object::getClass)
                       .filter(
                           List.of(
@@ -294,7 +294,7 @@ class InterruptFlowTest {
               fleet.complete("n1", "d").settle();
               assertEquals("interrupt", fleet.running("n1", "a"));
               assertEquals("apply/complete", fleet.at("n1", "nw", "d|1.0.0"));
-              assertEquals("WAITS_FOR_INTERRUPT", fleet.verdict("n1", "d"));
+              assertEquals("WAITS_FOR_INTERRUPT", fleet.waitReason("n1", "d"));
               fleet.complete("n1", "a").settle();
               assertEquals("config", fleet.running("n1", "d"));
             }),
@@ -308,7 +308,7 @@ class InterruptFlowTest {
   }
 
   static Stream<Arguments> stragglers() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a shared interrupt waits for a package that is still in an earlier stage",
             () -> {
@@ -317,7 +317,7 @@ class InterruptFlowTest {
               assertEquals("config/complete", fleet.at("n1", "nw", A));
               assertEquals("apply/in_progress", fleet.at("n1", "nw", B));
               assertEquals("none", fleet.running("n1", "a"));
-              assertEquals("WAITS_FOR_INTERRUPT", fleet.verdict("n1", "a"));
+              assertEquals("WAITS_FOR_INTERRUPT", fleet.waitReason("n1", "a"));
             }),
         row(
             "a shared interrupt waits for a package that is being retried",
@@ -347,19 +347,19 @@ class InterruptFlowTest {
                       .settle();
               assertEquals("apply", fleet.running("n1", "a"));
               assertEquals("none", fleet.running("n1", "b"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", B));
             }));
   }
 
   static Stream<Arguments> failing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the fourth failed run ends the Job and emits an event on the node and the NodeWright",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "gone.service"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit gone.service not found");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(
                   List.of(
                       "Node: [nw] interrupt Job nw-interrupt-service-n1 on node n1 ended after 3"
@@ -371,8 +371,8 @@ class InterruptFlowTest {
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
               assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
               assertEquals("cordoned by nw", fleet.cordon("n1"));
-              assertEquals("TIMED_OUT", fleet.verdict("n1", "a"));
-              assertTrue(fleet.message("n1", "a").contains("Unit gone.service not found"));
+              assertEquals("TIMED_OUT", fleet.waitReason("n1", "a"));
+              assertTrue(fleet.waitMessage("n1", "a").contains("Unit gone.service not found"));
             }),
         row(
             "while restarts remain, the package is erroring but the node is not",
@@ -399,7 +399,7 @@ class InterruptFlowTest {
               assertEquals(
                   Duration.ofMinutes(20), fleet.interruptJob("n1", "a").orElseThrow().deadline());
               fleet.failJob("n1", "a", "DeadlineExceeded");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(
                   "Node: [nw] interrupt Job nw-interrupt-reboot-n1 on node n1 reached its deadline of 20m",
                   fleet.events("DeadlineExceeded").getFirst());
@@ -413,7 +413,7 @@ class InterruptFlowTest {
               TestFleet fleet = atInterrupt(reboot("a")).failing("n1", "a").settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
               fleet.wait(Duration.ofMinutes(2));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               String told =
                   "[nw] interrupt Job nw-interrupt-reboot-n1 for packages a on node n1 counts as"
                       + " failed: its deadline passed and its pod cannot terminate because the node is"
@@ -424,10 +424,10 @@ class InterruptFlowTest {
               assertEquals(List.of(), fleet.events("NodeNeverBack"));
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
               assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
-              assertTrue(fleet.message("n1", "a").contains("the node is unreachable"));
+              assertTrue(fleet.waitMessage("n1", "a").contains("the node is unreachable"));
               assertEquals(
                   "recover the node, or delete the Node if it will not return",
-                  fleet.verdictOf("n1", "a").orElseThrow().remedy());
+                  fleet.findWait("n1", "a").orElseThrow().remedy());
             }),
         row(
             "deleting the failed Job retries the interrupt",
@@ -445,27 +445,27 @@ class InterruptFlowTest {
               TestFleet fleet = atInterrupt(services("a", "x"), services("b", "y"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               fleet.deleteJob("nw-interrupt-service-n1").settle();
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", B));
             }),
         row(
             "a failed shared interrupt also holds a deletion, and the wait reason gives the remedy",
             () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"), going("b"));
+              TestFleet fleet = atInterrupt(services("a", "x"), uninstallable("b"));
               fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit x not found").settle();
               fleet.delete("nw").settle();
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
-              Verdict verdict = fleet.verdictOf("n1", "b").orElseThrow();
+              Verdict verdict = fleet.findWait("n1", "b").orElseThrow();
               assertEquals(
                   "shares the interrupt of a:1.0.0, Job nw-interrupt-service-n1, which failed"
                       + " permanently; last error: Unit x not found",
                   verdict.message());
               assertEquals(
                   "fix the cause, then delete Job nw-interrupt-service-n1", verdict.remedy());
-              fleet.deleteJob("nw-interrupt-service-n1").runToTheEnd();
+              fleet.deleteJob("nw-interrupt-service-n1").runToCompletion();
               assertFalse(fleet.exists("nw"));
             }),
         row(
@@ -494,12 +494,12 @@ class InterruptFlowTest {
   }
 
   static Stream<Arguments> podsThatDoNotStart() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "an image pull failure is reported once and shown as the wait reason",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a"));
-              fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").pass("nw");
+              fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").reconcile("nw");
               String cause =
                   "container interrupt, image example/agent:7.0.0: ImagePullBackOff: not found";
               assertEquals(
@@ -507,28 +507,28 @@ class InterruptFlowTest {
                   fleet.events("Apply"));
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-              assertEquals("interrupt reboot cannot start: " + cause, fleet.message("n1", "a"));
-              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
+              assertEquals("interrupt reboot cannot start: " + cause, fleet.waitMessage("n1", "a"));
+              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
             }),
         row(
             "an image pull failure of an uninstall interrupt is reported once",
             () -> {
               TestFleet fleet = uninstalled();
-              fleet.interruptPod("n1", "a", 0, notStarted("ErrImageNeverPull"), "").pass("nw");
+              fleet.interruptPod("n1", "a", 0, notStarted("ErrImageNeverPull"), "").reconcile("nw");
               assertEquals(1, fleet.events("Apply").size());
               assertEquals("uninstall-interrupt/erroring", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
+              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
             }),
         row(
             "the wait reason for a pull failure includes earlier restarts",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
-              fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").pass("nw");
+              fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").reconcile("nw");
               assertEquals(
                   "interrupt service failed and was restarted 1 time(s); last error: container"
                       + " interrupt, image example/agent:7.0.0: ImagePullBackOff: not found",
-                  fleet.message("n1", "a"));
+                  fleet.waitMessage("n1", "a"));
             }),
         row(
             "a container that is not created within a minute is reported once, on the node and the NodeWright",
@@ -536,26 +536,26 @@ class InterruptFlowTest {
               TestFleet fleet = atInterrupt(services("a", "x"));
               fleet.interruptPod("n1", "a", 0, notStarted("CreateContainerError"), "").settle();
               assertEquals(List.of(), fleet.events("ContainerNotStarted"));
-              fleet.wait(Duration.ofSeconds(61)).pass("nw");
+              fleet.wait(Duration.ofSeconds(61)).reconcile("nw");
               assertEquals(2, fleet.events("ContainerNotStarted").size());
               assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
+              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
             }),
         row(
             "a pod that the API server rejects is reported once, on the node and the NodeWright",
             () -> {
               TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.wait(Duration.ofSeconds(119)).pass("nw");
+              fleet.wait(Duration.ofSeconds(119)).reconcile("nw");
               assertEquals(List.of(), fleet.events("PodRejected"));
-              fleet.wait(Duration.ofSeconds(2)).pass("nw");
+              fleet.wait(Duration.ofSeconds(2)).reconcile("nw");
               assertEquals(2, fleet.events("PodRejected").size());
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().pass("nw").quiet(), "reported only once");
+              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
             }));
   }
 
   static Stream<Arguments> repairs() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "if the leading package is removed, another package takes over the interrupt",
             () -> {
@@ -572,11 +572,11 @@ class InterruptFlowTest {
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a");
-              fleet.pass("nw");
-              fleet.unmark("nw-interrupt-service-n1");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
+              fleet.clearProcessed("nw-interrupt-service-n1");
+              fleet.reconcile("nw");
               assertTrue(
-                  fleet.taken().stream().anyMatch(Action.MarkJobProcessed.class::isInstance));
+                  fleet.lastActions().stream().anyMatch(Action.MarkJobProcessed.class::isInstance));
               assertFalse(fleet.at("n1", "nw", A).startsWith("interrupt/in_progress"));
             }),
         row(
@@ -584,9 +584,9 @@ class InterruptFlowTest {
             () -> {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "containerd"));
               fleet.complete("n1", "a");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               fleet.pendingEntry("n1", "nw", B, Stage.INTERRUPT, StageState.SKIPPED);
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("interrupt/complete", fleet.at("n1", "nw", B));
             }),
         row(
@@ -603,7 +603,7 @@ class InterruptFlowTest {
         row(
             "a rerun of the interrupt drains the node and runs it",
             () -> {
-              TestFleet fleet = atInterrupt(reboot("a")).runToTheEnd();
+              TestFleet fleet = atInterrupt(reboot("a")).runToCompletion();
               fleet.pods().add(aPod("web"));
               fleet.pendingEntry("n1", "nw", A, Stage.INTERRUPT, StageState.IN_PROGRESS).settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
@@ -626,10 +626,10 @@ class InterruptFlowTest {
               fleet.complete("n1", "a").settle().complete("n1", "a").settle();
               assertEquals("interrupt", fleet.running("n1", "a"));
               fleet.reboot("n1");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("cordoned by nw", fleet.cordon("n1"));
               assertEquals("none", fleet.at("n1", "nw", A));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", A));
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
@@ -637,7 +637,7 @@ class InterruptFlowTest {
             "a cordon annotation of a missing NodeWright is detected and left alone",
             () -> {
               TestFleet fleet = fleet(aPackage("a", "1.0.0")).cordonOf("n1", "ghost", true);
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("schedulable by ghost", fleet.cordon("n1"));
               assertEquals(
                   List.of("ghost"),
@@ -651,7 +651,7 @@ class InterruptFlowTest {
               TestFleet fleet = readyForInterrupt(reboot("a"), aPackage("d", "1.0.0")).settle();
               fleet.loseJob("n1", "d").settle();
               assertEquals("none", fleet.running("n1", "a"));
-              assertEquals("WAITS_FOR_INTERRUPT", fleet.verdict("n1", "a"));
+              assertEquals("WAITS_FOR_INTERRUPT", fleet.waitReason("n1", "a"));
               fleet.deletionsEnd().settle();
               assertEquals("interrupt", fleet.running("n1", "a"));
             }),
@@ -661,7 +661,7 @@ class InterruptFlowTest {
               TestFleet fleet = atInterrupt(services("a", "cron"), services("b", "x"));
               fleet.loseJob("n1", "a").settle();
               assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
-              assertEquals("WAITS_FOR_JOB_TO_GO", fleet.verdict("n1", "a"));
+              assertEquals("WAITS_FOR_JOB_TO_GO", fleet.waitReason("n1", "a"));
               fleet.deletionsEnd().settle();
               assertEquals(2, fleet.interruptJob("n1", "a").orElseThrow().covers().size());
             }),
@@ -676,11 +676,11 @@ class InterruptFlowTest {
   }
 
   static Stream<Arguments> config() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "changing a key with a service interrupt cordons, drains, and runs config, interrupt and post-interrupt",
             () -> {
-              TestFleet fleet = configured("1").runToTheEnd();
+              TestFleet fleet = configured("1").runToCompletion();
               fleet.pods().add(aPod("web"));
               fleet.edit("nw", configuredNw("2")).settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
@@ -692,14 +692,14 @@ class InterruptFlowTest {
               fleet.complete("n1", "a").settle();
               assertEquals(
                   List.of("x"), fleet.interruptJob("n1", "a").orElseThrow().interrupt().services());
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", A));
               assertEquals("schedulable", fleet.cordon("n1"));
             }),
         row(
             "changing a key without an interrupt runs only config, with no cordon or drain",
             () -> {
-              TestFleet fleet = configured("1").runToTheEnd();
+              TestFleet fleet = configured("1").runToCompletion();
               fleet.pods().add(aPod("web"));
               fleet
                   .edit(
@@ -714,7 +714,7 @@ class InterruptFlowTest {
               assertEquals("config", fleet.running("n1", "a"));
               assertEquals("schedulable", fleet.cordon("n1"));
               assertEquals(List.of(), fleet.pods().calls());
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", A));
             }),
         row(
@@ -766,11 +766,11 @@ class InterruptFlowTest {
   }
 
   static Stream<Arguments> uninstalling() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the uninstall is recorded immediately, but its Job waits for the drain",
             () -> {
-              TestFleet fleet = removable(false).runToTheEnd();
+              TestFleet fleet = removable(false).runToCompletion();
               fleet.pods().add(aPod("web"));
               fleet.edit("nw", removing(true)).settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", A));
@@ -792,7 +792,7 @@ class InterruptFlowTest {
             "after the interrupt the record is removed and the node is uncordoned",
             () -> {
               TestFleet fleet = uninstalled().complete("n1", "a");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("uninstall-interrupt/complete", fleet.at("n1", "nw", A));
               fleet.settle();
               assertEquals("none", fleet.at("n1", "nw", A));
@@ -823,7 +823,7 @@ class InterruptFlowTest {
               assertEquals(
                   List.of("Node: " + note, "NodeWright: " + note),
                   fleet.events("UninstallInterruptDropped"));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(List.of(), fleet.events("UninstallInterruptDropped"));
               fleet.settle();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
@@ -835,7 +835,7 @@ class InterruptFlowTest {
                   fleet(
                           services("a", "x").uninstall(true, false),
                           services("b", "y").uninstall(true, false))
-                      .runToTheEnd();
+                      .runToCompletion();
               fleet
                   .edit(
                       "nw",
@@ -856,19 +856,19 @@ class InterruptFlowTest {
         row(
             "during a deletion, a lost interrupt Job runs again for a package that will be uninstalled",
             () -> {
-              TestFleet fleet = atInterrupt(services("a", "cron"), going("b"));
+              TestFleet fleet = atInterrupt(services("a", "cron"), uninstallable("b"));
               assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
               fleet.deleteJob("nw-interrupt-service-n1").delete("nw").settle();
               assertEquals("interrupt", fleet.running("n1", "b"));
               fleet.complete("n1", "b").settle();
               assertEquals("uninstall", fleet.running("n1", "b"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "during a deletion, a failed interrupt runs again only for the packages that will be uninstalled",
             () -> {
-              TestFleet fleet = atInterrupt(going("b"), services("c", "x"));
+              TestFleet fleet = atInterrupt(uninstallable("b"), services("c", "x"));
               fleet
                   .pendingEntry("n1", "nw", B, Stage.INTERRUPT, StageState.ERRORING)
                   .deleteJob("nw-interrupt-service-n1")
@@ -876,23 +876,23 @@ class InterruptFlowTest {
                   .settle();
               assertEquals("interrupt", fleet.running("n1", "b"));
               assertEquals(1, fleet.interruptJob("n1", "b").orElseThrow().covers().size());
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "during a deletion, the node is cordoned again before a lost stage Job is recreated",
             () -> {
-              TestFleet fleet = fleet(going("b")).settle();
+              TestFleet fleet = fleet(uninstallable("b")).settle();
               fleet.cordon("n1", false);
               fleet.deleteJob(fleet.jobNames().getFirst()).delete("nw").settle();
               assertEquals("cordoned by nw", fleet.cordon("n1"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "a deletion drains, uninstalls, interrupts and then uncordons",
             () -> {
-              TestFleet fleet = removable(false).runToTheEnd().delete("nw").settle();
+              TestFleet fleet = removable(false).runToCompletion().delete("nw").settle();
               assertEquals("uninstall", fleet.running("n1", "a"));
               fleet.complete("n1", "a").settle();
               assertEquals("uninstall-interrupt", fleet.running("n1", "a"));
@@ -914,7 +914,7 @@ class InterruptFlowTest {
     return aPackage(name, "1.0.0").restarting(services);
   }
 
-  private static Fixtures.PackageBuilder going(String name) {
+  private static Fixtures.PackageBuilder uninstallable(String name) {
     return services(name, "x").uninstall(true, false);
   }
 
@@ -938,7 +938,7 @@ class InterruptFlowTest {
       if (stage == 0) {
         fleet.settle();
       } else {
-        fleet.pass("nw");
+        fleet.reconcile("nw");
       }
     }
     return fleet;
@@ -969,7 +969,7 @@ class InterruptFlowTest {
   }
 
   private static TestFleet uninstalled() {
-    TestFleet fleet = removable(false).runToTheEnd();
+    TestFleet fleet = removable(false).runToCompletion();
     fleet.edit("nw", removing(true)).settle();
     return fleet.complete("n1", "a").settle();
   }

@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,27 +43,27 @@ class JobRulesTest {
   }
 
   static Stream<Arguments> processing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a stage's Job is created only once",
             () -> {
-              TestFleet fleet = one().settle();
-              assertTrue(fleet.pass("nw").quiet());
+              TestFleet fleet = oneNodeFleet().settle();
+              assertTrue(fleet.reconcile("nw").quiet());
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
             "a finished Job is processed before anything else",
             () -> {
-              TestFleet fleet = one().settle().complete("n1", "p");
-              fleet.pass("nw");
-              assertTrue(fleet.taken().stream().noneMatch(Action.DeleteJob.class::isInstance));
+              TestFleet fleet = oneNodeFleet().settle().complete("n1", "p");
+              fleet.reconcile("nw");
+              assertTrue(fleet.lastActions().stream().noneMatch(Action.DeleteJob.class::isInstance));
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
             "a processed Job is deleted when its stage must run again",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
-              fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).pass("nw");
+              TestFleet fleet = oneNodeFleet().runToCompletion();
+              fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).reconcile("nw");
               assertEquals(2, deleted(fleet), "apply and config");
               fleet.settle();
               assertEquals("apply", fleet.running("n1", "p"));
@@ -71,9 +71,9 @@ class JobRulesTest {
         row(
             "old Jobs are deleted before a rerun is recorded, so that their results are not mistaken for new ones",
             () -> {
-              TestFleet fleet = one().runToTheEnd().record("n1", "nw", NodeState.EMPTY);
-              fleet.deletionsTakeTime().pass("nw");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet().runToCompletion().record("n1", "nw", NodeState.EMPTY);
+              fleet.deletionsTakeTime().reconcile("nw");
+              fleet.reconcile("nw");
               assertEquals("none", fleet.at("n1", "nw", P));
               fleet.deletionsEnd().settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -82,66 +82,66 @@ class JobRulesTest {
         row(
             "no Job is created while a timed-out one exists",
             () -> {
-              TestFleet fleet = failed(one().settle());
-              assertTrue(fleet.wait(Duration.ofHours(1)).pass("nw").quiet());
+              TestFleet fleet = failed(oneNodeFleet().settle());
+              assertTrue(fleet.wait(Duration.ofHours(1)).reconcile("nw").quiet());
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
             "a Job name that is taken by another owner blocks the node",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               JobFacts job = fleet.jobs().getFirst();
               fleet.deleteJob(job.name()).refuse(job.key(), Refusal.Kind.NAME_TAKEN, "another");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
-              assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
+              assertEquals("NAME_TAKEN", fleet.waitReason("n1", ""));
             }),
         row(
             "a taken name is checked again, and the node continues once it is free",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               JobFacts job = fleet.jobs().getFirst();
               fleet.deleteJob(job.name()).refuse(job.key(), Refusal.Kind.NAME_TAKEN, "another");
-              fleet.pass("nw");
-              assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
-              fleet.wait(Duration.ofSeconds(30)).pass("nw");
+              fleet.reconcile("nw");
+              assertEquals("NAME_TAKEN", fleet.waitReason("n1", ""));
+              fleet.wait(Duration.ofSeconds(30)).reconcile("nw");
               assertTrue(
-                  fleet.taken().stream().anyMatch(Action.LookAtName.class::isInstance),
-                  () -> "" + fleet.taken());
+                  fleet.lastActions().stream().anyMatch(Action.LookAtName.class::isInstance),
+                  () -> "" + fleet.lastActions());
               fleet.settle();
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
             "a taken name that is no longer needed blocks nothing",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               JobFacts job = fleet.jobs().getFirst();
               JobKey other =
                   new JobKey("nw", new PackageRef("gone", "1.0.0"), Stage.APPLY, job.key().node());
-              fleet.refuse(other, Refusal.Kind.NAME_TAKEN, "another").pass("nw");
+              fleet.refuse(other, Refusal.Kind.NAME_TAKEN, "another").reconcile("nw");
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
             "a ConfigMap name that is taken by another owner blocks the nodes that need it",
             () -> {
-              TestFleet fleet = one();
-              fleet.pass("nw"); // caches a plan for the node, which the conflict must invalidate
+              TestFleet fleet = oneNodeFleet();
+              fleet.reconcile("nw"); // caches a plan for the node, which the conflict must invalidate
               fleet.loseConfigMaps();
               fleet.refuse(
                   new JobKey("nw", new PackageRef("p", "1.0.0"), Stage.APPLY, ""),
                   Refusal.Kind.NAME_TAKEN,
                   "another");
-              fleet.pass("nw");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
+              fleet.reconcile("nw");
               assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
-              assertEquals("NAME_TAKEN", fleet.verdict("n1", ""));
+              assertEquals("NAME_TAKEN", fleet.waitReason("n1", ""));
             }),
         row(
             "the result is recorded on the node before the Job is annotated and given a TTL",
             () -> {
-              TestFleet fleet = one().settle().complete("n1", "p");
-              fleet.pass("nw");
-              List<Action> taken = fleet.taken();
+              TestFleet fleet = oneNodeFleet().settle().complete("n1", "p");
+              fleet.reconcile("nw");
+              List<Action> taken = fleet.lastActions();
               int patch = first(taken, Action.PatchNode.class);
               int mark = first(taken, Action.MarkJobProcessed.class);
               assertTrue(patch >= 0 && patch < mark, () -> "order: " + taken);
@@ -150,18 +150,18 @@ class JobRulesTest {
         row(
             "a failed Job is kept for a day",
             () -> {
-              TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
-              fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
-              int mark = first(fleet.taken(), Action.MarkJobProcessed.class);
+              TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p").settle();
+              fleet.failJob("n1", "p", "BackoffLimitExceeded").reconcile("nw");
+              int mark = first(fleet.lastActions(), Action.MarkJobProcessed.class);
               assertEquals(
-                  Duration.ofHours(24), ((Action.MarkJobProcessed) fleet.taken().get(mark)).ttl());
+                  Duration.ofHours(24), ((Action.MarkJobProcessed) fleet.lastActions().get(mark)).ttl());
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
             "four pods rejected by the kubelet do not fail the stage",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               for (int i = 0; i < 4; i++) {
                 fleet.attempt("n1", "p", -1, "OutOfmemory", false, false).settle();
               }
@@ -172,7 +172,7 @@ class JobRulesTest {
         row(
             "a failed Job whose pods are gone fails the stage if it was already erroring",
             () -> {
-              TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p").settle();
               fleet.loseAttempts("n1", "p").failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
               assertEquals("none", fleet.running("n1", "p"));
@@ -181,54 +181,54 @@ class JobRulesTest {
             "a failed Job with only rejected pods left fails an erroring stage, and reports the real attempts once",
             () -> {
               TestFleet fleet =
-                  one().settle().failAttempt("n1", "p").failAttempt("n1", "p").settle();
+                  oneNodeFleet().settle().failAttempt("n1", "p").failAttempt("n1", "p").settle();
               fleet.loseAttempts("n1", "p").attempt("n1", "p", -1, "OutOfcpu", false, false);
-              fleet.failJob("n1", "p", "BackoffLimitExceeded").pass("nw");
+              fleet.failJob("n1", "p", "BackoffLimitExceeded").reconcile("nw");
               String note =
                   "Package [p:1.0.0] stage [apply] failed on node [n1] after 2 attempt(s), Job "
                       + fleet.jobNames().getFirst()
                       + ": BackoffLimitExceeded. Last: OutOfcpu";
               assertEquals(
                   List.of("Node: " + note, "NodeWright: " + note), fleet.events("StageFailed"));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(List.of(), fleet.events("StageFailed"));
               assertEquals(Status.ERRORING, fleet.settle().status("n1", "nw"));
             }),
         row(
             "a failed Job whose pods are gone is retried if the stage was in progress",
             () -> {
-              TestFleet fleet = one().settle().failJob("n1", "p", "BackoffLimitExceeded").settle();
+              TestFleet fleet = oneNodeFleet().settle().failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
             "a completed Job does not recreate a missing record",
             () -> {
-              TestFleet fleet = one().settle().complete("n1", "p");
+              TestFleet fleet = oneNodeFleet().settle().complete("n1", "p");
               fleet.record("n1", "nw", NodeState.EMPTY);
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
             "a late uninstall result does not change a record that has moved on",
             () -> {
               TestFleet fleet = uninstalling().settle().complete("n1", "p");
-              fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).pass("nw");
+              fleet.entry("n1", "nw", P, Stage.APPLY, StageState.IN_PROGRESS).reconcile("nw");
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "a Job whose result is already recorded is only annotated",
             () -> {
-              TestFleet fleet = one().settle().complete("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet().settle().complete("n1", "p").settle();
               String apply = fleet.jobNames().getFirst();
-              fleet.unmark(apply).pass("nw");
-              assertTrue(fleet.taken().stream().noneMatch(Action.PatchNode.class::isInstance));
+              fleet.clearProcessed(apply).reconcile("nw");
+              assertTrue(fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
             "a successful uninstall keeps its Job although the record is gone",
             () -> {
-              TestFleet fleet = uninstalling().runToTheEnd();
+              TestFleet fleet = uninstalling().runToCompletion();
               assertTrue(
                   fleet.jobNames().stream().anyMatch(name -> name.contains("uninstall")),
                   () -> fleet.jobNames().toString());
@@ -236,18 +236,18 @@ class JobRulesTest {
         row(
             "a second uninstall replaces the Job of the first",
             () -> {
-              TestFleet fleet = uninstalling().runToTheEnd();
-              fleet.edit("nw", nw(false)).runToTheEnd().edit("nw", nw(true)).settle();
+              TestFleet fleet = uninstalling().runToCompletion();
+              fleet.edit("nw", nw(false)).runToCompletion().edit("nw", nw(true)).settle();
               assertEquals("uninstall", fleet.running("n1", "p"));
             }));
   }
 
   static Stream<Arguments> attempts() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "after three failures only two failed pods are kept",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               for (int i = 0; i < 3; i++) {
                 fleet.failAttempt("n1", "p");
               }
@@ -257,7 +257,7 @@ class JobRulesTest {
         row(
             "a disrupted attempt is neither counted nor pruned",
             () -> {
-              TestFleet fleet = one().settle().failAttempt("n1", "p");
+              TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p");
               fleet.attempt("n1", "p", 143, "Error", true, false).failAttempt("n1", "p").settle();
               assertEquals(3, fleet.job("n1", "p").orElseThrow().attempts().size());
               assertEquals(2, fleet.restarts("n1", "nw", P));
@@ -265,83 +265,83 @@ class JobRulesTest {
         row(
             "rejected pods do not count as restarts when apply completes",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false);
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false).settle();
-              fleet.complete("n1", "p").pass("nw");
+              fleet.complete("n1", "p").reconcile("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
               assertEquals(0, fleet.restarts("n1", "nw", P));
             }),
         row(
             "rejected pods do not count as restarts when an upgrade completes",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
+              TestFleet fleet = oneNodeFleet().runToCompletion();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false).failAttempt("n1", "p");
-              fleet.complete("n1", "p").pass("nw");
+              fleet.complete("n1", "p").reconcile("nw");
               assertEquals("upgrade/complete", fleet.at("n1", "nw", "p|2.0.0"));
               assertEquals(1, fleet.restarts("n1", "nw", "p|2.0.0"));
             }),
         row(
             "an evicted attempt changes nothing",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "out of memory is a failure",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", 137, "OOMKilled", false, false).settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
             "an unknown container status is not a failure",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", 255, "ContainerStatusUnknown", false, false).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "a deleted pod is not a failure",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", 143, "Error", false, true).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "an attempt that exceeds its deadline is a failure",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
             }),
         row(
             "a single failed image pull is not a failure",
             () -> {
-              TestFleet fleet = one().settle().waiting("n1", "p", "ErrImagePull").settle();
+              TestFleet fleet = oneNodeFleet().settle().waiting("n1", "p", "ErrImagePull").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "ImagePullBackOff makes the package erroring and is reported once",
             () -> {
-              TestFleet fleet = one().settle().waiting("n1", "p", "ImagePullBackOff");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet().settle().waiting("n1", "p", "ImagePullBackOff");
+              fleet.reconcile("nw");
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
               assertEquals(1, events(fleet, "ImagePullFailed"));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(0, events(fleet, "ImagePullFailed"));
             }));
   }
 
   static Stream<Arguments> pausing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "pausing suspends the Job without counting a failed attempt",
             () -> {
-              TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
+              TestFleet fleet = oneNodeFleet().settle().edit("nw", nw(false).paused()).settle();
               JobFacts job = fleet.job("n1", "p").orElseThrow();
               assertTrue(job.suspended());
               assertEquals(0, job.failedAttempts());
@@ -349,24 +349,24 @@ class JobRulesTest {
         row(
             "a Job that no longer matches is deleted, not resumed",
             () -> {
-              TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
+              TestFleet fleet = oneNodeFleet().settle().edit("nw", nw(false).paused()).settle();
               fleet
                   .edit("nw", aNodeWright("nw").with(aPackage("p", "1.0.0").env("A", "1")))
-                  .pass("nw");
+                  .reconcile("nw");
               assertEquals(1, deleted(fleet));
-              assertTrue(fleet.taken().stream().noneMatch(Action.SuspendJob.class::isInstance));
+              assertTrue(fleet.lastActions().stream().noneMatch(Action.SuspendJob.class::isInstance));
             }),
         row(
             "a Job stays suspended if the NodeWright is unpaused but disabled",
             () -> {
-              TestFleet fleet = one().settle().edit("nw", nw(false).paused()).settle();
+              TestFleet fleet = oneNodeFleet().settle().edit("nw", nw(false).paused()).settle();
               fleet.edit("nw", nw(false).disabled()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
             }),
         row(
             "editing stageTimeout does not replace the Job",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet
                   .edit(
                       "nw",
@@ -378,40 +378,40 @@ class JobRulesTest {
         row(
             "a manually suspended Job is resumed",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.suspend(fleet.jobNames().getFirst(), true).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
             }));
   }
 
   static Stream<Arguments> losing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the Jobs of a deleted node are deleted without patching the node",
             () -> {
-              TestFleet fleet = one().settle().deleteNode("n1");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet().settle().deleteNode("n1");
+              fleet.reconcile("nw");
               assertEquals(1, deleted(fleet));
-              assertTrue(fleet.taken().stream().noneMatch(Action.PatchNode.class::isInstance));
+              assertTrue(fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
             }),
         row(
             "a node's deletion is confirmed by a live read before its Jobs are deleted",
             () -> {
-              TestFleet fleet = one().settle().deleteNode("n1");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet().settle().deleteNode("n1");
+              fleet.reconcile("nw");
               assertEquals(
-                  0, first(fleet.taken(), Action.ConfirmGone.class), () -> "" + fleet.taken());
+                  0, first(fleet.lastActions(), Action.ConfirmGone.class), () -> "" + fleet.lastActions());
             }),
         row(
             "the node's state is confirmed by a live read before an outdated Job is deleted",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet
                   .edit("nw", aNodeWright("nw").with(aPackage("p", "1.0.0").env("A", "1")))
-                  .pass("nw");
-              int look = first(fleet.taken(), Action.ConfirmNode.class);
-              assertTrue(look >= 0, () -> "" + fleet.taken());
-              assertEquals(look + 1, first(fleet.taken(), Action.DeleteJob.class));
+                  .reconcile("nw");
+              int confirmation = first(fleet.lastActions(), Action.ConfirmNode.class);
+              assertTrue(confirmation >= 0, () -> "" + fleet.lastActions());
+              assertEquals(confirmation + 1, first(fleet.lastActions(), Action.DeleteJob.class));
             }),
         row(
             "nodes missing from the cache are confirmed gone before the finalizer is removed",
@@ -420,29 +420,29 @@ class JobRulesTest {
                   new TestFleet()
                       .nodes("n1", "n2")
                       .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
-                      .runToTheEnd();
-              fleet.deleteNode("n1").delete("nw").pass("nw");
-              fleet.pass("nw");
+                      .runToCompletion();
+              fleet.deleteNode("n1").delete("nw").reconcile("nw");
+              fleet.reconcile("nw");
               assertTrue(
-                  fleet.taken().contains(new Action.ConfirmGone(new TreeSet<>(Set.of("n1")))));
+                  fleet.lastActions().contains(new Action.ConfirmGone(new TreeSet<>(Set.of("n1")))));
               assertTrue(
-                  first(fleet.taken(), Action.ConfirmGone.class)
-                      < first(fleet.taken(), Action.RemoveFinalizer.class));
+                  first(fleet.lastActions(), Action.ConfirmGone.class)
+                      < first(fleet.lastActions(), Action.RemoveFinalizer.class));
             }),
         row(
             "the old version's ConfigMap stays while a node has that version",
             () -> {
-              TestFleet fleet = one().settle().ignore("n1", true);
+              TestFleet fleet = oneNodeFleet().settle().ignore("n1", true);
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0")));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertTrue(fleet.settle().configMaps().contains(P));
-              fleet.ignore("n1", false).runToTheEnd();
+              fleet.ignore("n1", false).runToCompletion();
               assertEquals(List.of("p|2.0.0"), fleet.configMaps());
             }),
         row(
             "a manually deleted Job is recreated and the record is kept",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
@@ -450,15 +450,15 @@ class JobRulesTest {
         row(
             "a stage waits, and says why, while the pod of its deleted Job is running",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               String name = fleet.jobNames().getFirst();
               fleet.loseJob("n1", "p").settle();
               assertEquals(List.of(name + "-x"), fleet.jobNames());
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              assertEquals("WAITS_FOR_JOB_TO_GO", fleet.verdict("n1", "p"));
+              assertEquals("WAITS_FOR_JOB_TO_GO", fleet.waitReason("n1", "p"));
               assertEquals(
                   "waiting until Pod %s-x, whose Job was deleted, is gone".formatted(name),
-                  fleet.message("n1", "p"));
+                  fleet.waitMessage("n1", "p"));
               fleet.deletionsEnd().settle();
               assertEquals(List.of(name), fleet.jobNames());
             }),
@@ -488,7 +488,7 @@ class JobRulesTest {
               fleet.loseJob("n1", "p").delete("nw").settle();
               assertEquals(
                   "will be released once Pod %s-x, whose Job was deleted, is gone".formatted(name),
-                  fleet.message("n1", ""));
+                  fleet.waitMessage("n1", ""));
               assertTrue(fleet.exists("nw"));
               fleet.deletionsEnd().settle();
               assertFalse(fleet.exists("nw"));
@@ -496,8 +496,8 @@ class JobRulesTest {
         row(
             "Jobs of an earlier NodeWright with the same name are deleted first",
             () -> {
-              TestFleet fleet = one().settle();
-              fleet.owner(fleet.jobNames().getFirst(), "uid-before").pass("nw");
+              TestFleet fleet = oneNodeFleet().settle();
+              fleet.owner(fleet.jobNames().getFirst(), "uid-before").reconcile("nw");
               assertEquals(1, deleted(fleet));
               fleet.settle();
               assertEquals("uid-nw", fleet.job("n1", "p").orElseThrow().ownerUid());
@@ -505,7 +505,7 @@ class JobRulesTest {
   }
 
   static Stream<Arguments> matching() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "resources set by a LimitRange still match a spec that has none",
             () -> {
@@ -553,7 +553,7 @@ class JobRulesTest {
   }
 
 
-  private static TestFleet one() {
+  private static TestFleet oneNodeFleet() {
     return new TestFleet().nodes("n1").nodeWright(nw(false));
   }
 
@@ -562,7 +562,7 @@ class JobRulesTest {
   }
 
   private static TestFleet uninstalling() {
-    return one().runToTheEnd().edit("nw", nw(true));
+    return oneNodeFleet().runToCompletion().edit("nw", nw(true));
   }
 
   private static TestFleet failed(TestFleet fleet) {
@@ -583,12 +583,12 @@ class JobRulesTest {
   }
 
   private static int deleted(TestFleet fleet) {
-    return (int) fleet.taken().stream().filter(Action.DeleteJob.class::isInstance).count();
+    return (int) fleet.lastActions().stream().filter(Action.DeleteJob.class::isInstance).count();
   }
 
   private static int events(TestFleet fleet, String reason) {
     return (int)
-        fleet.taken().stream()
+        fleet.lastActions().stream()
             .filter(
                 action ->
                     action instanceof Action.RecordEvent(Action.Event event)

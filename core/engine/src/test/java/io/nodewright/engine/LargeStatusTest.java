@@ -39,7 +39,7 @@ class LargeStatusTest {
   }
 
   @Test
-  void aTruncatedStatusSaysWhatIsMissingAndItsCountsAreNotUrgent() {
+  void aTruncatedStatusNamesTheOmittedFieldsAndIsNotWrittenUrgently() {
     TestFleet fleet = fleet(1_200);
     assertEquals(
         "The status is too large and omits nodeState, nodeStatus and nodeBootIds. Run kubectl"
@@ -47,11 +47,11 @@ class LargeStatusTest {
         fleet.condition("nw", "StatusTruncated").orElseThrow().message());
     assertEquals(1_200, fleet.last().status().nodeStatus().size(), "metrics count every node");
 
-    fleet.maxStarts(1).pass("nw");
-    fleet.pass("nw");
+    fleet.maxStarts(1).reconcile("nw");
+    fleet.reconcile("nw");
     fleet.maxStarts(0).settle().complete(name(0), "a").settle().complete(name(0), "a");
-    fleet.pass("nw");
-    var write = (Action.WriteStatus) fleet.pass("nw").own().getFirst();
+    fleet.reconcile("nw");
+    var write = (Action.WriteStatus) fleet.reconcile("nw").own().getFirst();
 
     assertEquals("1/1200", write.status().completeNodes());
     assertFalse(write.urgent());
@@ -60,8 +60,8 @@ class LargeStatusTest {
   @Test
   void rebootsAreTrackedAlthoughTheStatusHasNoRoomForBootIds() {
     TestFleet fleet = fleet(new TestFleet().settings(Fixtures.reapplying()), 1_200);
-    fleet.maxStarts(1).pass("nw");
-    fleet.maxStarts(0).runToTheEnd();
+    fleet.maxStarts(1).reconcile("nw");
+    fleet.maxStarts(0).runToCompletion();
     assertEquals(Map.of(), fleet.published("nw").nodeBootIds());
     assertEquals(
         "none",

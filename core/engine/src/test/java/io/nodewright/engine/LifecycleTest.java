@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,11 +45,11 @@ class LifecycleTest {
   }
 
   static Stream<Arguments> installing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a node that is selected starts with apply",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -58,21 +58,21 @@ class LifecycleTest {
         row(
             "apply completes",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().complete("n1", "p");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().complete("n1", "p");
+              fleet.reconcile("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
             }),
         row(
             "config starts after apply",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().complete("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().complete("n1", "p").settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertEquals("config", fleet.running("n1", "p"));
             }),
         row(
             "config completes the node and the NodeWright",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
@@ -82,12 +82,12 @@ class LifecycleTest {
         row(
             "the NodeWright completes only after its nodes' status is stored, and reports it once",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().complete("n1", "p").settle();
-              fleet.complete("n1", "p").pass("nw");
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().complete("n1", "p").settle();
+              fleet.complete("n1", "p").reconcile("nw");
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertEquals(Status.IN_PROGRESS, fleet.published("nw").status());
               assertEquals("0/1", fleet.published("nw").completeNodes());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
               assertEquals(
                   List.of("NodeWright: NodeWright transitioned [in_progress] -> [complete]"),
@@ -96,15 +96,15 @@ class LifecycleTest {
         row(
             "editing env runs nothing for a complete package",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "an edited env replaces the running Job",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -113,11 +113,11 @@ class LifecycleTest {
         row(
             "a deleted ConfigMap is recreated and no stage runs",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion();
               assertEquals(List.of(P), fleet.configMaps());
               fleet.loseConfigMaps().settle();
               assertEquals(List.of(P), fleet.configMaps());
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "a NodeWright that selects no node is complete with 0/0",
@@ -131,42 +131,42 @@ class LifecycleTest {
   }
 
   static Stream<Arguments> upgrading() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "an upgrade keeps the old version's record while it runs",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
               assertEquals("upgrade/in_progress", fleet.at("n1", "nw", P2));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
             "a completed upgrade removes the old version's record",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).settle();
-              fleet.complete("n1", "p").pass("nw");
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
+              fleet.complete("n1", "p").reconcile("nw");
               assertEquals("upgrade/complete", fleet.at("n1", "nw", P2));
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
         row(
             "config follows the upgrade and completes the package",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("2.0.0")).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P2));
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
             "a running install of the old version is ended, and the new one is installed in full",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().edit("nw", nw("2.0.0")).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("2.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P2));
               assertEquals(1, fleet.jobs().stream().filter(j -> j.unfinished()).count());
             }),
         row(
             "a lower version is installed from scratch and the higher version's record is kept",
             () -> {
-              TestFleet fleet = one("2.0.0").runToTheEnd().edit("nw", nw("1.0.0")).settle();
+              TestFleet fleet = oneNodeFleet("2.0.0").runToCompletion().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals("config/complete", fleet.at("n1", "nw", P2));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
@@ -174,8 +174,8 @@ class LifecycleTest {
         row(
             "returning to the higher version is an upgrade that removes the lower version's record",
             () -> {
-              TestFleet fleet = one("2.0.0").runToTheEnd();
-              fleet.edit("nw", nw("1.0.0")).runToTheEnd().edit("nw", nw("2.0.0")).settle();
+              TestFleet fleet = oneNodeFleet("2.0.0").runToCompletion();
+              fleet.edit("nw", nw("1.0.0")).runToCompletion().edit("nw", nw("2.0.0")).settle();
               assertEquals("upgrade/in_progress", fleet.at("n1", "nw", P2));
               fleet.complete("n1", "p").settle();
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -183,8 +183,8 @@ class LifecycleTest {
         row(
             "a lower version after a finished uninstall is a fresh install",
             () -> {
-              TestFleet fleet = one("2.0.0", true, false).runToTheEnd();
-              fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true))).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("2.0.0", true, false).runToCompletion();
+              fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true))).runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false))).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("none", fleet.at("n1", "nw", P2));
@@ -192,18 +192,18 @@ class LifecycleTest {
         row(
             "an equal version that is spelled differently is a fresh install",
             () -> {
-              TestFleet fleet = one("1.0").runToTheEnd().edit("nw", nw("1.0.0")).settle();
+              TestFleet fleet = oneNodeFleet("1.0").runToCompletion().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("config/complete", fleet.at("n1", "nw", "p|1.0"));
             }));
   }
 
   static Stream<Arguments> removing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a package removed from the spec leaves its record",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", aNodeWright("nw")).settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertEquals("", fleet.published("nw").packageList());
@@ -212,28 +212,28 @@ class LifecycleTest {
         row(
             "a package that is added again at the same version is complete immediately",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", aNodeWright("nw")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "removing a running package deletes its Job and keeps its record",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", aNodeWright("nw")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }));
   }
 
   static Stream<Arguments> uninstalling() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "uninstall.apply starts an uninstall Job with the package's config and env",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1");
-              fleet.nodeWright(nw(configured().uninstall(true, false))).runToTheEnd();
+              fleet.nodeWright(nw(configured().uninstall(true, false))).runToCompletion();
               fleet.edit("nw", nw(configured().uninstall(true, true))).settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P));
               var job = fleet.built("n1", "p", Stage.UNINSTALL).orElseThrow();
@@ -243,15 +243,15 @@ class LifecycleTest {
         row(
             "a completed uninstall removes the record and completes the node",
             () -> {
-              TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
-              fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, false).runToCompletion();
+              fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).runToCompletion();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
             "a running stage finishes before the uninstall starts",
             () -> {
-              TestFleet fleet = one("1.0.0", true, false).settle().complete("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, false).settle().complete("n1", "p").settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               fleet.complete("n1", "p").settle();
@@ -260,7 +260,7 @@ class LifecycleTest {
         row(
             "a timed-out install may be uninstalled",
             () -> {
-              TestFleet fleet = timedOut(one("1.0.0", true, false).settle());
+              TestFleet fleet = timedOut(oneNodeFleet("1.0.0", true, false).settle());
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P));
               assertEquals("uninstall", fleet.running("n1", "p"));
@@ -268,10 +268,10 @@ class LifecycleTest {
         row(
             "cancelling an uninstall deletes its Job and then reinstalls the package",
             () -> {
-              TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, false).runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P), "the Job is deleted first");
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -280,22 +280,22 @@ class LifecycleTest {
         row(
             "uninstall.apply skips a package that is not installed",
             () -> {
-              TestFleet fleet = one("1.0.0", true, true).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, true).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
             "unsetting uninstall.apply installs the package",
             () -> {
-              TestFleet fleet = one("1.0.0", true, true).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, true).settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false))).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "a complete dependent stays complete while its dependency is uninstalled",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(false)).runToTheEnd();
-              fleet.edit("nw", ab(true)).settle();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(withDependent(false)).runToCompletion();
+              fleet.edit("nw", withDependent(true)).settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", "a|1.0.0"));
               assertEquals("config/complete", fleet.at("n1", "nw", "b|1.0.0"));
               assertTrue(fleet.condition("nw", "Blocked").isEmpty());
@@ -303,9 +303,9 @@ class LifecycleTest {
         row(
             "an incomplete dependent is blocked if its dependency is marked for uninstall",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(ab(true)).settle();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(withDependent(true)).settle();
               assertEquals("none", fleet.at("n1", "nw", "b|1.0.0"));
-              assertEquals("DEPENDENCY_UNINSTALLED", fleet.verdict("n1", "b"));
+              assertEquals("DEPENDENCY_UNINSTALLED", fleet.waitReason("n1", "b"));
               assertEquals(
                   "DependencyUninstalled", fleet.condition("nw", "Blocked").orElseThrow().reason());
               assertEquals(
@@ -315,11 +315,11 @@ class LifecycleTest {
   }
 
   static Stream<Arguments> deleting() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a deletion uninstalls in reverse dependency order and then removes the finalizer",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(bothEnabled()).runToTheEnd();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(bothEnabled()).runToCompletion();
               fleet.delete("nw").settle();
               assertEquals("uninstall", fleet.running("n1", "b"));
               assertEquals("none", fleet.running("n1", "a"));
@@ -339,7 +339,7 @@ class LifecycleTest {
                           aNodeWright("nw")
                               .with(aPackage("a", "1.0.0").uninstall(true, false))
                               .with(aPackage("b", "1.0.0")))
-                      .runToTheEnd();
+                      .runToCompletion();
               fleet.delete("nw").settle();
               assertEquals("uninstall", fleet.running("n1", "a"));
               fleet.complete("n1", "a").settle();
@@ -354,19 +354,19 @@ class LifecycleTest {
         row(
             "a deletion with a pending uninstall is blocked while paused",
             () -> {
-              TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, false).runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)).paused());
               fleet.delete("nw").settle();
               assertEquals(
                   "PausedWithPendingUninstall",
                   fleet.condition("nw", "DeletionBlocked").orElseThrow().reason());
-              fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false))).runToTheEnd();
+              fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false))).runToCompletion();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "a deletion with a pending uninstall is blocked while disabled",
             () -> {
-              TestFleet fleet = one("1.0.0", true, false).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0", true, false).runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)).disabled());
               fleet.delete("nw").settle();
               assertEquals(
@@ -376,9 +376,9 @@ class LifecycleTest {
         row(
             "the finalizer stays while one of this NodeWright's node writes is in flight",
             () -> {
-              TestFleet fleet = one("1.0.0").busy("n1", "nw").settle().delete("nw");
-              fleet.pass("nw");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet("1.0.0").busy("n1", "nw").settle().delete("nw");
+              fleet.reconcile("nw");
+              fleet.reconcile("nw");
               assertTrue(fleet.exists("nw"));
               fleet.idle().settle();
               assertFalse(fleet.exists("nw"));
@@ -386,20 +386,20 @@ class LifecycleTest {
         row(
             "another NodeWright's writes do not delay removing the finalizer",
             () -> {
-              TestFleet fleet = one("1.0.0").busy("n1", "another").settle().delete("nw").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").busy("n1", "another").settle().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "a paused NodeWright with nothing to uninstall is deleted",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().edit("nw", nw("1.0.0").paused());
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("1.0.0").paused());
               fleet.delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "an unreadable record blocks the deletion until it is repaired",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).delete("nw").settle();
               assertEquals(
                   "MalformedNodeState",
@@ -410,11 +410,11 @@ class LifecycleTest {
   }
 
   static Stream<Arguments> failing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a first failed attempt makes the package erroring but not the node",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().failAttempt("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().failAttempt("n1", "p").settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.restarts("n1", "nw", P));
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -423,15 +423,15 @@ class LifecycleTest {
         row(
             "a successful retry completes the stage and keeps the restart count",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().failAttempt("n1", "p").settle();
-              fleet.complete("n1", "p").pass("nw");
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().failAttempt("n1", "p").settle();
+              fleet.complete("n1", "p").reconcile("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.restarts("n1", "nw", P));
             }),
         row(
             "exhausted retries make the node erroring and keep the Job",
             () -> {
-              TestFleet fleet = timedOut(one("1.0.0").settle());
+              TestFleet fleet = timedOut(oneNodeFleet("1.0.0").settle());
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
               assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
               assertEquals(Status.ERRORING, fleet.published("nw").status());
@@ -440,13 +440,13 @@ class LifecycleTest {
         row(
             "a permanent failure is not retried automatically",
             () -> {
-              TestFleet fleet = timedOut(one("1.0.0").settle());
-              assertTrue(fleet.wait(Duration.ofHours(2)).pass("nw").quiet());
+              TestFleet fleet = timedOut(oneNodeFleet("1.0.0").settle());
+              assertTrue(fleet.wait(Duration.ofHours(2)).reconcile("nw").quiet());
             }),
         row(
             "deleting a failed Job starts the stage again",
             () -> {
-              TestFleet fleet = timedOut(one("1.0.0").settle());
+              TestFleet fleet = timedOut(oneNodeFleet("1.0.0").settle());
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
@@ -455,7 +455,7 @@ class LifecycleTest {
         row(
             "an edited env clears the failure",
             () -> {
-              TestFleet fleet = timedOut(one("1.0.0").settle());
+              TestFleet fleet = timedOut(oneNodeFleet("1.0.0").settle());
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
@@ -463,7 +463,7 @@ class LifecycleTest {
         row(
             "an edited stageTimeout does not clear the failure",
             () -> {
-              TestFleet fleet = timedOut(one("1.0.0").settle());
+              TestFleet fleet = timedOut(oneNodeFleet("1.0.0").settle());
               fleet
                   .edit("nw", nw(aPackage("p", "1.0.0").stageTimeout(Duration.ofMinutes(5))))
                   .settle();
@@ -473,7 +473,7 @@ class LifecycleTest {
         row(
             "an evicted attempt changes nothing",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
               fleet.attempt("n1", "p", 143, "Error", true, false).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(0, fleet.restarts("n1", "nw", P));
@@ -481,7 +481,7 @@ class LifecycleTest {
         row(
             "pods that the kubelet rejects never make the package erroring",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
               for (int i = 0; i < 4; i++) {
                 fleet.attempt("n1", "p", -1, "OutOfcpu", false, false).settle();
               }
@@ -493,7 +493,7 @@ class LifecycleTest {
         row(
             "an attempt that exceeds its deadline counts as a failure",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
               fleet.attempt("n1", "p", -1, "DeadlineExceeded", false, false).settle();
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
@@ -502,7 +502,7 @@ class LifecycleTest {
   }
 
   static Stream<Arguments> holding() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "serial runs one package at a time on a node",
             () -> {
@@ -518,18 +518,18 @@ class LifecycleTest {
                       .settle();
               assertEquals("apply", fleet.running("n1", "a"));
               assertEquals("none", fleet.running("n1", "b"));
-              assertEquals("WAITS_FOR_SERIAL_TURN", fleet.verdict("n1", "b"));
+              assertEquals("WAITS_FOR_SERIAL_TURN", fleet.waitReason("n1", "b"));
               fleet.complete("n1", "a").settle();
               assertEquals("config", fleet.running("n1", "a"), "a started package keeps its turn");
               fleet.complete("n1", "a").settle();
               assertEquals("apply", fleet.running("n1", "b"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
             "pause suspends the Job and keeps the record",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(Status.PAUSED, fleet.status("n1", "nw"));
@@ -537,7 +537,7 @@ class LifecycleTest {
         row(
             "unpausing resumes the Job",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -545,17 +545,17 @@ class LifecycleTest {
         row(
             "a Job whose package was edited during a pause is replaced, not resumed",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
-              fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).pass("nw");
-              assertTrue(fleet.taken().stream().noneMatch(a -> a instanceof Action.SuspendJob));
+              fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).reconcile("nw");
+              assertTrue(fleet.lastActions().stream().noneMatch(a -> a instanceof Action.SuspendJob));
               fleet.settle();
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
             "disable lets the Job end, records it, and starts nothing",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().edit("nw", nw("1.0.0").disabled()).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").disabled()).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
               fleet.complete("n1", "p").settle();
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
@@ -566,7 +566,7 @@ class LifecycleTest {
             "Jobs stay suspended until both the pause and disable annotations are removed",
             () -> {
               TestFleet fleet =
-                  one("1.0.0").settle().edit("nw", nw("1.0.0").paused().disabled()).settle();
+                  oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused().disabled()).settle();
               fleet.edit("nw", nw("1.0.0").disabled()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -575,19 +575,19 @@ class LifecycleTest {
         row(
             "a node that is ignored during a stage records its result and starts nothing more",
             () -> {
-              TestFleet fleet = one("1.0.0").settle().ignore("n1", true).settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle().ignore("n1", true).settle();
               fleet.complete("n1", "p").settle();
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
               assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
               assertEquals("none", fleet.running("n1", "p"));
-              fleet.ignore("n1", false).runToTheEnd();
+              fleet.ignore("n1", false).runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }),
         row(
             "an unreadable record affects only its node",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
-              fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).runToTheEndOf("n2");
+              fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).runNodeToCompletion("n2");
               assertEquals(Status.UNKNOWN, fleet.status("n1", "nw"));
               assertEquals(Status.COMPLETE, fleet.status("n2", "nw"));
               assertEquals(
@@ -600,14 +600,14 @@ class LifecycleTest {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               NodeState good = fleet.view("n1").record("nw").state();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).settle();
-              fleet.record("n1", "nw", good).runToTheEnd();
+              fleet.record("n1", "nw", good).runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertTrue(fleet.condition("nw", "NodeStateMalformed").isEmpty());
             }));
   }
 
   static Stream<Arguments> nodesComeAndGo() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a deselected node finishes its Job and keeps its record",
             () -> {
@@ -634,7 +634,7 @@ class LifecycleTest {
         row(
             "an unreadable record on a deselected node is kept and does not block deletion",
             () -> {
-              TestFleet fleet = labelled().runToTheEnd();
+              TestFleet fleet = labelled().runToCompletion();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).settle();
               fleet.relabel("n1", "gpu", "no").settle();
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").statusText());
@@ -654,22 +654,22 @@ class LifecycleTest {
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
               fleet.deleteNode("n1").settle();
-              assertEquals(List.of("n2"), fleet.nodesAtWork());
+              assertEquals(List.of("n2"), fleet.nodesWithRunningJobs());
               assertEquals(List.of("n2"), List.copyOf(fleet.published("nw").nodeStatus().keySet()));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n2", "nw"));
             }),
         row(
             "a node that is recreated with the same name starts from the beginning",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().deleteNode("n1").nodes("n1").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().deleteNode("n1").nodes("n1").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
             "a rerun without a stage starts over",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd().record("n1", "nw", NodeState.EMPTY);
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().record("n1", "nw", NodeState.EMPTY);
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size(), "old Jobs are gone");
@@ -677,7 +677,7 @@ class LifecycleTest {
         row(
             "a rerun of config starts config",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion();
               fleet.entry("n1", "nw", P, Stage.CONFIG, StageState.IN_PROGRESS).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertEquals("config", fleet.running("n1", "p"));
@@ -685,20 +685,20 @@ class LifecycleTest {
   }
 
   static Stream<Arguments> restarting() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "after a crash between recording the result and annotating the Job, the Job is only annotated",
             () -> {
-              TestFleet fleet = one("1.0.0").runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion();
               NodeState before = fleet.view("n1").record("nw").state();
-              fleet.unmark(fleet.jobNames().getFirst()).settle();
+              fleet.clearProcessed(fleet.jobNames().getFirst()).settle();
               assertEquals(before, fleet.view("n1").record("nw").state());
               assertTrue(fleet.jobs().stream().allMatch(job -> job.processed()));
             }),
         row(
             "after a crash between recording the stage and creating the Job, the Job is created",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
               NodeState before = fleet.view("n1").record("nw").state();
               fleet.deleteJob(fleet.jobNames().getFirst()).settle();
               assertEquals(before, fleet.view("n1").record("nw").state());
@@ -707,8 +707,8 @@ class LifecycleTest {
         row(
             "a failed record of a package that is not in the spec is ignored",
             () -> {
-              TestFleet fleet = one("1.0.0").settle();
-              fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING).runToTheEnd();
+              TestFleet fleet = oneNodeFleet("1.0.0").settle();
+              fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING).runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertFalse(fleet.view("n1").conditionsOf("nw").erroring());
               assertEquals("apply/erroring", fleet.at("n1", "nw", "q|9.9.9"));
@@ -724,11 +724,11 @@ class LifecycleTest {
     return aNodeWright("nw").with(spec);
   }
 
-  private static TestFleet one(String version) {
+  private static TestFleet oneNodeFleet(String version) {
     return new TestFleet().nodes("n1").nodeWright(nw(version));
   }
 
-  private static TestFleet one(String version, boolean enabled, boolean apply) {
+  private static TestFleet oneNodeFleet(String version, boolean enabled, boolean apply) {
     return new TestFleet()
         .nodes("n1")
         .nodeWright(nw(aPackage("p", version).uninstall(enabled, apply)));
@@ -738,7 +738,7 @@ class LifecycleTest {
     return aPackage("p", "1.0.0").config("a", "1").env("A", "1");
   }
 
-  private static Fixtures.NodeWrightBuilder ab(boolean applyA) {
+  private static Fixtures.NodeWrightBuilder withDependent(boolean applyA) {
     return aNodeWright("nw")
         .with(aPackage("a", "1.0.0").uninstall(true, applyA))
         .with(aPackage("b", "1.0.0").dependsOn("a", "1.0.0"));

@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,7 +55,7 @@ class LostStatusTest {
   @Test
   void aFailureInTheRunningBatchStillStopsTheRollout() {
     stopAfter(1, 2);
-    fail("n1").loseStatus("nw").runToTheEnd();
+    fail("n1").loseStatus("nw").runToCompletion();
     assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
     assertEquals("1/6", fleet.published("nw").completeNodes());
   }
@@ -64,20 +64,20 @@ class LostStatusTest {
   void earlierFailedBatchesStillCount() {
     stopAfter(2, 1);
     fail("n1").loseStatus("nw").settle();
-    assertEquals(List.of(), fail("n2").nodesAtWork());
+    assertEquals(List.of(), fail("n2").nodesWithRunningJobs());
   }
 
   @Test
   void aFailedBatchBeforeASuccessfulOneStopsNothing() {
     stopAfter(2, 1);
-    fail("n1").wait(Duration.ofMinutes(1)).runToTheEndOf("n2").loseStatus("nw").settle();
-    assertEquals(List.of("n4"), fail("n3").nodesAtWork());
+    fail("n1").wait(Duration.ofMinutes(1)).runNodeToCompletion("n2").loseStatus("nw").settle();
+    assertEquals(List.of("n4"), fail("n3").nodesWithRunningJobs());
   }
 
   @Test
   void anUnhealthyNodeKeepsItsSlot() {
     fleet.health("policy", new HealthFacts("", new TreeMap<>(Map.of("n1", "gpu: false"))));
-    fleet.maintenance(aPolicy("policy").build()).nodeWright(rebooting()).runToTheEnd();
+    fleet.maintenance(aPolicy("policy").build()).nodeWright(rebooting()).runToCompletion();
     fleet.losePolicyStatus("policy").settle().wait(SOAK).settle();
     assertEquals(List.of(), fleet.cordoned());
     assertEquals(List.of("n2"), fleet.health("policy", HealthFacts.PASSING).settle().cordoned());
@@ -86,7 +86,7 @@ class LostStatusTest {
 
   @Test
   void aSoakContinues() {
-    fleet.maintenance(aPolicy("policy").soak(SOAK).build()).nodeWright(rebooting()).runToTheEnd();
+    fleet.maintenance(aPolicy("policy").soak(SOAK).build()).nodeWright(rebooting()).runToCompletion();
     fleet.wait(SOAK.minusMinutes(1)).losePolicyStatus("policy").settle();
     assertEquals(List.of(), fleet.wait(Duration.ofSeconds(45)).settle().cordoned());
     assertEquals(List.of("n2"), fleet.wait(Duration.ofSeconds(15)).settle().cordoned());
@@ -97,8 +97,8 @@ class LostStatusTest {
     fleet
         .settings(Fixtures.reapplying())
         .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
-        .runToTheEnd();
-    assertEquals(List.of("n3"), fleet.loseStatus("nw").reboot("n3").settle().nodesAtWork());
+        .runToCompletion();
+    assertEquals(List.of("n3"), fleet.loseStatus("nw").reboot("n3").settle().nodesWithRunningJobs());
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MaintenanceRulesTest extends PolicyFleet {
+class MaintenanceRulesTest extends MaintenancePolicyFixture {
 
   private static final Instant LATER = START.plus(HOUR);
 
@@ -43,7 +43,7 @@ class MaintenanceRulesTest extends PolicyFleet {
         .nodeWright(rebooting("b").selecting("zone", "b"));
     for (String node : List.of("n1", "n2", "n3", "n4")) {
       assertCordoned(node);
-      fleet.runToTheEndOf(node);
+      fleet.runNodeToCompletion(node);
     }
     assertEquals(Map.of(), fleet.slots("p"));
   }
@@ -69,7 +69,7 @@ class MaintenanceRulesTest extends PolicyFleet {
         .nodeWright(rebooting("b").selecting("zone", "b").policy("split"));
     assertCordoned("n1");
 
-    fleet.runToTheEndOf("n1");
+    fleet.runNodeToCompletion("n1");
 
     assertCordoned("n2");
   }
@@ -80,7 +80,7 @@ class MaintenanceRulesTest extends PolicyFleet {
         .cordon("n4", true)
         .maintenance(aPolicy("p").build())
         .nodeWright(rebooting("nw").budget(new Budget.Count(1)))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(Status.COMPLETE, fleet.status("n4", "nw"));
     assertHeld("allows 1 unavailable node(s) and has 1: n4 (cordoned)");
     fleet.cordon("n4", false);
@@ -92,7 +92,7 @@ class MaintenanceRulesTest extends PolicyFleet {
     start(aPolicy("p").maxUnavailable(4).oneDomainOf("zone"));
     assertCordoned("n1", "n3");
     assertHeld("MaintenanceTopology on n2");
-    fleet.runToTheEndOf("n1").runToTheEndOf("n3");
+    fleet.runNodeToCompletion("n1").runNodeToCompletion("n3");
     assertCordoned("n2", "n4");
   }
 
@@ -108,9 +108,9 @@ class MaintenanceRulesTest extends PolicyFleet {
         .policy(new PolicyView("pairs", pairs, List.of(), false))
         .maintenance(aPolicy("p").maxUnavailable(4).oneDomainOf("zone").soak(HOUR).build())
         .nodeWright(rebooting("nw").policy("pairs"))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(Set.of("n1", "n3"), fleet.slots("p").keySet());
-    fleet.wait(HOUR).runToTheEnd();
+    fleet.wait(HOUR).runToCompletion();
     assertEquals(
         4, fleet.published("nw").compartments().firstEntry().getValue().batch().completedNodes());
   }
@@ -119,7 +119,7 @@ class MaintenanceRulesTest extends PolicyFleet {
   void aClosingWindowReleasesADrainingNodeAndLetsAStartedOneFinish() {
     fleet.pods().add(aPod("training").on("n2").label("protected", "yes"));
     fleet
-        .maintenance(aPolicy("p").maxUnavailable(2).opening(START).build())
+        .maintenance(aPolicy("p").maxUnavailable(2).dailyWindowFrom(START).build())
         .nodeWright(
             rebooting("nw")
                 .with(
@@ -130,7 +130,7 @@ class MaintenanceRulesTest extends PolicyFleet {
     assertCordoned("n1", "n2");
     fleet.wait(HOUR);
     assertCordoned("n1");
-    fleet.runToTheEnd().wait(HOUR);
+    fleet.runToCompletion().wait(HOUR);
     assertCordoned();
     assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
     assertEquals(Map.of(), fleet.slots("p"));
@@ -141,30 +141,30 @@ class MaintenanceRulesTest extends PolicyFleet {
   void aConfigInterruptWaitsForTheWindow() {
     var tuning = aPackage("tuning", "1.0.0").onChange("a", Interrupt.Type.REBOOT);
     fleet
-        .maintenance(aPolicy("p").opening(LATER).build())
+        .maintenance(aPolicy("p").dailyWindowFrom(LATER).build())
         .nodeWright(aNodeWright("nw").with(tuning.config("a", "1")))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(Status.COMPLETE, fleet.published("nw").status());
     fleet.cordon("n4", true).edit("nw", aNodeWright("nw").with(tuning.config("a", "2"))).settle();
-    assertEquals(List.of(), fleet.nodesAtWork());
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
     fleet.cordon("n4", false).wait(HOUR);
     assertCordoned("n1");
   }
 
   @Test
-  void aNewNodePassesABatchThatWaitsForTheWindow() {
+  void aNewNodeBypassesABatchThatWaitsForTheWindow() {
     fleet
-        .maintenance(aPolicy("p").opening(LATER).build())
+        .maintenance(aPolicy("p").dailyWindowFrom(LATER).build())
         .nodeWright(rebooting("nw").runtimeRequired().budget(new Budget.Count(1)))
         .settle();
-    fleet.nodes("n5").taint("n5", Fixtures.settings().runtimeRequiredTaint()).runToTheEnd();
+    fleet.nodes("n5").taint("n5", Fixtures.settings().runtimeRequiredTaint()).runToCompletion();
     assertEquals("1/5", fleet.published("nw").completeNodes());
     assertEquals(List.of(), fleet.view("n5").taints());
   }
 
   @Test
   void aFailedCheckRestartsTheSoak() {
-    start(aPolicy("p").soak(HOUR)).runToTheEnd();
+    start(aPolicy("p").soak(HOUR)).runToCompletion();
     fleet
         .health("p", new HealthFacts("", new TreeMap<>(Map.of("n1", "no GPUs"))))
         .wait(HOUR)
@@ -180,13 +180,13 @@ class MaintenanceRulesTest extends PolicyFleet {
   void anAlertHoldsOnlyNewNodes() {
     start(aPolicy("p"))
         .health("p", new HealthFacts("alerts: EtcdDown", new TreeMap<>()))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals("1/4", fleet.published("nw").completeNodes());
     assertHeld("alerts: EtcdDown");
   }
 
   @Test
-  void anInvalidPolicyHoldsAndNoOtherKeepsASlotMeanwhile() {
+  void anInvalidPolicyHoldsNodesWithoutUsingAnotherPolicysSlot() {
     fleet.maintenance(aPolicy("valid").build());
     start(aPolicy("p").invalid("spec.soak: bad"));
     assertCordoned();
@@ -223,9 +223,9 @@ class MaintenanceRulesTest extends PolicyFleet {
     start(aPolicy("p"))
         .nodeWright(
             rebooting("first").priority(1).sequencing(Sequencing.ALL).selecting("zone", "b"))
-        .runToTheEndOf("n1");
+        .runNodeToCompletion("n1");
     assertCordoned("n2");
-    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
   }
 
   @Test
@@ -239,7 +239,7 @@ class MaintenanceRulesTest extends PolicyFleet {
     assertEquals(Map.of(), fleet.slots("p"));
     fleet.nodeWright(
         rebooting("first").priority(1).sequencing(Sequencing.ALL).selecting("zone", "b"));
-    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("first").status());
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("first").status());
   }
 
   @ParameterizedTest
@@ -247,9 +247,9 @@ class MaintenanceRulesTest extends PolicyFleet {
   void anOverrideExpires(boolean ignoreLimits) {
     start(
         aPolicy("p")
-            .opening(LATER)
+            .dailyWindowFrom(LATER)
             .overridden(new PolicyOverride(START.plusSeconds(60), "", ignoreLimits)));
-    fleet.wait(Duration.ofMinutes(1)).runToTheEnd();
+    fleet.wait(Duration.ofMinutes(1)).runToCompletion();
     assertEquals(ignoreLimits ? "4/4" : "1/4", fleet.published("nw").completeNodes());
   }
 
@@ -257,7 +257,7 @@ class MaintenanceRulesTest extends PolicyFleet {
   void slotsDoNotOutliveTheirNodeOrNodeWright() {
     start(aPolicy("p")).deleteNode("n1").settle().wait(HOUR).settle();
     assertEquals(Set.of("n2"), fleet.slots("p").keySet());
-    fleet.delete("nw").runToTheEnd().wait(HOUR);
+    fleet.delete("nw").runToCompletion().wait(HOUR);
     assertCordoned();
     assertEquals(Map.of(), fleet.slots("p"));
   }
@@ -270,12 +270,12 @@ class MaintenanceRulesTest extends PolicyFleet {
         .maintenance(aPolicy("p").build())
         .settle();
     assertEquals(Set.of("n1", "n2"), fleet.slots("p").keySet());
-    fleet.runToTheEndOf("n1").runToTheEndOf("n2");
+    fleet.runNodeToCompletion("n1").runNodeToCompletion("n2");
     assertCordoned("n3");
   }
 
   @Test
-  void aLeftoverCordonAnnotationIsNoSlot() {
+  void aLeftoverCordonAnnotationDoesNotGrantASlot() {
     start(aPolicy("p"))
         .ignore("n1", true)
         .cordon("n1", false)
@@ -283,13 +283,13 @@ class MaintenanceRulesTest extends PolicyFleet {
         .ignore("n1", false)
         .settle();
     assertFalse(fleet.view("n1").unschedulable());
-    fleet.runToTheEndOf("n2");
+    fleet.runNodeToCompletion("n2");
     assertTrue(fleet.view("n1").unschedulable());
   }
 
   @Test
   void aDeselectedNodeKeepsItsSlotUntilItHasSoaked() {
-    start(aPolicy("p").selecting("zone", "a").soak(HOUR)).relabel("n1", "zone", "c").runToTheEnd();
+    start(aPolicy("p").selecting("zone", "a").soak(HOUR)).relabel("n1", "zone", "c").runToCompletion();
     assertEquals(Set.of("n1"), fleet.slots("p").keySet());
     assertEquals(Set.of("n3"), fleet.wait(HOUR).settle().slots("p").keySet());
   }

@@ -12,13 +12,13 @@ import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.NodeOrders;
-import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.scheduling.Batches;
 import io.nodewright.engine.internal.scheduling.RolloutNodes;
 import io.nodewright.engine.internal.scheduling.StartLimit;
@@ -38,17 +38,17 @@ import org.junit.jupiter.api.Test;
 class NodeClassTest {
 
   @Test
-  void thePlanOfAClassIsThatOfEachNode() {
-    Seeded.check(
+  void aSharedPlanEqualsEachNodesOwnPlan() {
+    SeededInputs.check(
         40,
         seeded -> {
           List<Integer> steps = seeded.list(5, 30, () -> seeded.between(0, 41));
           TestFleet fleet = aFleet();
           for (int step : steps) {
-            happens(fleet, step / 6, "n" + (step % 6 + 1));
-            fleet.pass("base");
+            applyChange(fleet, step / 6, "n" + (step % 6 + 1));
+            fleet.reconcile("base");
             compare(fleet.snapshot(), "base");
-            fleet.pass("late");
+            fleet.reconcile("late");
             compare(fleet.snapshot(), "late");
           }
         });
@@ -98,7 +98,7 @@ class NodeClassTest {
                 .with(aPackage("sysctl", "1.0.0")));
   }
 
-  private static void happens(TestFleet fleet, int what, String node) {
+  private static void applyChange(TestFleet fleet, int what, String node) {
     switch (what) {
       case 0, 1, 2 -> {
         for (JobFacts job : List.copyOf(fleet.jobs())) {
@@ -126,7 +126,7 @@ class NodeClassTest {
         new ReconcileContext(
             seen, Optional.ofNullable(seen.nodeWrights().get(name)).orElseThrow(), Fixtures.START);
     CachingPlanner planner = new PlanCache().planner(context);
-    Scope scope = planner.scope();
+    NodeScope scope = planner.scope();
     List<NodeContext> alone =
         scope.nodes().values().stream()
             .map(
@@ -137,19 +137,19 @@ class NodeClassTest {
     assertEquals(
         new Batches(scope, AdmissionChecks.of(scope), i -> RolloutNodes.of(alone.get(i))).step(),
         batches.step());
-    ConfigGates gates = new ConfigGates(context, scope);
-    SharedState alike = new SharedState(gates, new NodeOrders(context));
+    ConfigDelivery gates = new ConfigDelivery(context, scope);
+    SharedPlanState alike = new SharedPlanState(gates, new NodeOrders(context));
     NodePlans plans =
         planner.plan(
             batches,
             new StartLimit(Integer.MAX_VALUE),
-            new SharedState(gates, new NodeOrders(context)),
+            new SharedPlanState(gates, new NodeOrders(context)),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {
       NodeContext node = alone.get(i);
       assertEquals(node.facts(), scope.nodes().value(i).facts());
       assertEquals(
-          NodePlanner.plan(node, batches.slot(i, node), alike),
+          NodePlanner.plan(node, batches.admission(i, node), alike),
           on(node.name(), plans.all().value(i)));
     }
     return alone.size() - plans.individual().size();
@@ -166,7 +166,7 @@ class NodeClassTest {
         plan.verdicts().stream().map(verdict -> verdict.on(node)).toList(),
         plan.podsWanted(),
         plan.emittedEvents(),
-        plan.plain(),
+        plan.unremarkable(),
         plan.changesAt());
   }
 }

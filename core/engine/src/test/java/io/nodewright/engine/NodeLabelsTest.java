@@ -42,7 +42,7 @@ class NodeLabelsTest {
     fleet.complete("n1", "p").settle().complete("n1", "p").settle();
     assertEquals(Map.of(NodeLabels.STATUS, "in_progress"), fleet.view("n1").labels());
 
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
 
     assertEquals(
         Map.of(NodeLabels.STATUS, "complete", NodeLabels.BOOTSTRAPPED, "true"),
@@ -55,14 +55,14 @@ class NodeLabelsTest {
     TestFleet fleet =
         twoNodeWrights()
             .edit("b", aNodeWright("b").disabled().with(aPackage("q", "1.0.0")))
-            .runToTheEnd();
+            .runToCompletion();
 
     assertEquals("complete", fleet.view("n1").labels().get(NodeLabels.STATUS));
   }
 
   @Test
-  void onlyTheStatusGoesWithTheLastNodeWright() {
-    TestFleet fleet = twoNodeWrights().runToTheEnd().delete("a").delete("b").runToTheEnd();
+  void deletingTheLastNodeWrightRemovesOnlyTheStatusLabel() {
+    TestFleet fleet = twoNodeWrights().runToCompletion().delete("a").delete("b").runToCompletion();
 
     assertEquals(Map.of(NodeLabels.STATUS, NodeRecord.ABSENT), correction(fleet));
   }
@@ -84,12 +84,12 @@ class NodeLabelsTest {
   void aNodeWrightThatSelectsByTheStatusRunsOnce() {
     TestFleet fleet =
         twoNodeWrights()
-            .runToTheEnd()
+            .runToCompletion()
             .nodeWright(
                 aNodeWright("late")
                     .selecting(NodeLabels.STATUS, "complete")
                     .with(aPackage("r", "1.0.0").interrupt(Interrupt.Type.REBOOT)))
-            .runToTheEnd();
+            .runToCompletion();
 
     assertEquals("post-interrupt/complete", fleet.at("n1", "late", "r|1.0.0"));
   }
@@ -106,7 +106,7 @@ class NodeLabelsTest {
                     .autoTainting()
                     .cordoningAfter()
                     .with(aPackage("p", "1.0.0")))
-            .runToTheEnd();
+            .runToCompletion();
 
     assertEquals(List.of("n1"), fleet.cordoned());
     assertEquals(Map.of(NodeLabels.BOOTSTRAPPED, "true"), correction(fleet));

@@ -35,8 +35,8 @@ class NodeOrdersTest {
   }
 
   @Test
-  void tiesGoByName() {
-    fleet.nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0"))).runToTheEnd();
+  void tiesAreBrokenByName() {
+    fleet.nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0"))).runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
     assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
   }
@@ -49,20 +49,20 @@ class NodeOrdersTest {
             aNodeWright("nw")
                 .protecting("job", "training")
                 .with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.NOOP)))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(List.of(-1, 0, 1), orders("p", Stage.APPLY));
   }
 
   @Test
   void aLostStatusChangesNothing() {
-    fleet.nodeWright(oneByOne("1.0.0")).runToTheEndOf("n1").loseStatus("nw").runToTheEnd();
+    fleet.nodeWright(oneByOne("1.0.0")).runNodeToCompletion("n1").loseStatus("nw").runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
   }
 
   @Test
   void anotherPackageStartsFromZeroWithoutRestartingThisOne() {
-    fleet.nodeWright(oneByOne("1.0.0")).runToTheEndOf("n1");
-    fleet.edit("nw", oneByOne("1.0.0").with(aPackage("q", "1.0.0"))).runToTheEnd();
+    fleet.nodeWright(oneByOne("1.0.0")).runNodeToCompletion("n1");
+    fleet.edit("nw", oneByOne("1.0.0").with(aPackage("q", "1.0.0"))).runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
     assertEquals(List.of(1, 0, 2), orders("q", Stage.APPLY));
   }
@@ -71,29 +71,29 @@ class NodeOrdersTest {
   void aRerunKeepsItsNumber() {
     fleet
         .nodeWright(oneByOne("1.0.0"))
-        .runToTheEnd()
+        .runToCompletion()
         .reset("n1", "nw")
         .reset("n3", "nw")
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
   }
 
   @Test
   void aResetOfAllNodesByAnyPluginStartsFromZero() {
-    fleet.nodeWright(oneByOne("1.0.0")).runToTheEnd().ignore("n1", true);
+    fleet.nodeWright(oneByOne("1.0.0")).runToCompletion().ignore("n1", true);
     fleet
         .reset("n1", "nw")
         .reset("n2", "nw")
         .reset("n3", "nw")
-        .runToTheEnd()
+        .runToCompletion()
         .ignore("n1", false)
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(List.of(2, 0, 1), orders("p", Stage.APPLY));
   }
 
   @Test
   void aResetThatHasReachedOneNodeStartsFromZero() {
-    fleet.nodeWright(oneByOne("1.0.0")).runToTheEnd().reset("n3", "nw");
+    fleet.nodeWright(oneByOne("1.0.0")).runToCompletion().reset("n3", "nw");
     fleet
         .patch(
             "n3",
@@ -105,7 +105,7 @@ class NodeOrdersTest {
 
   @Test
   void zeroStaysTakenWhenTheFirstNodeIsDeleted() {
-    fleet.nodeWright(oneByOne("1.0.0")).settle().deleteNode("n1").runToTheEnd();
+    fleet.nodeWright(oneByOne("1.0.0")).settle().deleteNode("n1").runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
   }
 
@@ -114,8 +114,8 @@ class NodeOrdersTest {
     fleet
         .ignore("n3", true)
         .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
-        .settleUntil(() -> fleet.nodesAtWork().contains("n1"));
-    fleet.killAfter(0).pass("nw");
+        .settleUntil(() -> fleet.nodesWithRunningJobs().contains("n1"));
+    fleet.killAfter(0).reconcile("nw");
     fleet.busy("n2", "nw").ignore("n3", false).settle();
     assertEquals(2, orders("p", Stage.APPLY).getLast());
   }
@@ -128,18 +128,18 @@ class NodeOrdersTest {
         .settle()
         .maxStarts(3);
     fleet.killAfter(0);
-    Decision decision = fleet.pass("nw");
-    fleet.killAfter(decision.own().size() + 1).pass("nw");
-    assertTrue(fleet.taken().getLast() instanceof Action.ClaimFirstNode);
-    assertEquals(List.of(), fleet.ignore("n1", true).settle().nodesAtWork());
+    Decision decision = fleet.reconcile("nw");
+    fleet.killAfter(decision.own().size() + 1).reconcile("nw");
+    assertTrue(fleet.lastActions().getLast() instanceof Action.ClaimFirstNode);
+    assertEquals(List.of(), fleet.ignore("n1", true).settle().nodesWithRunningJobs());
     fleet.wait(Duration.ofSeconds(31)).settle();
     assertEquals(List.of(-1, 0, 1), orders("p", Stage.APPLY));
   }
 
   @Test
   void aRolloutThatAnEarlierReleaseBeganContinuesItsNumbers() {
-    fleet.nodeWright(oneByOne("1.0.0")).runToTheEndOf("n1");
-    fleet.withoutConfigDigests("nw").loseConfigMaps().runToTheEnd();
+    fleet.nodeWright(oneByOne("1.0.0")).runNodeToCompletion("n1");
+    fleet.withoutConfigDigests("nw").loseConfigMaps().runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
   }
 }

@@ -29,7 +29,7 @@ class OperatorPodsTest {
     TestFleet fleet = fleet(new TestFleet().nodes("n1"), LabelSelector.EVERYTHING);
     fleet.pods().guardedBy("operator", "needs 1 healthy pod");
 
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
 
     assertEquals(List.of(), fleet.pods().calls());
     assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
@@ -41,16 +41,16 @@ class OperatorPodsTest {
     TestFleet fleet =
         fleet(new TestFleet().nodes("n1", "n2"), LabelSelector.EVERYTHING).settleUntilCordoned();
 
-    fleet.pass("nw");
+    fleet.reconcile("nw");
     assertTrue(OperatorFallback.isOn(fleet.view("n1")));
     assertEquals(List.of(), fleet.pods().calls());
 
-    fleet.pass("nw");
+    fleet.reconcile("nw");
     assertEquals(List.of("evict operator"), fleet.pods().calls());
   }
 
   @Test
-  void itStaysIfNoOtherNodeCanRunIt() {
+  void theOperatorIsNotEvictedIfNoOtherNodeCanRunIt() {
     TestFleet fleet =
         new TestFleet()
             .nodes("n1", "other-pool")
@@ -60,21 +60,21 @@ class OperatorPodsTest {
             .node(aNode("down").label("pool", "system"))
             .ready("down", false);
 
-    fleet(fleet, SYSTEM).runToTheEnd();
+    fleet(fleet, SYSTEM).runToCompletion();
 
     assertEquals(List.of(), fleet.pods().calls());
     assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
   }
 
   @Test
-  void itsBudgetHoldsTheDrainForTwoMinutesAtMost() {
+  void theOperatorsPdbHoldsTheDrainForAtMostTwoMinutes() {
     TestFleet fleet = fleet(new TestFleet().nodes("n1", "n2"), LabelSelector.EVERYTHING);
     fleet.pods().guardedBy("operator", "needs 1 healthy pod");
 
     fleet.settle().wait(Duration.ofSeconds(110)).settle();
-    assertEquals(List.of(), fleet.nodesAtWork());
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
 
-    fleet.wait(Duration.ofSeconds(11)).runToTheEnd();
+    fleet.wait(Duration.ofSeconds(11)).runToCompletion();
     assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
     assertEquals(List.of(), fleet.cordoned());
   }
@@ -89,7 +89,7 @@ class OperatorPodsTest {
     assertFalse(needed(fleet, new OperatorFallback.Replica("n2", true)));
 
     fleet.pods().gone("operator");
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertFalse(needed(fleet, new OperatorFallback.Replica("", false)));
 
     // The next rollout could cordon the node before the scheduler has placed the replica.
@@ -122,11 +122,11 @@ class OperatorPodsTest {
         .guardedBy("operator", "no")
         .guardedBy("standby", "no");
     fleet.settle();
-    assertTrue(fleet.verdictOf("n1", "p").orElseThrow().remedy().startsWith("none is needed"));
+    assertTrue(fleet.findWait("n1", "p").orElseThrow().remedy().startsWith("none is needed"));
 
     fleet.wait(Duration.ofMinutes(2)).settle();
 
-    assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
+    assertEquals(List.of("n1", "n2"), fleet.nodesWithRunningJobs());
     assertEquals(NodeRecord.ABSENT, fleet.view("n2").record("nw").drainStartText());
   }
 }

@@ -30,7 +30,7 @@ class PackageConditionsTest {
         "Package p cannot pull image example/p on n1. Check the image, its version and architectures, and the pull Secrets.",
         fleet.condition("nw", "ImagePullFailed").orElseThrow().message());
 
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertEquals(Optional.empty(), fleet.condition("nw", "ImagePullFailed"));
   }
 

@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aNode;
-import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A MaintenancePolicy must cover every node that serves workloads, including new, departing and
 /// control-plane nodes.
-class PolicyCoverageTest extends PolicyFleet {
+class PolicyCoverageTest extends MaintenancePolicyFixture {
   private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 
   private void controlPlane(String... nodes) {
@@ -44,14 +44,14 @@ class PolicyCoverageTest extends PolicyFleet {
         .add(aPod("exporter").on("n2").daemonSet())
         .seen("n3", false);
     controlPlane("n4");
-    start(aPolicy("p").opening(START.plus(HOUR)), autoTainting()).runToTheEnd();
+    start(aPolicy("p").dailyWindowFrom(START.plus(HOUR)), autoTainting()).runToCompletion();
     assertComplete("1/4");
     assertEquals(Status.COMPLETE, fleet.status("n2", "nw"));
     assertEquals(List.of(), fleet.pods().calls());
     assertEquals(Set.of("n1", "n3"), fleet.last().podsWanted());
 
     fleet.pods().gone("web").seen("n3", true);
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertComplete("3/4");
   }
 
@@ -66,13 +66,13 @@ class PolicyCoverageTest extends PolicyFleet {
     start(aPolicy("p").soak(HOUR), autoTainting());
     assertCordoned("n1");
     fleet.pods().gone("web");
-    fleet.losePolicyStatus("p").runToTheEnd();
+    fleet.losePolicyStatus("p").runToCompletion();
     assertCordoned();
     assertEquals(MaintenanceSlot.Phase.SOAKING, fleet.slots("p").firstEntry().getValue().phase());
   }
 
   @Test
-  void aNodeThatIsOnlyCordonedWaitsForABarrierWithoutCordonAndSlot() {
+  void aNodeThatHasNotStartedGivesUpCordonAndSlotToWaitForAnEarlierNodeWright() {
     fleet.pods().add(aPod("training").on("n1").label("protected", "yes"));
     start(aPolicy("p"), rebooting("nw").selecting("zone", "a").protecting("protected", "yes"));
     assertCordoned("n1");
@@ -83,7 +83,7 @@ class PolicyCoverageTest extends PolicyFleet {
     assertEquals(Map.of(), fleet.entries("n1", "nw"));
     fleet.wait(MINUTE);
     assertCordoned("n2");
-    assertEquals(Status.COMPLETE, fleet.runToTheEnd().published("nw").status());
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
   }
 
   @ParameterizedTest
@@ -104,7 +104,7 @@ class PolicyCoverageTest extends PolicyFleet {
   @Test
   void aNodeThatIsDeletedDuringItsWorkKeepsItsSlotAndDomainForAWhile() {
     start(aPolicy("p").maxUnavailable(4).oneDomainOf("zone"))
-        .runToTheEndOf("n3")
+        .runNodeToCompletion("n3")
         .deleteNode("n1")
         .settle()
         .wait(Duration.ofMinutes(14));
@@ -135,9 +135,9 @@ class PolicyCoverageTest extends PolicyFleet {
     start(aPolicy("p").unlimited().selecting("zone", "a"));
     assertCordoned("n1", "n4");
     assertHeld("allows one control-plane node at a time, and waits for n1");
-    fleet.runToTheEndOf("n4").runToTheEndOf("n1");
+    fleet.runNodeToCompletion("n4").runNodeToCompletion("n1");
     assertEquals(1, fleet.cordoned().size());
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertComplete("4/4");
   }
 
@@ -148,24 +148,24 @@ class PolicyCoverageTest extends PolicyFleet {
     start(aPolicy("p").unlimited(), oneByOne().selecting("zone", "a"));
     assertEquals(List.of("evict web"), fleet.pods().calls());
     fleet.pods().gone("web");
-    assertEquals(List.of(), fleet.ready("n2", false).settle().nodesAtWork());
+    assertEquals(List.of(), fleet.ready("n2", false).settle().nodesWithRunningJobs());
     assertHeld("waits for n2 (NotReady)");
-    assertEquals(List.of("n1"), fleet.ready("n2", true).settle().nodesAtWork());
+    assertEquals(List.of("n1"), fleet.ready("n2", true).settle().nodesWithRunningJobs());
   }
 
   @Test
-  void anUnreadablePolicyHoldsAllButBegunWork() {
+  void anUnreadablePolicyHoldsOnlyWorkThatHasNotStarted() {
     start(aPolicy("p").selecting("zone", "a"), oneByOne())
         .maintenance(MaintenancePolicyView.unreadable("p", "forbidden"))
-        .runToTheEnd();
+        .runToCompletion();
     assertCordoned();
     assertHeld("MaintenancePolicyUnreadable on n2");
-    fleet.maintenance(aPolicy("p").build()).settle().wait(MINUTE).runToTheEnd();
+    fleet.maintenance(aPolicy("p").build()).settle().wait(MINUTE).runToCompletion();
     assertComplete("4/4");
   }
 
   @Test
-  void aPolicyThatGuardsNothingSaysSo() {
+  void aPolicyReportsASelectorOrTopologyKeyThatMatchesNothing() {
     fleet
         .maintenance(aPolicy("typo").selecting("zone", "x").build())
         .maintenance(aPolicy("retired").oneDomainOf("rack").build())
@@ -187,7 +187,7 @@ class PolicyCoverageTest extends PolicyFleet {
   @Test
   void theStatusShowsTheNextThreeOpenings() {
     fleet
-        .maintenance(aPolicy("p").opening(START).build())
+        .maintenance(aPolicy("p").dailyWindowFrom(START).build())
         .settle()
         .wait(Duration.ofDays(1))
         .settle();

@@ -3,7 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNode;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,23 +48,23 @@ class PolicyRulesTest {
     CompartmentSpec fixed = compartment("critical", "critical", new Budget.Count(3), fixed(1));
     CompartmentSpec linear =
         compartment("production", "production", new Budget.Count(10), linear());
-    CompartmentSpec growing = compartment("us-west", "us-west", new Budget.Count(20), twofold());
-    return Row.table(
+    CompartmentSpec growing = compartment("us-west", "us-west", new Budget.Count(20), exponential());
+    return ScenarioRow.table(
         row(
             "the safest strategy wins: fixed, then linear, then exponential, then none",
             () -> {
               CompartmentSpec none =
                   compartment("any", "any", new Budget.Count(1), new Strategy.None());
-              assertEquals("critical", home(none, growing, linear, fixed));
-              assertEquals("production", home(none, growing, linear));
-              assertEquals("us-west", home(none, growing));
+              assertEquals("critical", assignedCompartment(none, growing, linear, fixed));
+              assertEquals("production", assignedCompartment(none, growing, linear));
+              assertEquals("us-west", assignedCompartment(none, growing));
             }),
         row(
             "with equal strategies, the smaller budget wins",
             () ->
                 assertEquals(
                     "b",
-                    home(
+                    assignedCompartment(
                         compartment("a", "a", new Budget.Count(4), linear()),
                         compartment("b", "b", new Budget.Count(2), linear())))),
         row(
@@ -72,9 +72,9 @@ class PolicyRulesTest {
             () ->
                 assertEquals(
                     "alpha",
-                    home(
-                        compartment("beta", "beta", new Budget.Count(10), twofold()),
-                        compartment("alpha", "alpha", new Budget.Count(10), twofold())))),
+                    assignedCompartment(
+                        compartment("beta", "beta", new Budget.Count(10), exponential()),
+                        compartment("alpha", "alpha", new Budget.Count(10), exponential())))),
         row(
             "a node that matches no compartment is in the default one",
             () ->
@@ -86,22 +86,22 @@ class PolicyRulesTest {
   }
 
   static Stream<Arguments> stops() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a failed batch stops a compartment that has a failure threshold",
             () -> {
               TestFleet fleet = fleet(12, fixed(3, STOPS)).settle();
               fail(fleet, "n01");
-              fleet.runToTheEndOf("n02").runToTheEndOf("n03");
+              fleet.runNodeToCompletion("n02").runNodeToCompletion("n03");
               assertTrue(batch(fleet).shouldStop());
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "three successes out of four meet a batch threshold of 75 percent",
             () -> {
               TestFleet fleet = fleet(8, fixed(4, new Thresholds(75, 1, 100))).settle();
               fail(fleet, "n01");
-              fleet.runToTheEndOf("n02").runToTheEndOf("n03").runToTheEndOf("n04");
+              fleet.runNodeToCompletion("n02").runNodeToCompletion("n03").runNodeToCompletion("n04");
               assertEquals(1, batch(fleet).failedNodes());
               assertEquals(3, batch(fleet).completedNodes());
               assertEquals(0, batch(fleet).consecutiveFailures());
@@ -119,7 +119,7 @@ class PolicyRulesTest {
               assertEquals("FailureThreshold", stop(fleet).orElseThrow().reason());
               assertEquals(Status.ERRORING, fleet.published("nw").status());
               assertEquals(Status.WAITING, fleet.status("n05", "nw"));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "a stopped compartment does not stop the others",
@@ -136,10 +136,10 @@ class PolicyRulesTest {
                           compartment("a", "a", new Budget.Count(1), fixed(1, STOPS))))
                   .nodeWright(nw())
                   .settle();
-              assertEquals(List.of("a1", "b1"), fleet.nodesAtWork());
+              assertEquals(List.of("a1", "b1"), fleet.nodesWithRunningJobs());
               fail(fleet, "a1");
-              fleet.runToTheEndOf("b1");
-              assertEquals(List.of("b2"), fleet.nodesAtWork());
+              fleet.runNodeToCompletion("b1");
+              assertEquals(List.of("b2"), fleet.nodesWithRunningJobs());
             }),
         row(
             "repairing the failed node does not resume a stopped rollout",
@@ -148,10 +148,10 @@ class PolicyRulesTest {
               fleet.jobs().stream()
                   .filter(job -> job.key().node().equals("n01"))
                   .forEach(job -> fleet.deleteJob(job.name()));
-              fleet.runToTheEndOf("n01");
+              fleet.runNodeToCompletion("n01");
               assertEquals(Status.COMPLETE, fleet.status("n01", "nw"));
               assertTrue(batch(fleet).shouldStop());
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "a version change resumes a stopped rollout",
@@ -160,7 +160,7 @@ class PolicyRulesTest {
               assertFalse(batch(fleet).shouldStop());
               assertEquals(1, batch(fleet).currentBatch());
               assertEquals(Optional.empty(), stop(fleet));
-              assertFalse(fleet.nodesAtWork().isEmpty());
+              assertFalse(fleet.nodesWithRunningJobs().isEmpty());
             }),
         row(
             "a version change does not resume it if the policy disables resets",
@@ -176,7 +176,7 @@ class PolicyRulesTest {
               TestFleet fleet = fleet(4, fixed(1)).settle();
               BatchState before = batch(fleet);
               TestFleet done = new TestFleet().nodes("x1", "x2").nodeWright(nw());
-              done.policy(policy(true, fixed(2))).runToTheEnd();
+              done.policy(policy(true, fixed(2))).runToCompletion();
               for (String name : List.of("x1", "x2")) {
                 fleet.nodes(name).record(name, "nw", done.view(name).record("nw").state());
               }
@@ -190,7 +190,7 @@ class PolicyRulesTest {
               TestFleet fleet = fleet(4, fixed(1)).settle();
               BatchState before = batch(fleet);
               TestFleet done = new TestFleet().nodes("x1").nodeWright(nw());
-              done.policy(policy(true, fixed(2))).runToTheEnd();
+              done.policy(policy(true, fixed(2))).runToCompletion();
               fleet.deleteNode("n04").nodes("x1");
               fleet.record("x1", "nw", done.view("x1").record("nw").state()).settle();
               assertEquals(before, batch(fleet));
@@ -198,7 +198,7 @@ class PolicyRulesTest {
   }
 
   static Stream<Arguments> resets() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "deployment-policy reset restarts the batches and keeps the node order",
             () -> {
@@ -208,13 +208,13 @@ class PolicyRulesTest {
               assertFalse(batch(fleet).shouldStop());
               assertEquals(1, batch(fleet).currentBatch());
               assertEquals(offset, fleet.published("nw").nodeOrderOffset());
-              assertEquals(List.of("n05", "n06", "n07", "n08"), fleet.nodesAtWork());
+              assertEquals(List.of("n05", "n06", "n07", "n08"), fleet.nodesWithRunningJobs());
             }),
         row(
             "a NodeWright that disables the reset on completion keeps its batch state",
             () -> {
               TestFleet fleet = fleet(3, fixed(1));
-              fleet.edit("nw", nw().keepingBatches()).runToTheEnd();
+              fleet.edit("nw", nw().keepingBatches()).runToCompletion();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
               assertEquals(4, batch(fleet).currentBatch());
             }),
@@ -222,17 +222,17 @@ class PolicyRulesTest {
             "nodes that are running during a reset count as a first batch of the initial size",
             () -> {
               TestFleet fleet = fleet(20, linear()).settle();
-              fleet.runToTheEndOf("n01").runToTheEndOf("n02").runToTheEndOf("n03");
-              assertEquals(List.of("n04", "n05", "n06"), fleet.nodesAtWork());
+              fleet.runNodeToCompletion("n01").runNodeToCompletion("n02").runNodeToCompletion("n03");
+              assertEquals(List.of("n04", "n05", "n06"), fleet.nodesWithRunningJobs());
               fleet.edit("nw", nw("2.0.0")).settle();
-              fleet.runToTheEndOf("n04").runToTheEndOf("n05").runToTheEndOf("n06");
+              fleet.runNodeToCompletion("n04").runNodeToCompletion("n05").runNodeToCompletion("n06");
               assertEquals(1, batch(fleet).lastBatchSize());
-              assertEquals(2, fleet.nodesAtWork().size());
+              assertEquals(2, fleet.nodesWithRunningJobs().size());
             }));
   }
 
   static Stream<Arguments> policies() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a node that was running before the policy was set counts against its new compartment",
             () -> {
@@ -244,7 +244,7 @@ class PolicyRulesTest {
                   .nodeWright(
                       aNodeWright("nw").with(aPackage("p", "1.0.0")).budget(new Budget.Percent(25)))
                   .settle();
-              assertEquals(List.of("a1"), fleet.nodesAtWork());
+              assertEquals(List.of("a1"), fleet.nodesWithRunningJobs());
               fleet
                   .policy(
                       policy(
@@ -253,9 +253,9 @@ class PolicyRulesTest {
                           compartment("canary", "canary", new Budget.Count(1), fixed(1))))
                   .edit("nw", nw())
                   .settle();
-              assertEquals(List.of("a1"), fleet.nodesAtWork());
-              fleet.runToTheEndOf("a1");
-              assertEquals(List.of("a2"), fleet.nodesAtWork());
+              assertEquals(List.of("a1"), fleet.nodesWithRunningJobs());
+              fleet.runNodeToCompletion("a1");
+              assertEquals(List.of("a2"), fleet.nodesWithRunningJobs());
             }),
         row(
             "while the policy is missing nothing starts, but running stages are recorded",
@@ -263,7 +263,7 @@ class PolicyRulesTest {
               TestFleet fleet = fleet(2, fixed(1)).settle().withoutPolicy("policy").settle();
               fleet.complete("n01", "p").settle();
               assertEquals("apply/complete", fleet.at("n01", "nw", "p|1.0.0"));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(Status.BLOCKED, fleet.published("nw").status());
               assertEquals(
                   "DeploymentPolicy \"policy\" not found",
@@ -272,11 +272,11 @@ class PolicyRulesTest {
         row(
             "when the policy returns, the rollout continues with the same batch number",
             () -> {
-              TestFleet fleet = fleet(4, fixed(1)).settle().runToTheEndOf("n01");
+              TestFleet fleet = fleet(4, fixed(1)).settle().runNodeToCompletion("n01");
               assertEquals(2, batch(fleet).currentBatch());
               fleet.withoutPolicy("policy").settle().policy(policy(true, fixed(1))).settle();
               assertEquals(2, batch(fleet).currentBatch());
-              assertEquals(List.of("n02"), fleet.nodesAtWork());
+              assertEquals(List.of("n02"), fleet.nodesWithRunningJobs());
               assertEquals(Optional.empty(), fleet.condition("nw", "DeploymentPolicyNotFound"));
             }),
         row(
@@ -294,14 +294,14 @@ class PolicyRulesTest {
               CompartmentStatus stopped =
                   Objects.requireNonNull(fleet.published("nw").compartments().get("a"));
               assertTrue(stopped.batch().shouldStop());
-              String said = stop(fleet).orElseThrow().message();
+              String message = stop(fleet).orElseThrow().message();
 
               fleet.withoutPolicy("policy").settle();
               assertEquals(stopped, fleet.published("nw").compartments().get("a"));
-              assertEquals(said, stop(fleet).orElseThrow().message());
+              assertEquals(message, stop(fleet).orElseThrow().message());
               fleet.policy(policy).settle();
               assertEquals(stopped, fleet.published("nw").compartments().get("a"));
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(List.of(), fleet.events("CompartmentRemoved"));
             }),
         row(
@@ -314,7 +314,7 @@ class PolicyRulesTest {
                       "nw",
                       aNodeWright("nw").with(aPackage("p", "1.0.0").env("K", "v")).policy("policy"))
                   .settle();
-              assertEquals(List.of("n01"), fleet.nodesAtWork());
+              assertEquals(List.of("n01"), fleet.nodesWithRunningJobs());
               assertFalse(member(fleet, "n02"));
             }),
         row(
@@ -329,17 +329,17 @@ class PolicyRulesTest {
                       policy(true, fixed(1), compartment("a", "a", new Budget.Count(2), fixed(2))))
                   .nodeWright(nw())
                   .settle();
-              assertEquals(List.of("a1", "a2"), fleet.nodesAtWork());
+              assertEquals(List.of("a1", "a2"), fleet.nodesWithRunningJobs());
               fleet.policy(
                   policy(true, fixed(1), compartment("z", "a", new Budget.Count(2), fixed(2))));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(
                   List.of("NodeWright: compartment a is gone, its batch state was dropped"),
                   fleet.events("CompartmentRemoved"));
               fleet.settle();
-              assertEquals(List.of("a1", "a2"), fleet.nodesAtWork());
+              assertEquals(List.of("a1", "a2"), fleet.nodesWithRunningJobs());
               assertFalse(fleet.published("nw").compartments().containsKey("a"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
@@ -347,56 +347,56 @@ class PolicyRulesTest {
             () -> {
               TestFleet fleet = fleet(8, fixed(2)).settle();
               fleet.policy(policy(true, fixed(4))).settle();
-              assertEquals(List.of("n01", "n02"), fleet.nodesAtWork());
-              fleet.runToTheEndOf("n01").runToTheEndOf("n02");
-              assertEquals(List.of("n03", "n04", "n05", "n06"), fleet.nodesAtWork());
+              assertEquals(List.of("n01", "n02"), fleet.nodesWithRunningJobs());
+              fleet.runNodeToCompletion("n01").runNodeToCompletion("n02");
+              assertEquals(List.of("n03", "n04", "n05", "n06"), fleet.nodesWithRunningJobs());
             }));
   }
 
   static Stream<Arguments> orders() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a batch member that has not started loses its slot to a NotReady taint",
             () -> {
               TestFleet fleet = fleet(2, fixed(1));
               for (int i = 0; i < 5 && !member(fleet, "n01"); i++) {
-                fleet.pass("nw");
+                fleet.reconcile("nw");
               }
               assertTrue(member(fleet, "n01"));
               fleet.taint("n01", new Taint("node.kubernetes.io/not-ready", "", "NoSchedule"));
               fleet.settle();
               assertEquals(Status.BLOCKED, fleet.status("n01", "nw"));
-              assertEquals(List.of("n02"), fleet.nodesAtWork());
+              assertEquals(List.of("n02"), fleet.nodesWithRunningJobs());
             }),
         row(
             "node order continues across batches, goes by name within one, and is stable as others complete",
             () -> {
               TestFleet fleet = fleet(4, linear()).settle();
               assertEquals(0, order(fleet, "n01"));
-              fleet.runToTheEndOf("n01");
+              fleet.runNodeToCompletion("n01");
               assertEquals(1, fleet.published("nw").nodeOrderOffset());
               assertEquals(1, order(fleet, "n02"));
               assertEquals(2, order(fleet, "n03"));
-              fleet.runToTheEndOf("n03");
+              fleet.runNodeToCompletion("n03");
               assertEquals(2, fleet.published("nw").nodeOrderOffset());
               assertEquals(1, order(fleet, "n02"));
-              fleet.runToTheEndOf("n02");
+              fleet.runNodeToCompletion("n02");
               assertEquals(3, fleet.published("nw").nodeOrderOffset());
               assertEquals(3, order(fleet, "n04"));
             }),
         row(
             "a full reset restarts the node order at 0",
             () -> {
-              TestFleet fleet = fleet(2, fixed(2)).runToTheEnd();
+              TestFleet fleet = fleet(2, fixed(2)).runToCompletion();
               fleet.resetRollout("nw").reset("n01", "nw").reset("n02", "nw").settle();
               assertEquals(0, order(fleet, "n01"));
               assertEquals(1, order(fleet, "n02"));
             }),
-        row("four NodeWrights run in priority order despite a blocked node, sequencing: all and a pause", PolicyRulesTest::x26));
+        row("four NodeWrights run in priority order despite a blocked node, sequencing: all and a pause", PolicyRulesTest::runsNodeWrightsInPriorityOrder));
   }
 
   /// The NodeWrights run in the order x, g, b, c. Initially `n2` is tainted and `b` is paused.
-  private static void x26() {
+  private static void runsNodeWrightsInPriorityOrder() {
     Taint foreign = new Taint("x", "y", "NoSchedule");
     TestFleet fleet =
         new TestFleet()
@@ -415,20 +415,20 @@ class PolicyRulesTest {
     assertEquals(Status.BLOCKED, fleet.status("n2", "x"));
     fleet.complete("n1", "x").settle().complete("n1", "x").settle();
     assertEquals("apply", fleet.running("n1", "g"));
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertEquals(Status.WAITING, fleet.status("n1", "c"));
     assertEquals(Status.PAUSED, fleet.status("n1", "b"));
     assertEquals(Status.BLOCKED, fleet.status("n2", "x"));
     fleet.taint("n2").settle();
     assertEquals("apply", fleet.running("n2", "x"));
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertEquals(Status.COMPLETE, fleet.status("n2", "g"));
     assertEquals(Status.WAITING, fleet.status("n1", "c"));
     assertEquals(Status.WAITING, fleet.status("n2", "c"));
     fleet.edit("b", aNodeWright("b").with(aPackage("b", "1.0.0")).priority(3)).settle();
     assertEquals("apply", fleet.running("n2", "b"));
     assertEquals("none", fleet.running("n2", "c"));
-    fleet.runToTheEnd();
+    fleet.runToCompletion();
     assertEquals(Status.COMPLETE, fleet.published("c").status());
   }
 
@@ -436,7 +436,7 @@ class PolicyRulesTest {
   private static TestFleet stopped() {
     TestFleet fleet = fleet(20, fixed(4, STOPS)).settle();
     fail(fleet, "n01");
-    fleet.runToTheEndOf("n02").runToTheEndOf("n03").runToTheEndOf("n04");
+    fleet.runNodeToCompletion("n02").runNodeToCompletion("n03").runNodeToCompletion("n04");
     assertTrue(batch(fleet).shouldStop());
     return fleet;
   }
@@ -477,7 +477,7 @@ class PolicyRulesTest {
 
   /// The compartment assigned to a node that matches all of the given ones. Each must select by a
   /// label equal to its name.
-  private static String home(CompartmentSpec... compartments) {
+  private static String assignedCompartment(CompartmentSpec... compartments) {
     String[] labels = Stream.of(compartments).map(CompartmentSpec::name).toArray(String[]::new);
     return Objects.requireNonNull(
         new Compartments(defaults(fixed(1)), List.of(compartments))
@@ -508,7 +508,7 @@ class PolicyRulesTest {
     return new Strategy.Linear(1, 1, Thresholds.DEFAULTS);
   }
 
-  private static Strategy twofold() {
+  private static Strategy exponential() {
     return new Strategy.Exponential(1, 2, Thresholds.DEFAULTS);
   }
 

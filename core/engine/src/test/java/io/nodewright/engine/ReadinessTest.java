@@ -46,11 +46,11 @@ class ReadinessTest {
   private void assertReadyOnlyAfterJobs() {
     long generation = fleet.nodeWright("nw").generation();
     for (int i = 0; i < 12; i++) {
-      fleet.pass("nw");
+      fleet.reconcile("nw");
       assertFalse(ready(), "reconcile " + i);
       assertTrue(fleet.published("nw").observedGeneration() < generation, "reconcile " + i);
     }
-    assertEquals(generation, fleet.runToTheEnd().published("nw").observedGeneration());
+    assertEquals(generation, fleet.runToCompletion().published("nw").observedGeneration());
     assertTrue(ready());
   }
 
@@ -73,7 +73,7 @@ class ReadinessTest {
   @ParameterizedTest
   @MethodSource("edits")
   void afterAnEdit(Fixtures.NodeWrightBuilder edited) {
-    fleet.nodeWright(with(tuned())).runToTheEnd().edit("nw", edited);
+    fleet.nodeWright(with(tuned())).runToCompletion().edit("nw", edited);
     assertReadyOnlyAfterJobs();
   }
 
@@ -91,7 +91,7 @@ class ReadinessTest {
   @ParameterizedTest
   @CsvSource({"motd,config/complete", "kernel,post-interrupt/complete"})
   void aRecreatedPackageRunsItsNewConfigAndOnlyTheInterruptsOfChangedKeys(String key, String end) {
-    fleet.nodeWright(with(tuned())).runToTheEnd();
+    fleet.nodeWright(with(tuned())).runToCompletion();
     recreate(tuned().config(key, "2"));
     assertReadyOnlyAfterJobs();
     assertEquals("2", fleet.configOfJob("n2", "a", Stage.CONFIG).get(key));
@@ -100,7 +100,7 @@ class ReadinessTest {
 
   @Test
   void aRecreatedPackageWithTheSameConfigRunsNothing() {
-    fleet.nodeWright(with(tuned())).runToTheEnd();
+    fleet.nodeWright(with(tuned())).runToCompletion();
     recreate(tuned());
     assertEquals(List.of(), fleet.settle().jobNames());
     assertTrue(ready());
@@ -110,11 +110,11 @@ class ReadinessTest {
   void aRecordWithoutADigestRunsNothing() {
     fleet
         .nodeWright(with(tuned()))
-        .runToTheEnd()
+        .runToCompletion()
         .entry("n1", "nw", "a|1.0.0", Stage.CONFIG, StageState.COMPLETE)
         .remove("n1", "nw", NodeEdit.Key.MANAGED);
     recreate(tuned().config("kernel", "2"));
-    assertEquals(List.of("n2"), fleet.settle().nodesAtWork());
+    assertEquals(List.of("n2"), fleet.settle().nodesWithRunningJobs());
     assertEquals(List.of("n2"), fleet.cordoned());
   }
 
@@ -122,10 +122,10 @@ class ReadinessTest {
   void aNodeThatMissedAChangeCatchesUpAlone() {
     fleet
         .nodeWright(with(tuned()))
-        .runToTheEnd()
+        .runToCompletion()
         .relabel("n2", "gpu", "no")
         .edit("nw", with(tuned().config("kernel", "2")))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(List.of("n2"), fleet.relabel("n2", "gpu", "yes").settle().cordoned());
     assertEquals("2", fleet.configOfJob("n2", "a", Stage.CONFIG).get("kernel"));
   }
@@ -147,7 +147,7 @@ class ReadinessTest {
   void aFailureStallsOnceNothingElseRuns() {
     fleet
         .nodeWright(with(tuned()))
-        .runToTheEnd()
+        .runToCompletion()
         .edit("nw", with(aPackage("a", "2.0.0")).budget(new Budget.Count(1)))
         .settle();
     fleet.failAttempt("n1", "a").failJob("n1", "a", "BackoffLimitExceeded");
@@ -157,7 +157,7 @@ class ReadinessTest {
           return fleet.job("n2", "a").isPresent();
         });
     assertEquals(
-        "NodesFailed", fleet.runToTheEnd().condition("nw", "Stalled").orElseThrow().reason());
+        "NodesFailed", fleet.runToCompletion().condition("nw", "Stalled").orElseThrow().reason());
     assertEquals(0, fleet.published("nw").observedGeneration());
   }
 
@@ -165,7 +165,7 @@ class ReadinessTest {
   void configThatCannotBeDeliveredStalls() {
     fleet
         .nodeWright(with(tuned()))
-        .runToTheEnd()
+        .runToCompletion()
         .edit("nw", with(tuned().config("a/b", "1")))
         .settle();
     assertFalse(ready());

@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,15 +38,15 @@ class RebootRulesTest {
   }
 
   static Stream<Arguments> rebooting() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "without REAPPLY_ON_REBOOT only the boot ID is recorded",
             () -> {
-              TestFleet fleet = fleet(false).runToTheEnd().reboot("n1").settle();
+              TestFleet fleet = fleet(false).runToCompletion().reboot("n1").settle();
               assertEquals(
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
-              assertEquals(0, fleet.nodesAtWork().size());
+              assertEquals(0, fleet.nodesWithRunningJobs().size());
             }),
         row(
             "a new node's first boot ID does not count as a reboot",
@@ -69,28 +69,28 @@ class RebootRulesTest {
         row(
             "a reboot deletes the Jobs and records, then stores the boot ID, then starts apply",
             () -> {
-              TestFleet fleet = fleet(true).runToTheEnd().reboot("n1");
-              fleet.pass("nw");
+              TestFleet fleet = fleet(true).runToCompletion().reboot("n1");
+              fleet.reconcile("nw");
               assertTrue(fleet.jobNames().isEmpty());
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").stateText());
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals(2, events(fleet));
-              assertEquals("REBOOTED", fleet.verdict("n1", ""));
-              fleet.pass("nw");
+              assertEquals("REBOOTED", fleet.waitReason("n1", ""));
+              fleet.reconcile("nw");
               assertEquals(
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").stateText());
               assertEquals(0, events(fleet));
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
             "a reboot also deletes a completed Job whose result is not recorded yet",
             () -> {
               TestFleet fleet = fleet(true).settle().complete("n1", "p").reboot("n1");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertTrue(fleet.jobNames().isEmpty());
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -101,8 +101,8 @@ class RebootRulesTest {
                 IntStream.range(0, 16)
                     .forEach(
                         writes -> {
-                          TestFleet fleet = fleet(true).runToTheEnd().reboot("n1");
-                          fleet.killAfter(writes).runToTheEnd();
+                          TestFleet fleet = fleet(true).runToCompletion().reboot("n1");
+                          fleet.killAfter(writes).runToCompletion();
                           assertEquals("config/complete", fleet.at("n1", "nw", P));
                           assertEquals(
                               fleet.view("n1").bootId(),
@@ -121,11 +121,11 @@ class RebootRulesTest {
         row(
             "the reset waits for a running uninstall to finish",
             () -> {
-              TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToTheEnd();
+              TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToCompletion();
               fleet.edit("nw", uninstallable(true)).settle().reboot("n1").settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P));
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
@@ -133,10 +133,10 @@ class RebootRulesTest {
         row(
             "an uninstall that reboots the node finishes before the node is tainted and reset",
             () -> {
-              TestFleet fleet = fleet(true).edit("nw", rebooting(false)).runToTheEnd();
+              TestFleet fleet = fleet(true).edit("nw", rebooting(false)).runToCompletion();
               fleet.edit("nw", rebooting(true)).settle().complete("n1", "p");
               fleet.settleUntil(() -> fleet.at("n1", "nw", P).startsWith("uninstall-interrupt/"));
-              fleet.settle().reboot("n1").runToTheEnd();
+              fleet.settle().reboot("n1").runToCompletion();
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
@@ -144,7 +144,7 @@ class RebootRulesTest {
         row(
             "the reset keeps the record of an unfinished uninstall of an old package",
             () -> {
-              TestFleet fleet = fleet(true).runToTheEnd();
+              TestFleet fleet = fleet(true).runToCompletion();
               PackageRecord old =
                   new PackageRecord(
                       new PackageRef("gone", "0.9.0"),
@@ -162,7 +162,7 @@ class RebootRulesTest {
               fleet.reboot("n1").settle();
               assertEquals("uninstall/erroring", fleet.at("n1", "nw", "gone|0.9.0"));
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(
                   fleet.view("n1").bootId(), fleet.published("nw").nodeBootIds().get("n1"));
@@ -170,7 +170,7 @@ class RebootRulesTest {
         row(
             "during a deletion a reboot reapplies nothing, and the uninstall continues",
             () -> {
-              TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToTheEnd();
+              TestFleet fleet = fleet(true).edit("nw", uninstallable(false)).runToCompletion();
               fleet.delete("nw").reboot("n1").settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P));
               assertEquals("uninstall", fleet.running("n1", "p"));
@@ -178,7 +178,7 @@ class RebootRulesTest {
         row(
             "an unreadable record is reset once it is repaired",
             () -> {
-              TestFleet fleet = fleet(true).runToTheEnd();
+              TestFleet fleet = fleet(true).runToCompletion();
               NodeState good = fleet.view("n1").record("nw").state();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).reboot("n1").settle();
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
@@ -189,7 +189,7 @@ class RebootRulesTest {
         row(
             "a paused NodeWright's node is reset too, and starts after unpausing",
             () -> {
-              TestFleet fleet = fleet(true).runToTheEnd().edit("nw", nw().paused()).settle();
+              TestFleet fleet = fleet(true).runToCompletion().edit("nw", nw().paused()).settle();
               fleet.reboot("n1").settle();
               assertEquals("none", fleet.at("n1", "nw", P));
               fleet.edit("nw", nw()).settle();
@@ -222,7 +222,7 @@ class RebootRulesTest {
 
   private static int events(TestFleet fleet) {
     return (int)
-        fleet.taken().stream()
+        fleet.lastActions().stream()
             .filter(
                 action ->
                     action instanceof Action.RecordEvent(Action.Event event)

@@ -2,7 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -43,31 +43,31 @@ class RecordRulesTest {
   }
 
   static Stream<Arguments> writing() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a lost status is rebuilt from the nodes and no stage runs",
             () -> {
-              TestFleet fleet = one().runToTheEnd().loseStatus("nw").settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              TestFleet fleet = oneNodeFleet().runToCompletion().loseStatus("nw").settle();
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
               assertEquals("1/1", fleet.published("nw").completeNodes());
             }),
         row(
             "a patch contains only the records that change",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.entry("n1", "nw", "q|1.0.0", Stage.CONFIG, StageState.COMPLETE);
-              fleet.complete("n1", "p").pass("nw");
+              fleet.complete("n1", "p").reconcile("nw");
               assertEquals(List.of(new PackageRef("p", "1.0.0")), put(fleet));
             }),
         row(
             "the record and then the node metadata are written before the Job is created",
             () -> {
-              TestFleet fleet = one();
+              TestFleet fleet = oneNodeFleet();
               List<Class<?>> order = List.of();
               while (order.stream().noneMatch(Action.CreateStageJob.class::equals)) {
-                fleet.pass("nw");
-                order = fleet.taken().stream().<Class<?>>map(Object::getClass).toList();
+                fleet.reconcile("nw");
+                order = fleet.lastActions().stream().<Class<?>>map(Object::getClass).toList();
               }
               assertTrue(
                   order.indexOf(Action.PatchNode.class)
@@ -79,10 +79,10 @@ class RecordRulesTest {
         row(
             "a result is recorded before its Job is annotated as processed",
             () -> {
-              TestFleet fleet = one().settle().complete("n1", "p");
-              fleet.pass("nw");
+              TestFleet fleet = oneNodeFleet().settle().complete("n1", "p");
+              fleet.reconcile("nw");
               List<Class<?>> order =
-                  fleet.taken().stream().<Class<?>>map(Object::getClass).toList();
+                  fleet.lastActions().stream().<Class<?>>map(Object::getClass).toList();
               assertTrue(
                   order.indexOf(Action.PatchNode.class)
                       < order.indexOf(Action.MarkJobProcessed.class));
@@ -90,8 +90,8 @@ class RecordRulesTest {
         row(
             "a new stage records the current image and resets the restart count",
             () -> {
-              TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
-              fleet.complete("n1", "p").pass("nw");
+              TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p").settle();
+              fleet.complete("n1", "p").reconcile("nw");
               fleet.edit("nw", nw(aPackage("p", "1.0.0").image("other/p"))).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertEquals(0, fleet.restarts("n1", "nw", P));
@@ -100,26 +100,26 @@ class RecordRulesTest {
         row(
             "an edited image is neither run nor recorded for a complete package",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
+              TestFleet fleet = oneNodeFleet().runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").image("other/p"))).settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals("example/p", image(fleet));
             }),
         row(
             "a package without a record counts as not installed",
             () -> {
-              TestFleet fleet = one().runToTheEnd().record("n1", "nw", NodeState.EMPTY).settle();
+              TestFleet fleet = oneNodeFleet().runToCompletion().record("n1", "nw", NodeState.EMPTY).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "a package does not start if its record would make the node's annotations too large",
             () -> {
-              TestFleet fleet = one();
+              TestFleet fleet = oneNodeFleet();
               SortedMap<String, String> huge = new TreeMap<>(Map.of("x", "y".repeat(192 * 1024)));
               fleet.record("n1", "other", new NodeState.Unreadable(huge.toString())).settle();
               assertEquals("none", fleet.at("n1", "nw", P));
-              assertEquals("RECORD_TOO_LARGE", fleet.verdict("n1", "p"));
-              assertTrue(fleet.pass("nw").quiet());
+              assertEquals("RECORD_TOO_LARGE", fleet.waitReason("n1", "p"));
+              assertTrue(fleet.reconcile("nw").quiet());
               fleet.record("n1", "other", NodeState.EMPTY).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
@@ -135,32 +135,32 @@ class RecordRulesTest {
               fleet.record("n1", "other", new NodeState.Unreadable(huge.toString())).settle();
               assertEquals("schedulable", fleet.cordon("n1"));
               assertEquals(List.of(), fleet.pods().calls());
-              assertEquals("RECORD_TOO_LARGE", fleet.verdict("n1", "p"));
+              assertEquals("RECORD_TOO_LARGE", fleet.waitReason("n1", "p"));
               fleet.record("n1", "other", NodeState.EMPTY).settle();
               assertEquals(List.of("evict web"), fleet.pods().calls());
             }),
         row(
             "a node's metadata ConfigMap is rewritten when only the packages change",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
-              fleet.edit("nw", aNodeWright("nw")).pass("nw");
+              TestFleet fleet = oneNodeFleet().runToCompletion();
+              fleet.edit("nw", aNodeWright("nw")).reconcile("nw");
               assertEquals(1, count(fleet, Action.WriteNodeMetadata.class));
-              assertTrue(fleet.settle().pass("nw").quiet());
+              assertTrue(fleet.settle().reconcile("nw").quiet());
             }),
         row(
             "node metadata is updated before a Job is resumed",
             () -> {
-              TestFleet fleet = one().settle().edit("nw", nw().paused()).settle();
-              fleet.edit("nw", nw()).pass("nw");
+              TestFleet fleet = oneNodeFleet().settle().edit("nw", nw().paused()).settle();
+              fleet.edit("nw", nw()).reconcile("nw");
               List<Class<?>> order =
-                  fleet.taken().stream().<Class<?>>map(Object::getClass).toList();
+                  fleet.lastActions().stream().<Class<?>>map(Object::getClass).toList();
               int written = order.indexOf(Action.WriteNodeMetadata.class);
               assertTrue(written >= 0 && written < order.indexOf(Action.SuspendJob.class));
             }));
   }
 
   static Stream<Arguments> completion() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "an uninstalled package does not keep its node from completing",
             () -> {
@@ -171,21 +171,21 @@ class RecordRulesTest {
             "a node is not complete while a package is being uninstalled",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToCompletion();
               fleet.edit("nw", enabled(true)).settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
             }),
         row(
             "a package that has only finished apply is not complete",
             () -> {
-              TestFleet fleet = one().settle().edit("nw", nw().disabled());
+              TestFleet fleet = oneNodeFleet().settle().edit("nw", nw().disabled());
               fleet.complete("n1", "p").settle();
               assertEquals("0/1", fleet.published("nw").completeNodes());
             }),
         row(
             "a timed-out package does not stop the other packages",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pq()).settle();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(twoPackages()).settle();
               fleet.failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
               fleet.complete("n1", "q").settle();
@@ -195,7 +195,7 @@ class RecordRulesTest {
         row(
             "a node outside the batch starts nothing",
             () -> {
-              TestFleet fleet = one().ignore("n1", true).settle();
+              TestFleet fleet = oneNodeFleet().ignore("n1", true).settle();
               assertEquals("none", fleet.running("n1", "p"));
             }),
         row(
@@ -210,7 +210,7 @@ class RecordRulesTest {
   }
 
   static Stream<Arguments> depending() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a missing dependency blocks the package and is reported",
             () -> {
@@ -226,18 +226,18 @@ class RecordRulesTest {
                   new TestFleet()
                       .nodes("n1")
                       .nodeWright(nw().with(aPackage("q", "1.0.0").dependsOn("p", "1.0")))
-                      .runToTheEnd();
+                      .runToCompletion();
               assertEquals("none", fleet.at("n1", "nw", "q|1.0.0"));
             }),
         row(
             "a complete package does not run again when its dependency is upgraded",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(chain("1.0.0")).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(chain("1.0.0")).runToCompletion();
               fleet.edit("nw", chain("2.0.0")).settle();
               assertEquals("upgrade", fleet.running("n1", "p"));
               assertEquals("none", fleet.running("n1", "q"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", "q|1.0.0"));
             }),
         row(
@@ -250,17 +250,17 @@ class RecordRulesTest {
               assertEquals("apply", fleet.running("n1", "q"));
               fleet.complete("n1", "q").settle();
               assertEquals("apply/complete", fleet.at("n1", "nw", "q|1.0.0"));
-              assertEquals("WAITS_FOR_DEPENDENCY", fleet.verdict("n1", "q"));
+              assertEquals("WAITS_FOR_DEPENDENCY", fleet.waitReason("n1", "q"));
             }),
         row(
             "all runnable packages start in one reconcile, in name order",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pq());
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(twoPackages());
               List<String> created = List.of();
               while (created.isEmpty()) {
-                fleet.pass("nw");
+                fleet.reconcile("nw");
                 created =
-                    fleet.taken().stream()
+                    fleet.lastActions().stream()
                         .filter(Action.CreateStageJob.class::isInstance)
                         .map(action -> ((Action.CreateStageJob) action).job().key().ref().name())
                         .toList();
@@ -279,35 +279,35 @@ class RecordRulesTest {
                               .with(aPackage("q", "1.0.0").dependsOn("p", "1.0.0")))
                       .settle();
               assertEquals(List.of(), fleet.jobNames());
-              assertEquals("SPEC_UNUSABLE", fleet.verdict("n1", "p"));
+              assertEquals("SPEC_UNUSABLE", fleet.waitReason("n1", "p"));
             }));
   }
 
   static Stream<Arguments> invariants() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "the pod of an earlier failed attempt does not make a complete stage erroring",
             () -> {
-              TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p").settle();
               fleet.complete("n1", "p").settle();
-              fleet.jobNames().forEach(fleet::unmark);
+              fleet.jobNames().forEach(fleet::clearProcessed);
               fleet.settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
             "a package's next Job waits until the previous one is gone",
             () -> {
-              TestFleet fleet = one().settle().deletionsTakeTime();
+              TestFleet fleet = oneNodeFleet().settle().deletionsTakeTime();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
               assertEquals(1, fleet.jobNames().size());
-              assertEquals("WAITS_FOR_JOB_TO_GO", fleet.verdict("n1", "p"));
+              assertEquals("WAITS_FOR_JOB_TO_GO", fleet.waitReason("n1", "p"));
               fleet.deletionsEnd().settle();
               assertEquals("apply", fleet.running("n1", "p"));
             }),
         row(
             "the result of a Job that is being deleted is ignored",
             () -> {
-              TestFleet fleet = one().settle().deletionsTakeTime();
+              TestFleet fleet = oneNodeFleet().settle().deletionsTakeTime();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).settle();
               fleet.complete("n1", "p").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -328,20 +328,20 @@ class RecordRulesTest {
             () -> {
               for (TestFleet held :
                   List.of(
-                      one().edit("nw", nw().paused()),
-                      one().edit("nw", nw().disabled()),
-                      one().ignore("n1", true),
-                      one().record("n1", "nw", new NodeState.Unreadable("not JSON")))) {
+                      oneNodeFleet().edit("nw", nw().paused()),
+                      oneNodeFleet().edit("nw", nw().disabled()),
+                      oneNodeFleet().ignore("n1", true),
+                      oneNodeFleet().record("n1", "nw", new NodeState.Unreadable("not JSON")))) {
                 assertEquals(List.of(), held.settle().jobNames());
               }
             }),
         row(
             "the record of a package that is not in the spec survives a pause, an upgrade and a deletion",
             () -> {
-              TestFleet fleet = one().settle();
+              TestFleet fleet = oneNodeFleet().settle();
               fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING);
-              fleet.runToTheEnd().edit("nw", nw().paused()).settle().edit("nw", nw()).settle();
-              fleet.edit("nw", nw(aPackage("p", "2.0.0"))).runToTheEnd().delete("nw").settle();
+              fleet.runToCompletion().edit("nw", nw().paused()).settle().edit("nw", nw()).settle();
+              fleet.edit("nw", nw(aPackage("p", "2.0.0"))).runToCompletion().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
               assertEquals("apply/erroring", fleet.at("n1", "nw", "q|9.9.9"));
             }),
@@ -349,7 +349,7 @@ class RecordRulesTest {
             "a deletion leaves other NodeWrights' records alone",
             () -> {
               TestFleet fleet =
-                  one().nodeWright(aNodeWright("other").with(aPackage("p", "1.0.0"))).runToTheEnd();
+                  oneNodeFleet().nodeWright(aNodeWright("other").with(aPackage("p", "1.0.0"))).runToCompletion();
               NodeRecord before = fleet.view("n1").record("other");
               fleet.delete("nw").settle();
               assertFalse(fleet.exists("nw"));
@@ -360,7 +360,7 @@ class RecordRulesTest {
             "the finalizer stays until the uninstall has finished on every node",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1", "n2").nodeWright(enabled(false)).runToTheEnd();
+                  new TestFleet().nodes("n1", "n2").nodeWright(enabled(false)).runToCompletion();
               fleet.delete("nw").settle();
               fleet.complete("n1", "p").settle();
               assertTrue(fleet.exists("nw"));
@@ -373,7 +373,7 @@ class RecordRulesTest {
             () -> {
               for (Stage stage : List.of(Stage.APPLY, Stage.CONFIG, Stage.POST_INTERRUPT)) {
                 TestFleet fleet =
-                    new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+                    new TestFleet().nodes("n1").nodeWright(enabled(false)).runToCompletion();
                 fleet.delete("nw").entry("n1", "nw", P, stage, StageState.IN_PROGRESS).settle();
                 assertEquals(stage.word(), fleet.running("n1", "p"));
                 fleet.complete("n1", "p").settle();
@@ -393,7 +393,7 @@ class RecordRulesTest {
                               .with(aPackage("p", "1.0.0").uninstall(true, false))
                               .with(aPackage("q", "1.0.0"))
                               .budget(new Budget.Count(1)))
-                      .runToTheEnd();
+                      .runToCompletion();
               fleet.entry("n1", "nw", "q|1.0.0", Stage.APPLY, StageState.COMPLETE);
               fleet.delete("nw").settle();
               fleet.complete("n1", "p").settle();
@@ -403,71 +403,71 @@ class RecordRulesTest {
         row(
             "observedGeneration advances only on completion",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
+              TestFleet fleet = oneNodeFleet().runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "2.0.0")));
               for (int i = 0; i < 12; i++) {
-                fleet.pass("nw");
+                fleet.reconcile("nw");
                 assertTrue(
                     fleet.published("nw").status() == Status.COMPLETE
                         || fleet.published("nw").observedGeneration() == 1);
               }
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(2, fleet.published("nw").observedGeneration());
             }),
         row(
             "nothing else is written before the finalizer is added",
             () -> {
-              TestFleet fleet = one();
-              fleet.pass("nw");
-              assertEquals(1, fleet.taken().size());
+              TestFleet fleet = oneNodeFleet();
+              fleet.reconcile("nw");
+              assertEquals(1, fleet.lastActions().size());
               assertTrue(fleet.nodeWright("nw").finalizer());
             }),
         row(
             "a blocked deletion is reported once",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToCompletion();
               fleet.edit("nw", enabled(false).paused()).settle().delete("nw");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(1, events(fleet, "Finalize").size());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(0, events(fleet, "Finalize").size());
             }));
   }
 
   static Stream<Arguments> uninstallRequests() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "uninstalling a package that no node has is reported once per generation",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(enabled(true));
-              int told = 0;
+              int emitted = 0;
               for (int i = 0; i < 10; i++) {
-                fleet.pass("nw");
-                told += events(fleet, "UninstallNothingRecorded").size();
+                fleet.reconcile("nw");
+                emitted += events(fleet, "UninstallNothingRecorded").size();
               }
-              assertEquals(1, told);
+              assertEquals(1, emitted);
             }),
         row(
             "a completed uninstall does not emit UninstallNothingRecorded",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToCompletion();
               fleet.edit("nw", enabled(true));
-              int told = 0;
+              int emitted = 0;
               for (int i = 0; i < 10; i++) {
-                fleet.pass("nw");
-                told += events(fleet, "UninstallNothingRecorded").size();
+                fleet.reconcile("nw");
+                emitted += events(fleet, "UninstallNothingRecorded").size();
                 fleet.job("n1", "p").ifPresent(_ -> fleet.complete("n1", "p"));
               }
               assertEquals("none", fleet.at("n1", "nw", P));
-              assertEquals(0, told);
+              assertEquals(0, emitted);
             }),
         row(
             "an uninstall finishes although the version changes, and nothing is installed",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(enabled(false)).runToCompletion();
               String job =
                   fleet.edit("nw", enabled(true)).settle().job("n1", "p").orElseThrow().uid();
               fleet.edit("nw", nw(aPackage("p", "2.0.0").uninstall(true, true))).settle();
@@ -478,7 +478,7 @@ class RecordRulesTest {
         row(
             "a deletion continues once an unreadable record is repaired",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
+              TestFleet fleet = oneNodeFleet().runToCompletion();
               NodeState good = fleet.view("n1").record("nw").state();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).delete("nw").settle();
               assertEquals(
@@ -490,11 +490,11 @@ class RecordRulesTest {
   }
 
   static Stream<Arguments> agentImages() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a new agent image replaces the Job of a running stage",
             () -> {
-              TestFleet fleet = one().settle().complete("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet().settle().complete("n1", "p").settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").agentImage("example/agent:8"))).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
@@ -503,18 +503,18 @@ class RecordRulesTest {
         row(
             "a new agent image runs nothing for a complete package",
             () -> {
-              TestFleet fleet = one().runToTheEnd();
+              TestFleet fleet = oneNodeFleet().runToCompletion();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").agentImage("example/agent:8"))).settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "a new agent image restarts a timed-out stage",
             () -> {
-              TestFleet fleet = one().settle().failAttempt("n1", "p").settle();
+              TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p").settle();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").agentImage("example/agent:8"))).settle();
               assertEquals("apply", fleet.running("n1", "p"));
-              assertTrue(fleet.wait(Duration.ofMinutes(1)).pass("nw").quiet());
+              assertTrue(fleet.wait(Duration.ofMinutes(1)).reconcile("nw").quiet());
             }));
   }
 
@@ -531,7 +531,7 @@ class RecordRulesTest {
     return nw(aPackage("p", "1.0.0").uninstall(true, apply));
   }
 
-  private static Fixtures.NodeWrightBuilder pq() {
+  private static Fixtures.NodeWrightBuilder twoPackages() {
     return nw().with(aPackage("q", "1.0.0"));
   }
 
@@ -543,7 +543,7 @@ class RecordRulesTest {
     return new TestFleet().nodes("n1").nodeWright(nw(spec));
   }
 
-  private static TestFleet one() {
+  private static TestFleet oneNodeFleet() {
     return fleet(aPackage("p", "1.0.0"));
   }
 
@@ -552,7 +552,7 @@ class RecordRulesTest {
   }
 
   private static List<PackageRef> put(TestFleet fleet) {
-    return fleet.taken().stream()
+    return fleet.lastActions().stream()
         .filter(Action.PatchNode.class::isInstance)
         .flatMap(action -> ((Action.PatchNode) action).edits().stream())
         .filter(NodeEdit.PutRecords.class::isInstance)
@@ -561,11 +561,11 @@ class RecordRulesTest {
   }
 
   private static int count(TestFleet fleet, Class<? extends Action> kind) {
-    return (int) fleet.taken().stream().filter(kind::isInstance).count();
+    return (int) fleet.lastActions().stream().filter(kind::isInstance).count();
   }
 
   private static List<String> events(TestFleet fleet, String action) {
-    return fleet.taken().stream()
+    return fleet.lastActions().stream()
         .filter(Action.RecordEvent.class::isInstance)
         .map(taken -> ((Action.RecordEvent) taken).event())
         .filter(event -> event.action().equals(action))

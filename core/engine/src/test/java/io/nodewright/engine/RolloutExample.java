@@ -28,7 +28,7 @@ final class RolloutExample {
   private final List<Batch> batches = new ArrayList<>();
   private final SortedMap<Integer, Integer> failures = new TreeMap<>();
   private final SortedMap<Integer, Integer> blocks = new TreeMap<>();
-  private Membership memory = new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
+  private Membership membership = new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
   private Instant now = Fixtures.START;
 
   /// The result of one batch.
@@ -90,15 +90,15 @@ final class RolloutExample {
   private static int score(RolloutStep step) {
     return step.events().stream()
         .filter(BatchNews.Evaluated.class::isInstance)
-        .map(news -> ((BatchNews.Evaluated) news).score())
+        .map(event -> ((BatchNews.Evaluated) event).score())
         .findFirst()
         .orElse(-1);
   }
 
   private RolloutStep step() {
     now = now.plusSeconds(60);
-    RolloutStep step = Rollout.step(memory, compartments, nodes, false, now);
-    memory = step.membership();
+    RolloutStep step = Rollout.step(membership, compartments, nodes, false, now);
+    membership = step.membership();
     return step;
   }
 
@@ -140,7 +140,7 @@ final class RolloutExample {
   }
 
   BatchState state() {
-    return Objects.requireNonNull(memory.batches().get(CompartmentSpec.DEFAULT));
+    return Objects.requireNonNull(membership.batches().get(CompartmentSpec.DEFAULT));
   }
 
   int ceiling() {

@@ -1,6 +1,6 @@
 package io.nodewright.engine;
 
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,12 +22,12 @@ class RolloutExamplesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource({"ramps", "failures", "stops", "thresholds"})
-  void example(String rule, Executable scenario) throws Throwable {
+  void example(String title, Executable scenario) throws Throwable {
     scenario.execute();
   }
 
   static Stream<Arguments> ramps() {
-    return Row.table(
+    return ScenarioRow.table(
         ramp("linear 1+1 over 10 nodes", RolloutExample.of(linear(1, 1), 10), 1, 2, 3, 4),
         ramp("linear 1+1 over 8 nodes with a budget of 4", RolloutExample.of(linear(1, 1), new Budget.Count(4), 8), 1, 2, 3, 2),
         ramp("linear 5+5 over 40 nodes", RolloutExample.of(linear(5, 5), 40), 5, 10, 15, 10),
@@ -67,7 +67,7 @@ class RolloutExamplesTest {
   }
 
   static Stream<Arguments> failures() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "linear 4+2 over 60 nodes, one failure in batch 2",
             () ->
@@ -135,7 +135,7 @@ class RolloutExamplesTest {
   static Stream<Arguments> stops() {
     Thresholds once = new Thresholds(100, 1, 50);
     Thresholds twice = new Thresholds(100, 2, 50);
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a failure in batch 3 stops the rollout, leaving 13 nodes unadmitted",
             () -> {
@@ -185,7 +185,7 @@ class RolloutExamplesTest {
   }
 
   static Stream<Arguments> thresholds() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "four successes out of five meet a threshold of 80",
             () -> assertFalse(scored(5, 80, 1, 0).state().lastBatchFailed())),
@@ -234,9 +234,9 @@ class RolloutExamplesTest {
         .run();
   }
 
-  private static Row ramp(String rule, RolloutExample example, Integer... sizes) {
+  private static ScenarioRow ramp(String title, RolloutExample example, Integer... sizes) {
     return row(
-        rule + " admits " + List.of(sizes),
+        title + " admits " + List.of(sizes),
         () -> assertEquals(List.of(sizes), example.run().sizes()));
   }
 

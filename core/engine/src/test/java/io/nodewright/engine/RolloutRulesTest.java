@@ -3,7 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNode;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,12 +41,12 @@ class RolloutRulesTest {
   }
 
   static Stream<Arguments> selecting() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "without a selector every node is in scope and admitted at once",
             () ->
                 assertEquals(
-                    List.of("n1", "n2", "n3", "n4", "n5"), fleet(5).settle().nodesAtWork())),
+                    List.of("n1", "n2", "n3", "n4", "n5"), fleet(5).settle().nodesWithRunningJobs())),
         row(
             "a node that is relabelled to match the selector starts",
             () -> {
@@ -55,9 +55,9 @@ class RolloutRulesTest {
                       .node(aNode("n1"))
                       .nodeWright(nw().selecting("gpu", "yes"))
                       .settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               fleet.relabel("n1", "gpu", "yes").settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
             }),
         row(
             "a batch member that is deselected between stages leaves the batch",
@@ -67,7 +67,7 @@ class RolloutRulesTest {
                       .node(aNode("n1").label("gpu", "yes"))
                       .nodeWright(nw().selecting("gpu", "yes"))
                       .settle();
-              fleet.complete("n1", "p").pass("nw");
+              fleet.complete("n1", "p").reconcile("nw");
               fleet.relabel("n1", "gpu", "no").settle();
               assertFalse(fleet.published("nw").nodePriority().containsKey("n1"));
               assertEquals(1, fleet.published("nw").nodeOrderOffset());
@@ -88,9 +88,9 @@ class RolloutRulesTest {
             "an ignored batch member gives up its slot but keeps its Job",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(1)).settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
               fleet.ignore("n1", true).settle();
-              assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
+              assertEquals(List.of("n1", "n2"), fleet.nodesWithRunningJobs());
             }),
         row(
             "a node that is no longer ignored resumes before new nodes",
@@ -99,7 +99,7 @@ class RolloutRulesTest {
               fleet.ignore("n1", true).settle().complete("n1", "p").settle();
               fleet.ignore("n1", false).settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n2", "nw"));
-              fleet.runToTheEndOf("n2");
+              fleet.runNodeToCompletion("n2");
               assertEquals("config", fleet.running("n1", "p"));
               assertEquals("none", fleet.running("n3", "p"));
             }),
@@ -116,11 +116,11 @@ class RolloutRulesTest {
               fleet.nodeWright(other().priority(10).selecting("first", "yes"));
               fleet.complete("n1", "p").settle();
               assertEquals("apply", fleet.running("n2", "p"), "n1 gave up its slot");
-              fleet.runToTheEndOf("n1");
+              fleet.runNodeToCompletion("n1");
               assertEquals("config/complete", fleet.at("n1", "other", "q|1.0.0"));
               assertEquals("apply/complete", fleet.at("n1", "nw", "p|1.0.0"));
               assertEquals("none", fleet.running("n1", "p"), "n2 is in progress");
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
         row(
@@ -132,7 +132,7 @@ class RolloutRulesTest {
                       .nodes("n2")
                       .nodeWright(nw().priority(10).sequencing(Sequencing.ALL))
                       .nodeWright(other().priority(20))
-                      .runToTheEnd();
+                      .runToCompletion();
               assertEquals("none", fleet.at("n2", "other", "q|1.0.0"));
               assertEquals(Status.WAITING, fleet.published("other").status());
             }),
@@ -149,7 +149,7 @@ class RolloutRulesTest {
                   "Node [n1] has taints that are not tolerable. Skipping.",
                   fleet.condition("nw", "TaintNotTolerable").orElseThrow().message());
               assertEquals(1, compartment(fleet).matched());
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }),
         row(
             "a tainted node is admitted once the taint is tolerated",
@@ -160,7 +160,7 @@ class RolloutRulesTest {
                       .nodeWright(nw())
                       .settle();
               fleet.edit("nw", nw().tolerating(new Toleration("x", "Exists", "", "", -1))).settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
               assertEquals(
                   "All nodes have tolerable taints.",
                   fleet.condition("nw", "TaintNotTolerable").orElseThrow().message());
@@ -181,7 +181,7 @@ class RolloutRulesTest {
               TestFleet fleet = fleet(2, new Budget.Count(1)).settle();
               fleet.taint("n1", NOT_READY).settle();
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
             }),
         row(
             "a NotReady batch member keeps its slot across a version change",
@@ -198,7 +198,7 @@ class RolloutRulesTest {
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").taint("n1", NOT_READY);
               fleet.nodeWright(nw()).settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(Status.BLOCKED, fleet.status("n1", "nw"));
             }),
         row(
@@ -212,7 +212,7 @@ class RolloutRulesTest {
   }
 
   static Stream<Arguments> budgets() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "no node is admitted while the pod of a deleted Job uses up the budget",
             () -> {
@@ -221,11 +221,11 @@ class RolloutRulesTest {
                       .nodes("n1", "n2")
                       .nodeWright(nw().budget(new Budget.Count(1)).with(aPackage("p", "1.0.0")))
                       .settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
               fleet.loseJob("n1", "p").reset("n1", "nw").resetRollout("nw").settle();
               assertEquals(Map.of(), fleet.published("nw").nodePriority());
               fleet.deletionsEnd().settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
             }),
         row(
             "ten percent of five nodes is one",
@@ -241,23 +241,23 @@ class RolloutRulesTest {
             "a count budget admits that many nodes",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle();
-              assertEquals(List.of("n1", "n2", "n3"), fleet.nodesAtWork());
+              assertEquals(List.of("n1", "n2", "n3"), fleet.nodesWithRunningJobs());
               assertEquals(6, compartment(fleet).matched());
               assertEquals(3, compartment(fleet).ceiling());
             }),
         row(
             "nothing is admitted while a member of the batch runs",
             () -> {
-              TestFleet fleet = fleet(6, new Budget.Count(3)).settle().runToTheEndOf("n1");
-              assertEquals(List.of("n2", "n3"), fleet.nodesAtWork());
+              TestFleet fleet = fleet(6, new Budget.Count(3)).settle().runNodeToCompletion("n1");
+              assertEquals(List.of("n2", "n3"), fleet.nodesWithRunningJobs());
             }),
         row(
             "a failed node counts as finished for its batch and does not stop the rollout",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(3)).settle();
               fail(fleet, "n1");
-              fleet.runToTheEndOf("n2").runToTheEndOf("n3");
-              assertEquals(List.of("n4", "n5", "n6"), fleet.nodesAtWork());
+              fleet.runNodeToCompletion("n2").runNodeToCompletion("n3");
+              assertEquals(List.of("n4", "n5", "n6"), fleet.nodesWithRunningJobs());
               BatchState batch = compartment(fleet).batch();
               assertEquals(2, batch.currentBatch());
               assertTrue(batch.lastBatchFailed());
@@ -267,7 +267,7 @@ class RolloutRulesTest {
             "a count of 0 admits no node",
             () -> {
               TestFleet fleet = fleet(2, new Budget.Count(0)).settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(0, compartment(fleet).ceiling());
             }),
         row(
@@ -275,7 +275,7 @@ class RolloutRulesTest {
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(1)).settle();
               fleet.failAttempt("n1", "p").settle();
-              assertEquals(List.of("n1"), fleet.nodesAtWork());
+              assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
               assertEquals(1, compartment(fleet).batch().currentBatch());
             }),
         row(
@@ -293,14 +293,14 @@ class RolloutRulesTest {
             () -> {
               TestFleet fleet = fleet(4, new Budget.Count(2)).settle();
               fleet.ignore("n1", true).ignore("n2", true).settle();
-              assertTrue(fleet.nodesAtWork().containsAll(List.of("n3", "n4")));
+              assertTrue(fleet.nodesWithRunningJobs().containsAll(List.of("n3", "n4")));
               assertEquals(1, compartment(fleet).batch().currentBatch());
             }),
         row(
             "blocked members are left out of the score",
             () -> {
               TestFleet fleet = fleet(3, new Budget.Count(2)).settle();
-              fleet.ignore("n1", true).settle().runToTheEndOf("n2");
+              fleet.ignore("n1", true).settle().runNodeToCompletion("n2");
               assertEquals(2, compartment(fleet).batch().currentBatch());
               assertFalse(compartment(fleet).batch().lastBatchFailed());
             }),
@@ -308,19 +308,19 @@ class RolloutRulesTest {
             "repeating a reconcile admits and scores nothing twice",
             () -> {
               TestFleet fleet = fleet(6, new Budget.Count(2)).settle();
-              assertTrue(fleet.pass("nw").quiet());
-              assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
-              fleet.runToTheEndOf("n1").runToTheEndOf("n2");
+              assertTrue(fleet.reconcile("nw").quiet());
+              assertEquals(List.of("n1", "n2"), fleet.nodesWithRunningJobs());
+              fleet.runNodeToCompletion("n1").runNodeToCompletion("n2");
               assertEquals(2, compartment(fleet).batch().currentBatch());
-              assertTrue(fleet.pass("nw").quiet());
+              assertTrue(fleet.reconcile("nw").quiet());
             }),
         row(
             "no stage starts before the batch membership is stored",
             () -> {
               TestFleet fleet = fleet(2);
-              fleet.pass("nw");
-              fleet.pass("nw");
-              Decision admits = fleet.pass("nw");
+              fleet.reconcile("nw");
+              fleet.reconcile("nw");
+              Decision admits = fleet.reconcile("nw");
               assertTrue(
                   admits.own().stream()
                       .anyMatch(
@@ -332,24 +332,24 @@ class RolloutRulesTest {
                   admits.nodes().stream()
                       .flatMap(n -> n.actions().stream())
                       .noneMatch(a -> a instanceof Action.CreateStageJob));
-              assertEquals(List.of("n1", "n2"), fleet.settle().nodesAtWork());
+              assertEquals(List.of("n1", "n2"), fleet.settle().nodesWithRunningJobs());
             }),
         row(
             "a new node waits for the next batch only if the budget is limited",
             () -> {
               TestFleet all = fleet(2).settle().nodes("n3").settle();
-              assertEquals(List.of("n1", "n2", "n3"), all.nodesAtWork());
+              assertEquals(List.of("n1", "n2", "n3"), all.nodesWithRunningJobs());
               TestFleet two = fleet(2, new Budget.Count(2)).settle().nodes("n3").settle();
-              assertEquals(List.of("n1", "n2"), two.nodesAtWork());
+              assertEquals(List.of("n1", "n2"), two.nodesWithRunningJobs());
             }),
         row(
             "a finished node leaves the batch without an urgent status write",
             () -> {
               TestFleet fleet = fleet(3).settle().complete("n1", "p").settle().complete("n1", "p");
-              for (int pass = 0; fleet.published("nw").nodePriority().size() == 3; pass++) {
-                assertTrue(pass < 5);
+              for (int round = 0; fleet.published("nw").nodePriority().size() == 3; round++) {
+                assertTrue(round < 5);
                 assertTrue(
-                    fleet.pass("nw").own().stream()
+                    fleet.reconcile("nw").own().stream()
                         .noneMatch(a -> a instanceof Action.WriteStatus w && w.urgent()));
               }
               assertEquals(Set.of("n2", "n3"), fleet.published("nw").nodePriority().keySet());
@@ -357,13 +357,13 @@ class RolloutRulesTest {
         row(
             "a version change respects the budget",
             () -> {
-              TestFleet fleet = fleet(10, new Budget.Count(2)).runToTheEnd();
+              TestFleet fleet = fleet(10, new Budget.Count(2)).runToCompletion();
               fleet
                   .edit(
                       "nw",
                       aNodeWright("nw").with(aPackage("p", "2.0.0")).budget(new Budget.Count(2)))
                   .settle();
-              assertEquals(2, fleet.nodesAtWork().size());
+              assertEquals(2, fleet.nodesWithRunningJobs().size());
             }),
         row(
             "serial limits packages, not nodes",
@@ -373,38 +373,38 @@ class RolloutRulesTest {
                       .nodes("n1", "n2", "n3")
                       .nodeWright(nw().with(aPackage("q", "1.0.0")).serial())
                       .settle();
-              assertEquals(List.of("n1", "n2", "n3"), fleet.nodesAtWork());
+              assertEquals(List.of("n1", "n2", "n3"), fleet.nodesWithRunningJobs());
               assertEquals(3, fleet.jobNames().size());
             }));
   }
 
   static Stream<Arguments> nodeOrder() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a node keeps its order number while others complete",
             () -> {
               TestFleet fleet = fleet(3).settle();
-              fleet.runToTheEndOf("n1");
+              fleet.runNodeToCompletion("n1");
               fleet.complete("n2", "p").settle();
               assertEquals(1, order(fleet, "n2"));
             }),
         row(
             "completed nodes leave nodePriority and increase nodeOrderOffset",
             () -> {
-              TestFleet fleet = fleet(2).runToTheEnd();
+              TestFleet fleet = fleet(2).runToCompletion();
               assertEquals(2, fleet.published("nw").nodeOrderOffset());
               assertTrue(fleet.published("nw").nodePriority().isEmpty());
             }),
         row(
             "a node that joins later gets the next order number",
             () -> {
-              TestFleet fleet = fleet(2).runToTheEnd().nodes("n3").settle();
+              TestFleet fleet = fleet(2).runToCompletion().nodes("n3").settle();
               assertEquals(2, order(fleet, "n3"));
             }),
         row(
             "a version change restarts the order at 0",
             () -> {
-              TestFleet fleet = fleet(2).runToTheEnd();
+              TestFleet fleet = fleet(2).runToCompletion();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
               assertEquals(0, fleet.built("n1", "p", Stage.UPGRADE).orElseThrow().nodeOrder());
             }),
@@ -414,21 +414,21 @@ class RolloutRulesTest {
         row(
             "a completed rollout resets its batches",
             () -> {
-              TestFleet fleet = fleet(3, new Budget.Count(1)).runToTheEnd();
+              TestFleet fleet = fleet(3, new Budget.Count(1)).runToCompletion();
               assertEquals(BatchState.FIRST, compartment(fleet).batch());
               assertEquals(100, compartment(fleet).progressPercent());
             }));
   }
 
   static Stream<Arguments> ordering() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a lower priority number goes first on each node",
             () -> {
               TestFleet fleet = two(10, 20).settle();
               assertEquals("none", fleet.at("n1", "other", "q|1.0.0"));
               assertEquals(Status.WAITING, fleet.status("n1", "other"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "other"));
             }),
         row(
@@ -447,7 +447,7 @@ class RolloutRulesTest {
                       .nodeWright(nw().priority(10).sequencing(Sequencing.ALL))
                       .nodeWright(other().priority(20))
                       .settle()
-                      .runToTheEndOf("n1");
+                      .runNodeToCompletion("n1");
               assertEquals("none", fleet.running("n1", "q"));
               assertEquals(Status.WAITING, fleet.published("other").status());
             }),
@@ -460,9 +460,9 @@ class RolloutRulesTest {
                       .nodeWright(nw().priority(10).sequencing(Sequencing.ALL))
                       .nodeWright(other().priority(20))
                       .settle()
-                      .runToTheEndOf("n1")
+                      .runNodeToCompletion("n1")
                       .deleteNode("n2");
-              fleet.pass("other");
+              fleet.reconcile("other");
               assertEquals("none", fleet.running("n1", "q"));
               fleet.settle();
               assertEquals("apply", fleet.running("n1", "q"));
@@ -495,7 +495,7 @@ class RolloutRulesTest {
             "a paused NodeWright holds back later ones even on nodes where it is complete",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(nw().priority(10)).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(nw().priority(10)).runToCompletion();
               fleet
                   .edit("nw", nw().priority(10).paused())
                   .nodeWright(other().priority(20))
@@ -557,7 +557,7 @@ class RolloutRulesTest {
         row(
             "a terminating NodeWright holds back a node until its record is readable",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(removable()).runToTheEnd();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(removable()).runToCompletion();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON"));
               fleet.delete("nw").nodeWright(other().priority(20)).settle();
               assertEquals("none", fleet.running("n1", "q"));
@@ -578,7 +578,7 @@ class RolloutRulesTest {
             () -> {
               TestFleet fleet = fleet(1).settle().edit("nw", nw().disabled()).settle();
               fleet.complete("n1", "p").settle();
-              assertEquals(List.of(), fleet.nodesAtWork());
+              assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }));
   }
 

@@ -3,7 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNode;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
-import static io.nodewright.engine.Row.row;
+import static io.nodewright.engine.ScenarioRow.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -40,12 +40,12 @@ class RuntimeRequiredTest {
   }
 
   static Stream<Arguments> removal() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a node loses the taint when it completes, regardless of other nodes",
             () -> {
-              TestFleet fleet = gated("n1", "n2").nodeWright(nw()).settle();
-              fleet.runToTheEndOf("n1");
+              TestFleet fleet = tainted("n1", "n2").nodeWright(nw()).settle();
+              fleet.runNodeToCompletion("n1");
               assertEquals(List.of(), fleet.view("n1").taints());
               assertEquals(List.of(TAINT), fleet.view("n2").taints());
             }),
@@ -53,21 +53,21 @@ class RuntimeRequiredTest {
             "the taint stays while one of two NodeWrights is incomplete, and the wait reason names it",
             () -> {
               TestFleet fleet =
-                  gated("n1").nodeWright(nw()).nodeWright(other().paused()).runToTheEnd();
+                  tainted("n1").nodeWright(nw()).nodeWright(other().paused()).runToCompletion();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertTrue(
                   fleet.last().verdicts().stream()
                       .anyMatch(
                           v -> v.message().equals("keeps the runtime-required taint for other")));
-              fleet.edit("other", other()).runToTheEnd();
+              fleet.edit("other", other()).runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
             "a paused NodeWright keeps the taint even on a complete node",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(nw()).runToTheEnd().taint("n1", TAINT);
+                  new TestFleet().nodes("n1").nodeWright(nw()).runToCompletion().taint("n1", TAINT);
               fleet.edit("nw", nw().paused()).settle();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
               fleet.edit("nw", nw()).settle();
@@ -77,9 +77,9 @@ class RuntimeRequiredTest {
             "a disabled NodeWright is ignored, but the taint stays if no other one requires it",
             () -> {
               TestFleet fleet =
-                  gated("n1").nodeWright(nw().disabled()).nodeWright(plain()).runToTheEnd();
+                  tainted("n1").nodeWright(nw().disabled()).nodeWright(plain()).runToCompletion();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
-              fleet.nodeWright(other()).runToTheEnd();
+              fleet.nodeWright(other()).runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
@@ -89,21 +89,21 @@ class RuntimeRequiredTest {
               fleet.nodeWright(nw().autoTainting()).settle();
               assertEquals(List.of(LEGACY), fleet.view("n1").taints());
               assertEquals("apply", fleet.running("n1", "p"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
         row(
             "both taints are removed in one write, and other taints stay",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToTheEnd();
-              fleet.taint("n1", LEGACY, FOREIGN, TAINT).pass("nw");
+                  new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToCompletion();
+              fleet.taint("n1", LEGACY, FOREIGN, TAINT).reconcile("nw");
               assertEquals(List.of(FOREIGN), fleet.view("n1").taints());
             }),
         row(
             "a taint with another key, value or effect is never removed",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw()).runToTheEnd();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(nw()).runToCompletion();
               Taint value = new Taint(TAINT.key(), "other", TAINT.effect());
               Taint effect = new Taint(TAINT.key(), TAINT.value(), "NoExecute");
               fleet.taint("n1", FOREIGN, value, effect).settle();
@@ -113,10 +113,10 @@ class RuntimeRequiredTest {
             "the taint stays if no runtime-required NodeWright selects the node",
             () -> {
               TestFleet fleet =
-                  gated("n1")
+                  tainted("n1")
                       .nodeWright(nw().selecting("gpu", "yes"))
                       .nodeWright(plain())
-                      .runToTheEnd();
+                      .runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "plain"));
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
             }),
@@ -124,9 +124,9 @@ class RuntimeRequiredTest {
             "the taint is removed once the incomplete NodeWright is deleted",
             () -> {
               TestFleet fleet =
-                  gated("n1").nodeWright(nw()).nodeWright(other().paused()).runToTheEnd();
+                  tainted("n1").nodeWright(nw()).nodeWright(other().paused()).runToCompletion();
               fleet.delete("other");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(List.of(TAINT), fleet.view("n1").taints()); // the deleted NodeWright still exists
               fleet.settle();
               assertFalse(fleet.exists("other"));
@@ -135,31 +135,31 @@ class RuntimeRequiredTest {
         row(
             "the taint stays if every NodeWright is deleted",
             () -> {
-              TestFleet fleet = gated("n1").nodeWright(nw()).settle();
-              fleet.delete("nw").runToTheEnd();
+              TestFleet fleet = tainted("n1").nodeWright(nw()).settle();
+              fleet.delete("nw").runToCompletion();
               assertFalse(fleet.exists("nw"));
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
             }));
   }
 
   static Stream<Arguments> newNodes() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "a new node is tainted and annotated in one write, before anything else",
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw().autoTainting()).settle();
               fleet.nodeWright(plain()).settle().nodes("n1");
-              fleet.pass("plain");
+              fleet.reconcile("plain");
               assertTrue(fleet.view("n1").untouched());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(
                   List.of("Node: runtime-required taint applied"), fleet.events("Tainted"));
               assertInstanceOf(
                   Action.TaintNode.class, fleet.last().nodes().getFirst().actions().getFirst());
-              assertEquals("WAITS_FOR_TAINT", fleet.verdict("n1", ""));
+              assertEquals("WAITS_FOR_TAINT", fleet.waitReason("n1", ""));
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
               assertEquals(NodeRecord.NONE, fleet.view("n1").record("nw"));
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
@@ -176,7 +176,7 @@ class RuntimeRequiredTest {
         row(
             "a node that has any of the operator's annotations is not new",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(plain()).runToTheEnd();
+              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(plain()).runToCompletion();
               fleet.nodeWright(nw().autoTainting()).settle();
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
@@ -190,13 +190,13 @@ class RuntimeRequiredTest {
                       .nodeWright(plain().selecting("old", "yes").priority(300));
               fleet.nodeWright(nw().autoTainting().sequencing(Sequencing.ALL));
               for (int i = 0; i < 6; i++) {
-                fleet.pass("nw");
-                fleet.pass("plain");
+                fleet.reconcile("nw");
+                fleet.reconcile("plain");
               }
               assertEquals(Status.IN_PROGRESS, fleet.published("nw").status());
               assertEquals(0, fleet.published("nw").nodeStatus().size());
               assertTrue(fleet.view("n1").untouched());
-              assertFalse(fleet.pass("nw").nodes().isEmpty()); // retried in every reconcile
+              assertFalse(fleet.reconcile("nw").nodes().isEmpty()); // retried in every reconcile
               fleet.node(aNode("n2").label("old", "yes"));
               fleet.denyTaints(false).settle();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
@@ -205,7 +205,7 @@ class RuntimeRequiredTest {
             "a node is not tainted again after a reset",
             () -> {
               TestFleet fleet =
-                  new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(nw().autoTainting()).runToCompletion();
               fleet.reset("n1", "nw").settle();
               assertEquals(List.of(), fleet.view("n1").taints());
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
@@ -221,7 +221,7 @@ class RuntimeRequiredTest {
             () -> {
               TestFleet fleet = new TestFleet().nodeWright(nw().autoTainting());
               fleet.nodeWright(other().autoTainting()).settle().nodes("n1");
-              fleet.pass("other"); // only the first NodeWright in order adds the taint
+              fleet.reconcile("other"); // only the first NodeWright in order adds the taint
               assertEquals(List.of(), fleet.view("n1").taints());
               fleet.settle();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
@@ -229,12 +229,12 @@ class RuntimeRequiredTest {
   }
 
   static Stream<Arguments> cordon() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "with runtimeRequiredCordonAfter the node is cordoned when the taint is removed",
             () -> {
               TestFleet fleet =
-                  gated("n1").nodeWright(nw().cordoningAfter()).nodeWright(other()).runToTheEnd();
+                  tainted("n1").nodeWright(nw().cordoningAfter()).nodeWright(other()).runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
               assertTrue(fleet.view("n1").unschedulable());
               assertTrue(fleet.view("n1").persistentCordon());
@@ -242,7 +242,7 @@ class RuntimeRequiredTest {
         row(
             "releasing the interrupt's cordon does not undo runtimeRequiredCordonAfter",
             () -> {
-              TestFleet fleet = gated("n1").nodeWright(rebooting().cordoningAfter()).runToTheEnd();
+              TestFleet fleet = tainted("n1").nodeWright(rebooting().cordoningAfter()).runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
               assertEquals("cordoned", fleet.cordon("n1"));
               assertTrue(fleet.view("n1").persistentCordon());
@@ -251,16 +251,16 @@ class RuntimeRequiredTest {
             "runtimeRequiredCordonAfter has no effect without the taint or without runtimeRequired",
             () -> {
               TestFleet untainted =
-                  new TestFleet().nodes("n1").nodeWright(nw().cordoningAfter()).runToTheEnd();
+                  new TestFleet().nodes("n1").nodeWright(nw().cordoningAfter()).runToCompletion();
               assertFalse(untainted.view("n1").unschedulable());
-              TestFleet gates =
-                  gated("n1").nodeWright(nw()).nodeWright(plain().cordoningAfter()).runToTheEnd();
-              assertFalse(gates.view("n1").unschedulable());
+              TestFleet notRequired =
+                  tainted("n1").nodeWright(nw()).nodeWright(plain().cordoningAfter()).runToCompletion();
+              assertFalse(notRequired.view("n1").unschedulable());
             }),
         row(
             "after a user uncordons the node, the annotation is removed and it is not cordoned again",
             () -> {
-              TestFleet fleet = gated("n1").nodeWright(nw().cordoningAfter()).runToTheEnd();
+              TestFleet fleet = tainted("n1").nodeWright(nw().cordoningAfter()).runToCompletion();
               fleet.cordon("n1", false).settle();
               assertFalse(fleet.view("n1").persistentCordon());
               assertFalse(fleet.view("n1").unschedulable());
@@ -268,7 +268,7 @@ class RuntimeRequiredTest {
   }
 
   static Stream<Arguments> reboots() {
-    return Row.table(
+    return ScenarioRow.table(
         row(
             "without REAPPLY_ON_REBOOT a reboot resets nothing",
             () -> {
@@ -281,7 +281,7 @@ class RuntimeRequiredTest {
             () -> {
               TestFleet fleet = done(true).cordonOf("n1", "nw", true).reboot("n1");
               fleet.edit("nw", nw());
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertEquals("none", fleet.at("n1", "nw", P));
               assertTrue(fleet.view("n1").record("nw").cordons());
@@ -293,7 +293,7 @@ class RuntimeRequiredTest {
             "a lost reset is repeated before the boot ID is stored",
             () -> {
               TestFleet fleet = done(true).edit("nw", nw()).settle().reboot("n1").killAfter(0);
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               fleet.settle();
@@ -303,15 +303,15 @@ class RuntimeRequiredTest {
             "the taint is restored before the reset and removed after the rerun",
             () -> {
               TestFleet fleet = done(true).reboot("n1");
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
               assertEquals("config/complete", fleet.at("n1", "nw", P));
-              fleet.pass("nw");
+              fleet.reconcile("nw");
               assertEquals("none", fleet.at("n1", "nw", P));
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
               fleet.settle();
               assertEquals(List.of(TAINT), fleet.view("n1").taints());
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
@@ -327,16 +327,16 @@ class RuntimeRequiredTest {
                       .settle();
               fleet.taint("n1").complete("n1", "p").denyTaints(true).reboot("n1");
               for (int i = 0; i < 6; i++) {
-                fleet.pass("nw");
-                fleet.pass("plain");
+                fleet.reconcile("nw");
+                fleet.reconcile("plain");
               }
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("boot-n1", fleet.published("nw").nodeBootIds().get("n1"));
               assertTrue(fleet.published("nw").nodePriority().containsKey("n1"));
-              assertEquals(0, fleet.nodesAtWork().size());
-              fleet.pass("nw");
-              assertEquals("WAITS_FOR_TAINT", fleet.verdict("n1", ""));
-              fleet.denyTaints(false).runToTheEnd();
+              assertEquals(0, fleet.nodesWithRunningJobs().size());
+              fleet.reconcile("nw");
+              assertEquals("WAITS_FOR_TAINT", fleet.waitReason("n1", ""));
+              fleet.denyTaints(false).runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(List.of(), fleet.view("n1").taints());
             }),
@@ -361,7 +361,7 @@ class RuntimeRequiredTest {
               assertEquals(
                   "Node: [nw] node already rebooted for p",
                   fleet.events("RebootSkipped").getFirst());
-              fleet.runToTheEnd();
+              fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", P));
               assertTrue(fleet.jobs().stream().noneMatch(job -> job.key().stage().isInterrupt()));
             }),
@@ -373,7 +373,7 @@ class RuntimeRequiredTest {
               runUntilReboot(fleet);
               fleet.reboot("n1").settle();
               fleet
-                  .runToTheEnd()
+                  .runToCompletion()
                   .edit(
                       "nw",
                       rebooting()
@@ -402,14 +402,14 @@ class RuntimeRequiredTest {
         .settings(reapply(reapply))
         .nodes("n1")
         .nodeWright(nw().autoTainting())
-        .runToTheEnd();
+        .runToCompletion();
   }
 
   private static List<Taint> taintsOfNewNode(TestFleet fleet) {
     return fleet.nodes("n1").settle().view("n1").taints();
   }
 
-  private static TestFleet gated(String... nodes) {
+  private static TestFleet tainted(String... nodes) {
     TestFleet fleet = new TestFleet();
     for (String name : nodes) {
       fleet.node(aNode(name).taint(TAINT.key(), TAINT.value(), TAINT.effect()));

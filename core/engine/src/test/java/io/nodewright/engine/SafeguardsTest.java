@@ -1,7 +1,7 @@
 package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.START;
-import static io.nodewright.engine.MaintenanceBuilder.aPolicy;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Each test fails if one particular safeguard is removed.
-class SafeguardsTest extends PolicyFleet {
+class SafeguardsTest extends MaintenancePolicyFixture {
 
   private void runUntilLastStage() {
     fleet.nodeWright(oneByOne());
@@ -34,7 +34,7 @@ class SafeguardsTest extends PolicyFleet {
   @Test
   void aPausedNodeStaysCordonedWhenItsWindowCloses() {
     fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod");
-    start(aPolicy("p").opening(START), oneByOne());
+    start(aPolicy("p").dailyWindowFrom(START), oneByOne());
 
     fleet.edit("nw", oneByOne().paused()).settle().wait(HOUR);
 
@@ -52,7 +52,7 @@ class SafeguardsTest extends PolicyFleet {
   }
 
   private List<String> nextActions() {
-    return fleet.pass("nw").nodes().stream()
+    return fleet.reconcile("nw").nodes().stream()
         .flatMap(node -> node.actions().stream())
         .map(action -> action.getClass().getSimpleName())
         .toList();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Coexistence with other controllers' nodes, pods, cordons and deletions.
 class SharedClusterTest {
-  private static final Taint GATE = Fixtures.settings().runtimeRequiredTaint();
+  private static final Taint RUNTIME_REQUIRED_TAINT = Fixtures.settings().runtimeRequiredTaint();
 
   private final TestFleet fleet = new TestFleet().nodes("n1");
 
@@ -31,7 +31,7 @@ class SharedClusterTest {
     return aNodeWright(name).with(aPackage("a", "1.0.0").interrupt(Interrupt.Type.REBOOT));
   }
 
-  private static Fixtures.NodeWrightBuilder gating(String name) {
+  private static Fixtures.NodeWrightBuilder autoTainting(String name) {
     return rebooting(name).runtimeRequired().autoTainting();
   }
 
@@ -46,7 +46,7 @@ class SharedClusterTest {
   @Test
   void aTolerantPodsBudgetHoldsTheRebootAcrossARestart() {
     guardedTolerantPod();
-    Instant since = fleet.nodeWright(rebooting("nw")).runToTheEnd().drainStart("n1");
+    Instant since = fleet.nodeWright(rebooting("nw")).runToCompletion().drainStart("n1");
     assertEquals(
         "PodDisruptionBudget", fleet.condition("nw", "DrainBlocked").orElseThrow().reason());
     fleet.pods().forgetRefusals();
@@ -61,7 +61,7 @@ class SharedClusterTest {
   }
 
   @Test
-  void theDrainTimeoutBoundsThatWait() {
+  void theDrainTimeoutBoundsTheWaitForATolerantPod() {
     guardedTolerantPod();
     fleet
         .nodeWright(
@@ -69,7 +69,7 @@ class SharedClusterTest {
                 .draining(
                     new DrainSettings(
                         false, true, true, true, Duration.ofMinutes(1), Duration.ZERO)))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(Status.ERRORING, fleet.wait(Duration.ofMinutes(2)).settle().status("n1", "nw"));
   }
 
@@ -84,13 +84,13 @@ class SharedClusterTest {
   @MethodSource("unaffectedByBudgets")
   void serviceRestartsAndDisabledEvictionDoNotWait(Fixtures.NodeWrightBuilder spec) {
     guardedTolerantPod();
-    assertEquals(Status.COMPLETE, fleet.nodeWright(spec).runToTheEnd().status("n1", "nw"));
+    assertEquals(Status.COMPLETE, fleet.nodeWright(spec).runToCompletion().status("n1", "nw"));
     assertEquals(List.of(), fleet.pods().calls());
   }
 
   @Test
   void aCordonClaimedDuringOursStays() {
-    fleet.nodeWright(rebooting("nw")).settle().claimCordon("n1", "health-checker").runToTheEnd();
+    fleet.nodeWright(rebooting("nw")).settle().claimCordon("n1", "health-checker").runToCompletion();
     assertEquals("cordoned", fleet.cordon("n1"));
     assertFalse(fleet.view("n1").marks().scaleDown().ours());
   }
@@ -106,7 +106,7 @@ class SharedClusterTest {
             .scaleDown()
             .ours());
     assertTrue(
-        fleet.cordonOf("n1", "other", true).runToTheEnd().view("n1").marks().scaleDown().ours());
+        fleet.cordonOf("n1", "other", true).runToCompletion().view("n1").marks().scaleDown().ours());
     assertFalse(
         fleet.cordonOf("n1", "other", false).settle().view("n1").marks().scaleDown().ours());
   }
@@ -114,53 +114,53 @@ class SharedClusterTest {
   @Test
   void aWindowsNodeIsReportedAndLeftUntouched() {
     NodeView before = fleet.node(aNode("win").label("kubernetes.io/os", "windows")).view("win");
-    fleet.nodeWright(gating("nw")).runToTheEnd();
+    fleet.nodeWright(autoTainting("nw")).runToCompletion();
     assertEquals(before, fleet.view("win"));
     assertEquals(Status.COMPLETE, fleet.published("nw").status());
     assertTrue(
         fleet.condition("nw", "UnsupportedNodes").orElseThrow().message().contains(": win."));
-    assertEquals("UNSUPPORTED_OS", fleet.verdict("win", ""));
+    assertEquals("UNSUPPORTED_OS", fleet.waitReason("win", ""));
   }
 
   @Test
   void aForegroundDeletionUninstallsAfterTheGarbageCollectorHasFinished() {
     fleet
         .nodeWright(aNodeWright("nw").with(aPackage("a", "1.0.0").uninstall(true, false)))
-        .runToTheEnd();
+        .runToCompletion();
     assertEquals(
-        List.of(), fleet.delete("nw").deletingDependents("nw", true).settle().nodesAtWork());
+        List.of(), fleet.delete("nw").deletingDependents("nw", true).settle().nodesWithRunningJobs());
     assertEquals(List.of(), fleet.loseConfigMaps().settle().configMaps());
     assertEquals("uninstall", fleet.deletingDependents("nw", false).settle().running("n1", "a"));
   }
 
   @Test
-  void ourTaintGoesWithTheLastNodeWrightThatNeedsIt() {
-    fleet.nodeWright(gating("x")).nodeWright(gating("y")).nodeWright(gating("z")).settle();
-    assertEquals(List.of(GATE), fleet.delete("x").settle().view("n1").taints());
+  void ourTaintIsRemovedWithTheLastNodeWrightThatNeedsIt() {
+    fleet.nodeWright(autoTainting("x")).nodeWright(autoTainting("y")).nodeWright(autoTainting("z")).settle();
+    assertEquals(List.of(RUNTIME_REQUIRED_TAINT), fleet.delete("x").settle().view("n1").taints());
     assertEquals(List.of(), fleet.delete("y").delete("z").settle().view("n1").taints());
   }
 
   static Stream<Fixtures.NodeWrightBuilder> editsThatEndTheNeedForTheTaint() {
-    return Stream.of(rebooting("nw"), gating("nw").selecting("gpu", "yes"));
+    return Stream.of(rebooting("nw"), autoTainting("nw").selecting("gpu", "yes"));
   }
 
   @ParameterizedTest
   @MethodSource("editsThatEndTheNeedForTheTaint")
-  void ourTaintGoesWhenAnEditEndsTheNeed(Fixtures.NodeWrightBuilder edited) {
+  void ourTaintIsRemovedWhenAnEditEndsTheNeed(Fixtures.NodeWrightBuilder edited) {
     assertEquals(
         List.of(),
         fleet
-            .nodeWright(gating("nw"))
+            .nodeWright(autoTainting("nw"))
             .settle()
             .edit("nw", edited)
-            .runToTheEnd()
+            .runToCompletion()
             .view("n1")
             .taints());
   }
 
   @Test
   void aTaintThatTheNodeRegisteredWithStays() {
-    fleet.taint("n1", GATE).nodeWright(gating("nw")).settle().delete("nw").settle();
-    assertEquals(List.of(GATE), fleet.view("n1").taints());
+    fleet.taint("n1", RUNTIME_REQUIRED_TAINT).nodeWright(autoTainting("nw")).settle().delete("nw").settle();
+    assertEquals(List.of(RUNTIME_REQUIRED_TAINT), fleet.view("n1").taints());
   }
 }

@@ -22,35 +22,35 @@ class StartLimitTest {
   void throttledNodesStayAdmittedAndSayWhyTheyWait() {
     fleet.nodeWright(plain).maxStarts(0).settle();
 
-    assertEquals(List.of(), fleet.nodesAtWork());
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
     assertEquals(4, fleet.published("nw").nodePriority().size());
-    assertEquals(Verdict.Reason.THROTTLED, fleet.verdictOf("n4", "").orElseThrow().reason());
+    assertEquals(Verdict.Reason.THROTTLED, fleet.findWait("n4", "").orElseThrow().reason());
     assertEquals(fleet.now().plusSeconds(2), fleet.last().requeueAt());
   }
 
   @Test
   void nodesInProgressFinishWhileNoneMayStart() {
-    fleet.nodeWright(plain).maxStarts(0).settle().maxStarts(1).pass("nw");
-    fleet.pass("nw");
-    assertEquals(List.of("n1", "n2"), fleet.nodesAtWork());
-    fleet.maxStarts(0).runToTheEnd();
+    fleet.nodeWright(plain).maxStarts(0).settle().maxStarts(1).reconcile("nw");
+    fleet.reconcile("nw");
+    assertEquals(List.of("n1", "n2"), fleet.nodesWithRunningJobs());
+    fleet.maxStarts(0).runToCompletion();
 
     assertEquals("2/4", fleet.published("nw").completeNodes());
   }
 
   @Test
   void slowStagesEndUpRunningOnAllAdmittedNodes() {
-    assertEquals(4, fleet.nodeWright(plain).maxStarts(1).settle().nodesAtWork().size());
+    assertEquals(4, fleet.nodeWright(plain).maxStarts(1).settle().nodesWithRunningJobs().size());
   }
 
   @Test
   void aThrottledNodeIsNotCordonedAndACordonedOneIsNotThrottled() {
     fleet.nodeWright(aNodeWright("nw").with(aPackage("a", "1.0.0").restarting("containerd")));
-    fleet.maxStarts(0).settle().maxStarts(1).pass("nw");
+    fleet.maxStarts(0).settle().maxStarts(1).reconcile("nw");
     assertEquals(List.of("n1"), fleet.cordoned());
     assertEquals(Set.of("n1"), fleet.last().podsWanted());
 
-    fleet.maxStarts(0).runToTheEnd();
+    fleet.maxStarts(0).runToCompletion();
 
     assertEquals("1/4", fleet.published("nw").completeNodes());
     assertEquals(List.of(), fleet.cordoned());
@@ -64,17 +64,17 @@ class StartLimitTest {
         Refusal.Kind.REJECTED,
         "denied");
 
-    assertEquals(List.of("n3", "n4"), fleet.maxStarts(1).settle().nodesAtWork());
+    assertEquals(List.of("n3", "n4"), fleet.maxStarts(1).settle().nodesWithRunningJobs());
   }
 
   @Test
   void anUpgradeIsThrottledToo() {
-    fleet.nodeWright(plain).runToTheEnd().maxStarts(0);
+    fleet.nodeWright(plain).runToCompletion().maxStarts(0);
 
     fleet.edit("nw", aNodeWright("nw").with(aPackage("a", "2.0.0"))).settle();
 
-    assertEquals(List.of(), fleet.nodesAtWork());
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
     assertEquals("0/4", fleet.published("nw").completeNodes());
-    assertEquals("4/4", fleet.maxStarts(1).runToTheEnd().published("nw").completeNodes());
+    assertEquals("4/4", fleet.maxStarts(1).runToCompletion().published("nw").completeNodes());
   }
 }

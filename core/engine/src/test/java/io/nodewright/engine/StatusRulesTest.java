@@ -32,7 +32,7 @@ class StatusRulesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("nodeStatuses")
-  void nodeStatus(String rule, NodeStatusRule node, Status expected) {
+  void nodeStatus(String title, NodeStatusRule node, Status expected) {
     assertEquals(expected, node.status());
   }
 
@@ -66,7 +66,7 @@ class StatusRulesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rollUps")
   void rollUp(
-      String rule,
+      String title,
       boolean paused,
       boolean disabled,
       boolean policyMissing,
@@ -80,17 +80,17 @@ class StatusRulesTest {
 
   static Stream<Arguments> rollUps() {
     return Stream.of(
-        up("no node", List.of(), COMPLETE),
-        up("all complete", List.of(COMPLETE, COMPLETE, COMPLETE), COMPLETE),
-        up("one in progress", List.of(COMPLETE, IN_PROGRESS, WAITING), IN_PROGRESS),
-        up("in progress beats erroring", List.of(COMPLETE, ERRORING, IN_PROGRESS), IN_PROGRESS),
-        up("erroring", List.of(COMPLETE, ERRORING, ERRORING), ERRORING),
-        up("erroring beats waiting", List.of(COMPLETE, ERRORING, WAITING), ERRORING),
-        up("blocked beats waiting", List.of(COMPLETE, BLOCKED, WAITING), BLOCKED),
-        up("erroring beats blocked", List.of(BLOCKED, ERRORING), ERRORING),
-        up("waiting", List.of(WAITING, WAITING), WAITING),
-        up("waiting beats unknown", List.of(UNKNOWN, WAITING), WAITING),
-        up("unknown", List.of(UNKNOWN, UNKNOWN), UNKNOWN),
+        rollUpCase("no node", List.of(), COMPLETE),
+        rollUpCase("all complete", List.of(COMPLETE, COMPLETE, COMPLETE), COMPLETE),
+        rollUpCase("one in progress", List.of(COMPLETE, IN_PROGRESS, WAITING), IN_PROGRESS),
+        rollUpCase("in progress beats erroring", List.of(COMPLETE, ERRORING, IN_PROGRESS), IN_PROGRESS),
+        rollUpCase("erroring", List.of(COMPLETE, ERRORING, ERRORING), ERRORING),
+        rollUpCase("erroring beats waiting", List.of(COMPLETE, ERRORING, WAITING), ERRORING),
+        rollUpCase("blocked beats waiting", List.of(COMPLETE, BLOCKED, WAITING), BLOCKED),
+        rollUpCase("erroring beats blocked", List.of(BLOCKED, ERRORING), ERRORING),
+        rollUpCase("waiting", List.of(WAITING, WAITING), WAITING),
+        rollUpCase("waiting beats unknown", List.of(UNKNOWN, WAITING), WAITING),
+        rollUpCase("unknown", List.of(UNKNOWN, UNKNOWN), UNKNOWN),
         arguments("paused", true, false, false, false, List.of(COMPLETE, COMPLETE), PAUSED),
         arguments(
             "paused and disabled", true, true, false, false, List.of(COMPLETE, WAITING), PAUSED),
@@ -109,8 +109,8 @@ class StatusRulesTest {
             WAITING));
   }
 
-  private static Arguments up(String rule, List<Status> nodes, Status expected) {
-    return arguments(rule, false, false, false, false, nodes, expected);
+  private static Arguments rollUpCase(String title, List<Status> nodes, Status expected) {
+    return arguments(title, false, false, false, false, nodes, expected);
   }
 
   @Test

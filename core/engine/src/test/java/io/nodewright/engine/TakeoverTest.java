@@ -25,7 +25,7 @@ class TakeoverTest {
     "p|1.0.1, UPGRADE, IN_PROGRESS, PAUSED"
   })
   void aCompletePackageIsNotRunAgain(String other, Stage stage, StageState state, Status status) {
-    TestFleet fleet = inherited(status).entry("n1", "nw", other, stage, state).runToTheEnd();
+    TestFleet fleet = inherited(status).entry("n1", "nw", other, stage, state).runToCompletion();
 
     assertEquals(List.of(), fleet.jobNames());
     assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
@@ -39,7 +39,7 @@ class TakeoverTest {
             .entry("n1", "nw", "p|1.0.1", Stage.UPGRADE, StageState.IN_PROGRESS)
             .settle();
 
-    assertEquals(List.of("n1"), fleet.nodesAtWork());
+    assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
   }
 
   private static TestFleet inherited(Status status) {

@@ -79,7 +79,7 @@ public final class TestFleet {
   private final SortedMap<String, ConfigMapView> configMaps = new TreeMap<>();
   private final SortedMap<String, MetadataView> metadata = new TreeMap<>();
   private final Map<JobKey, Refusal> refusals = new HashMap<>();
-  private final List<Action> taken = new ArrayList<>();
+  private final List<Action> lastActions = new ArrayList<>();
   private final TestPods pods = new TestPods();
   private final SortedMap<String, String> busy = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, String>> emittedEvents = new TreeMap<>();
@@ -92,14 +92,14 @@ public final class TestFleet {
   private final SortedMap<String, MaintenancePolicyView> maintenance = new TreeMap<>();
   private final SortedMap<String, List<String>> slotsWanted = new TreeMap<>();
   private final SortedMap<String, HealthFacts> health = new TreeMap<>();
-  private final DecisionCache memory = new DecisionCache();
+  private final DecisionCache decisionCache = new DecisionCache();
   private Instant now = Fixtures.START;
   private EngineSettings settings = Fixtures.settings();
   private boolean slowDeletes;
   private boolean taintsDenied;
   private int serial;
   private int maxStarts = Integer.MAX_VALUE;
-  private int leftToLive = Integer.MAX_VALUE;
+  private int actionsUntilKill = Integer.MAX_VALUE;
   private Decision last = engine.decide(FleetSnapshot.empty(Fixtures.settings()), "", now);
 
   public TestFleet node(Fixtures.NodeBuilder builder) {
@@ -206,9 +206,9 @@ public final class TestFleet {
   /// Reconciles one NodeWright once and applies the actions. Also asserts that the decision is the
   /// same without the [DecisionCache], and that an idle decision does not change before its requeue
   /// time.
-  public Decision pass(String nodeWright) {
+  public Decision reconcile(String nodeWright) {
     now = now.plusMillis(10);
-    last = engine.decide(snapshot(), nodeWright, now, memory, maxStarts);
+    last = engine.decide(snapshot(), nodeWright, now, decisionCache, maxStarts);
     assertEquals(
         engine.decide(snapshot(), nodeWright, now, new DecisionCache(), maxStarts),
         last,
@@ -225,12 +225,12 @@ public final class TestFleet {
     }
     emittedEvents.put(nodeWright, last.emittedEvents());
     slotsWanted.put(nodeWright, last.slotsWanted());
-    taken.clear();
+    lastActions.clear();
     for (Action action : all(last)) {
-      if (leftToLive-- == 0) {
+      if (actionsUntilKill-- == 0) {
         return last;
       }
-      take(action);
+      applyAction(action);
     }
     return last;
   }
@@ -268,7 +268,7 @@ public final class TestFleet {
     for (int i = 0; i < 60; i++) {
       boolean quiet = true;
       for (String name : List.copyOf(nodeWrights.keySet())) {
-        quiet &= pass(name).quiet();
+        quiet &= reconcile(name).quiet();
       }
       Allocation allocation = Engine.allocate(snapshot(), slotsWanted, health, now);
       allocation.updates().forEach(this::maintenance);
@@ -282,7 +282,7 @@ public final class TestFleet {
   }
 
   /// Alternates between settling and completing every running Job, until none is left.
-  public TestFleet runToTheEnd() {
+  public TestFleet runToCompletion() {
     for (int i = 0; i < 400; i++) {
       settle();
       List<JobFacts> open =
@@ -295,8 +295,8 @@ public final class TestFleet {
     throw new AssertionError("no end after 400 rounds");
   }
 
-  /// Like [#runToTheEnd], but completes only the Jobs on one node.
-  public TestFleet runToTheEndOf(String node) {
+  /// Like [#runToCompletion], but completes only the Jobs on one node.
+  public TestFleet runNodeToCompletion(String node) {
     for (int i = 0; i < 400; i++) {
       settle();
       List<JobFacts> open =
@@ -314,13 +314,13 @@ public final class TestFleet {
   /// Simulates an operator crash after that many more actions. The rest of that reconcile is
   /// dropped.
   public TestFleet killAfter(int actions) {
-    leftToLive = actions;
+    actionsUntilKill = actions;
     return this;
   }
 
   /// Whether the crash scheduled by [#killAfter] has happened.
   public boolean killed() {
-    return leftToLive < 0;
+    return actionsUntilKill < 0;
   }
 
   /// The data in a package's ConfigMap. `key` is `name|version`.
@@ -401,7 +401,7 @@ public final class TestFleet {
 
   /// Completes the package's unfinished Job on the node.
   public TestFleet complete(String node, String packageName) {
-    return end(
+    return updateJob(
         node,
         packageName,
         job -> with(job, new JobPhase.Complete(now), job.attempts(), job.failedAttempts()));
@@ -422,7 +422,7 @@ public final class TestFleet {
       boolean disrupted,
       boolean deleting) {
     now = now.plusSeconds(1);
-    return end(
+    return updateJob(
         node,
         packageName,
         job -> {
@@ -457,7 +457,7 @@ public final class TestFleet {
 
   /// Gives the Job a pending pod whose first container is waiting for `reason`.
   public TestFleet waiting(String node, String packageName, String reason) {
-    return end(
+    return updateJob(
         node,
         packageName,
         job ->
@@ -485,7 +485,7 @@ public final class TestFleet {
 
   /// Marks the Job as failed with `reason`, such as `BackoffLimitExceeded`.
   public TestFleet failJob(String node, String packageName, String reason) {
-    return end(
+    return updateJob(
         node,
         packageName,
         job ->
@@ -570,7 +570,7 @@ public final class TestFleet {
 
   /// Deletes the package's Job but leaves its pod running until [#deletionsEnd].
   public TestFleet loseJob(String node, String packageName) {
-    return end(
+    return updateJob(
         node,
         packageName,
         job ->
@@ -695,7 +695,7 @@ public final class TestFleet {
     return this;
   }
 
-  public TestFleet unmark(String jobName) {
+  public TestFleet clearProcessed(String jobName) {
     jobs.computeIfPresent(jobName, (_, job) -> processed(job, false));
     return this;
   }
@@ -777,7 +777,7 @@ public final class TestFleet {
     return job(node, packageName).map(job -> job.key().stage().word()).orElse("none");
   }
 
-  public List<String> nodesAtWork() {
+  public List<String> nodesWithRunningJobs() {
     return jobs.values().stream()
         .filter(JobFacts::unfinished)
         .map(job -> job.key().node())
@@ -805,21 +805,21 @@ public final class TestFleet {
         .orElseThrow();
   }
 
-  public List<Action> taken() {
-    return List.copyOf(taken);
+  public List<Action> lastActions() {
+    return List.copyOf(lastActions);
   }
 
   public List<String> configMaps() {
     return configMaps.values().stream().map(map -> map.ref().key()).toList();
   }
 
-  public String verdict(String node, String packageName) {
-    return verdictOf(node, packageName).map(Verdict::reason).map(Enum::name).orElse("none");
+  public String waitReason(String node, String packageName) {
+    return findWait(node, packageName).map(Verdict::reason).map(Enum::name).orElse("none");
   }
 
   /// Why the package is waiting on the node, according to the last reconcile. An empty
   /// `packageName` selects the node's own reason.
-  public Optional<Verdict> verdictOf(String node, String packageName) {
+  public Optional<Verdict> findWait(String node, String packageName) {
     return last.verdicts().stream()
         .filter(v -> v.node().equals(node) && v.packageName().equals(packageName))
         .findFirst();
@@ -831,8 +831,8 @@ public final class TestFleet {
 
   // ---- Applying actions
 
-  private void take(Action action) {
-    taken.add(action);
+  private void applyAction(Action action) {
+    lastActions.add(action);
     switch (action) {
       case Action.PatchNode patch -> patch(patch);
       case Action.ConfirmGone _, Action.ConfirmPods _, Action.ConfirmNode _ -> {}
@@ -921,7 +921,7 @@ public final class TestFleet {
       NodeWrightView seen, boolean finalizer, String version, PublishedStatus status) {
     NodeWrightView current = nodeWright(seen.name());
     if (!current.resourceVersion().equals(seen.resourceVersion())) {
-      throw new AssertionError("two conditional writes of one object in one reconcile: " + taken);
+      throw new AssertionError("two conditional writes of one object in one reconcile: " + lastActions);
     }
     nodeWrights.put(
         seen.name(),
@@ -1021,7 +1021,7 @@ public final class TestFleet {
   /// Gives the Job a single pod whose interrupt container has the given state and restart count.
   public TestFleet interruptPod(
       String node, String packageName, int restarts, Attempt.ContainerState state, String lastMessage) {
-    return end(
+    return updateJob(
         node,
         packageName,
         job ->
@@ -1047,7 +1047,7 @@ public final class TestFleet {
   /// Gives the Job the `FailureTarget` condition, as when it has failed but its pod has not
   /// terminated.
   public TestFleet failing(String node, String packageName) {
-    return end(
+    return updateJob(
         node,
         packageName,
         job -> with(job, new JobPhase.Failing(now), job.attempts(), job.failedAttempts()));
@@ -1165,8 +1165,8 @@ public final class TestFleet {
     return change(node, view -> scheduled(view, unschedulable, view.persistentCordon()));
   }
 
-  public TestFleet persistentCordon(String node, boolean there) {
-    return change(node, view -> scheduled(view, view.unschedulable(), there));
+  public TestFleet persistentCordon(String node, boolean present) {
+    return change(node, view -> scheduled(view, view.unschedulable(), present));
   }
 
   private NodeView tainted(NodeView view, Taint taint) {
@@ -1185,21 +1185,21 @@ public final class TestFleet {
   }
 
   /// Adds or removes the cordon annotation of a NodeWright, which need not exist.
-  public TestFleet cordonOf(String node, String nodeWright, boolean there) {
+  public TestFleet cordonOf(String node, String nodeWright, boolean present) {
     return change(
         node,
         view ->
             withRecord(
                 view,
                 nodeWright,
-                there
+                present
                     ? TestRecords.edited(view.record(nodeWright), new NodeEdit.Cordon())
                     : TestRecords.edited(
                         view.record(nodeWright), new NodeEdit.ReleaseCordon(false))));
   }
 
   /// The message of the package's wait reason, or `none`.
-  public String message(String node, String packageName) {
+  public String waitMessage(String node, String packageName) {
     return last.verdicts().stream()
         .filter(v -> v.node().equals(node) && v.packageName().equals(packageName))
         .map(Verdict::message)
@@ -1260,7 +1260,7 @@ public final class TestFleet {
   /// Reconciles all NodeWrights until the condition holds, checking it after each round.
   public TestFleet settleUntil(BooleanSupplier holds) {
     for (int i = 0; i < 60 && !holds.getAsBoolean(); i++) {
-      List.copyOf(nodeWrights.keySet()).forEach(this::pass);
+      List.copyOf(nodeWrights.keySet()).forEach(this::reconcile);
     }
     if (!holds.getAsBoolean()) {
       throw new AssertionError("the condition never held; last decision: " + last);
@@ -1347,7 +1347,7 @@ public final class TestFleet {
   }
 
   public List<String> events(String action) {
-    return taken.stream()
+    return lastActions.stream()
         .filter(Action.RecordEvent.class::isInstance)
         .map(Action.RecordEvent.class::cast)
         .map(Action.RecordEvent::event)
@@ -1397,7 +1397,7 @@ public final class TestFleet {
     return view.toBuilder().resourceVersion(next()).conditions(conditions).build();
   }
 
-  TestFleet end(String node, String packageName, UnaryOperator<JobFacts> change) {
+  TestFleet updateJob(String node, String packageName, UnaryOperator<JobFacts> change) {
     JobFacts job = job(node, packageName).orElseThrow();
     JobFacts changed = change.apply(job);
     jobs.remove(job.name());

@@ -89,18 +89,18 @@ public final class TestPods {
   }
 
   void call(String verb, PodRef pod, String nodeWright, Duration grace, Instant now) {
-    PodView there = pods.get(pod.name());
+    PodView existing = pods.get(pod.name());
     calls.add(verb + " " + pod.name() + (grace.isNegative() ? "" : " " + grace.toSeconds() + "s"));
-    if (there == null) {
+    if (existing == null) {
       return;
     }
-    if (there.terminating()) {
+    if (existing.terminating()) {
       throw new AssertionError("called twice: " + pod);
     }
     refused.removeIf(each -> each.pod().equals(pod));
     String message = verb.equals("evict") ? budgets.get(pod.name()) : null;
     if (message == null) {
-      pods.put(pod.name(), there.asTerminating());
+      pods.put(pod.name(), existing.asTerminating());
     } else {
       refused.add(new Refused(pod, nodeWright, message, now));
     }

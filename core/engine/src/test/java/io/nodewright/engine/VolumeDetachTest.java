@@ -35,7 +35,7 @@ class VolumeDetachTest {
   }
 
   private void runUntilTheReboot() {
-    runUntilTheInterrupt(PolicyFleet.kernel(), DrainSettings.DEFAULTS.volumeDetachTimeout());
+    runUntilTheInterrupt(MaintenancePolicyFixture.kernel(), DrainSettings.DEFAULTS.volumeDetachTimeout());
   }
 
   private boolean interrupted() {
@@ -45,8 +45,8 @@ class VolumeDetachTest {
   @Test
   void aRebootWaitsUntilTheVolumeIsUnmountedAndDetached() {
     runUntilTheReboot();
-    assertEquals("WAITS_FOR_VOLUMES", fleet.verdict("n1", "kernel"));
-    assertTrue(fleet.message("n1", "kernel").endsWith("to detach: kubernetes.io/csi/ebs^vol-1"));
+    assertEquals("WAITS_FOR_VOLUMES", fleet.waitReason("n1", "kernel"));
+    assertTrue(fleet.waitMessage("n1", "kernel").endsWith("to detach: kubernetes.io/csi/ebs^vol-1"));
     volumes(DISK, List.of()).wait(Duration.ofMinutes(1));
     assertFalse(interrupted());
     volumes(List.of(), List.of());
@@ -58,14 +58,14 @@ class VolumeDetachTest {
     runUntilTheReboot();
     fleet.loseStatus("nw").wait(Duration.ofSeconds(115));
     assertFalse(interrupted());
-    fleet.wait(Duration.ofSeconds(5)).pass("nw");
+    fleet.wait(Duration.ofSeconds(5)).reconcile("nw");
     assertFalse(fleet.events("VolumeDetachTimeout").isEmpty());
     assertTrue(interrupted());
   }
 
   @Test
   void zeroDisablesTheWait() {
-    runUntilTheInterrupt(PolicyFleet.kernel(), Duration.ZERO);
+    runUntilTheInterrupt(MaintenancePolicyFixture.kernel(), Duration.ZERO);
     assertTrue(interrupted());
   }
 

@@ -85,7 +85,7 @@ class WaitReasonsTest {
         .failJob("n1", "a", "BackoffLimitExceeded");
     assertReported(Reason.ROLLOUT_STOPPED, "deployment-policy reset nw");
     assertEquals(held().message(), fleet.condition("nw", "Stalled").orElseThrow().message());
-    assertEquals("ROLLOUT_STOPPED", fleet.verdict("n3", ""));
+    assertEquals("ROLLOUT_STOPPED", fleet.waitReason("n3", ""));
     fleet.edit("nw", reboot().policy("p").paused()).settle();
     assertEquals("StageFailed", held().reason());
   }
@@ -93,21 +93,21 @@ class WaitReasonsTest {
   @Test
   void aPodIsRunningOnlyOnceAContainerIs() {
     fleet.nodeWright(reboot()).settle().waiting("n1", "a", "ContainerCreating").settle();
-    assertEquals("POD_PENDING", fleet.verdict("n1", "a"));
+    assertEquals("POD_PENDING", fleet.waitReason("n1", "a"));
     assertEquals(Optional.empty(), fleet.condition("nw", "NodesHeld"));
     fleet.interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "").settle();
-    assertEquals("RUNNING", fleet.verdict("n1", "a"));
+    assertEquals("RUNNING", fleet.waitReason("n1", "a"));
   }
 
   @Test
   void aRejectedPodIsReportedUntilOneExists() {
     fleet.nodeWright(reboot()).settle();
     PodRejection quota = new PodRejection(fleet.now(), "exceeded quota:\npods");
-    fleet.end("n1", "a", job -> job.toBuilder().notes(quota.addTo(job.notes())).build());
+    fleet.updateJob("n1", "a", job -> job.toBuilder().notes(quota.addTo(job.notes())).build());
     assertReported(Reason.POD_REJECTED, "exceeded quota: pods");
-    fleet.wait(Duration.ofMinutes(2)).pass("nw");
+    fleet.wait(Duration.ofMinutes(2)).reconcile("nw");
     assertTrue(
-        fleet.taken().stream()
+        fleet.lastActions().stream()
             .anyMatch(
                 action -> action instanceof Action.NoteOnJob note && note.wantsPodRejection()));
     fleet.waiting("n1", "a", "ContainerCreating").settle();
@@ -117,7 +117,7 @@ class WaitReasonsTest {
   @Test
   void aFullNodeIsReportedWithTheKubeletsMessage() {
     Attempt rejected = pod(Attempt.Phase.FAILED, "OutOfcpu", "requested: 500, used: 4000");
-    fleet.nodeWright(reboot()).settle().end("n1", "a", job -> job.withAttempts(List.of(rejected)));
+    fleet.nodeWright(reboot()).settle().updateJob("n1", "a", job -> job.withAttempts(List.of(rejected)));
     assertReported(Reason.POD_REJECTED, "OutOfcpu: requested: 500");
   }
 
@@ -137,7 +137,7 @@ class WaitReasonsTest {
     fleet
         .nodeWright(reboot())
         .settle()
-        .end(
+        .updateJob(
             "n1",
             "a",
             job -> JobFacts.lost(job.key(), job.uid(), pod(Attempt.Phase.PENDING, "", "")));
@@ -150,9 +150,9 @@ class WaitReasonsTest {
     fleet
         .nodeWright(reboot())
         .settle()
-        .end("n1", "a", job -> JobFacts.lost(job.key(), "", pod(Attempt.Phase.RUNNING, "", "")));
+        .updateJob("n1", "a", job -> JobFacts.lost(job.key(), "", pod(Attempt.Phase.RUNNING, "", "")));
     assertReported(Reason.LEFTOVER_POD, "delete Pod pod");
-    fleet.delete("nw").pass("nw");
+    fleet.delete("nw").reconcile("nw");
     assertEquals("LeftoverPod", fleet.condition("nw", "DeletionBlocked").orElseThrow().reason());
     assertEquals(1, fleet.events("Finalize").size());
     assertEquals(List.of(), fleet.settle().deletionsEnd().settle().cordoned());
@@ -161,7 +161,7 @@ class WaitReasonsTest {
   @Test
   void aPodIsStuckAMinuteAfterItsGracePeriod() {
     fleet.pods().add(PodBuilder.aPod("web").deletedAt(Fixtures.START, "example.com/hold"));
-    assertEquals("DRAINING", fleet.nodeWright(reboot()).settle().verdict("n1", "a"));
+    assertEquals("DRAINING", fleet.nodeWright(reboot()).settle().waitReason("n1", "a"));
     fleet.wait(Duration.ofMinutes(1));
     assertReported(Reason.POD_STUCK_TERMINATING, "example.com/hold");
   }
@@ -191,8 +191,8 @@ class WaitReasonsTest {
     fleet.pods().add(PodBuilder.aPod("web")).guardedBy("web", "needs 1 healthy");
     fleet.nodeWright(reboot());
     assertReported(Reason.DRAIN_BLOCKED, "needs 1 healthy");
-    assertEquals(List.of(), fleet.wait(Duration.ofMinutes(1)).pass("nw").own());
-    assertEquals(List.of(), fleet.busy("n1", "nw").pass("nw").own());
+    assertEquals(List.of(), fleet.wait(Duration.ofMinutes(1)).reconcile("nw").own());
+    assertEquals(List.of(), fleet.busy("n1", "nw").reconcile("nw").own());
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.nodewright.images;
 
 import io.nodewright.images.process.ChildProcess;
-import io.nodewright.images.program.Program;
+import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.oci.layer.PackedLayer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -79,24 +79,24 @@ final class BuildCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     List<Platform> wanted = Platform.parse(platforms);
     BuildSettings settings = settings();
-    List<Program> programs =
-        Program.ALL.stream()
+    List<ImageDefinition> programs =
+        ImageDefinition.ALL.stream()
             .filter(program -> only.isEmpty() || only.contains(program.name()))
             .toList();
     if (programs.isEmpty()) {
       spec.commandLine().getErr().println("--only: expected operator or agent, got " + only);
       return 2;
     }
-    if (wanted.stream().anyMatch(Platform::isHere)) {
+    if (wanted.stream().anyMatch(Platform::isCurrent)) {
       warnAboutOldJdk();
     }
-    for (Program program : programs) {
+    for (ImageDefinition program : programs) {
       // Remove earlier builds, so that a multi-architecture push cannot mix builds.
       for (ImageFiles older : ImageFiles.in(settings.output(), program.name())) {
         older.remove();
       }
       for (Platform platform : wanted) {
-        Foundation foundation = foundation(platform, settings.keep());
+        RuntimeSource foundation = foundation(platform, settings.cacheDirectory());
         print(
             settings.imageName(program.name()),
             platform,
@@ -112,7 +112,7 @@ final class BuildCommand implements Callable<Integer> {
     return new BuildSettings(
         project,
         out.isEmpty() ? ProjectFolder.images() : Path.of(out).toAbsolutePath(),
-        Caches.folder().resolve("nodewright-images"),
+        CacheDirectory.folder().resolve("nodewright-images"),
         prefix,
         tag.isEmpty() ? version : tag,
         version,
@@ -120,10 +120,10 @@ final class BuildCommand implements Callable<Integer> {
         !noStartCache);
   }
 
-  private Foundation foundation(Platform platform, Path keep) throws IOException {
+  private RuntimeSource foundation(Platform platform, Path keep) throws IOException {
     Path jdk = Path.of(System.getProperty("java.home"));
-    Foundation foundation = Foundation.of(platform, mirror, keep, jdk);
-    if (platform.isHere() && foundation instanceof Foundation.OfDebian) {
+    RuntimeSource foundation = RuntimeSource.of(platform, mirror, keep, jdk);
+    if (platform.isCurrent() && foundation instanceof RuntimeSource.Debian) {
       spec.commandLine()
           .getErr()
           .println(
@@ -170,14 +170,14 @@ final class BuildCommand implements Callable<Integer> {
           "  %-16s %6.1f MiB, %6.1f packed  %s%n",
           layer.title(), layer.contentSize() / MEBIBYTE, layer.size() / MEBIBYTE, layer.digest());
     }
-    if (!noStartCache && !platform.isHere()) {
+    if (!noStartCache && !platform.isCurrent()) {
       to.printf("  %-16s skipped: requires a %s build machine%n", "AOT cache", platform);
     }
     to.printf("  %-16s %s%n", "image", image.layout().manifest().digest());
     to.printf("  %-16s %s%n", "without cache", image.plainDigest());
     to.printf("  %-16s %s%n", "layout", image.layout().folder());
     to.printf("  %-16s %s%n", "archive", image.archive());
-    to.printf("  %-16s %s%n", "components", image.components());
+    to.printf("  %-16s %s%n", "components", image.sbom());
     to.flush();
   }
 }

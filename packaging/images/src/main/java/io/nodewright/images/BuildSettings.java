@@ -6,20 +6,20 @@ import java.nio.file.Path;
 ///
 /// @param project the project directory, with its jars already built
 /// @param output where images are written
-/// @param keep a directory for downloads and AOT caches, reused between builds
+/// @param cacheDirectory a directory for downloads and AOT caches, reused between builds
 /// @param prefix the image name prefix: a path, optionally preceded by a registry
 /// @param version the value of the version label
 /// @param revision the git commit; empty if unknown
-/// @param startCache whether images for this machine's architecture get an AOT cache
+/// @param aotCache whether images for this machine's architecture get an AOT cache
 public record BuildSettings(
     Path project,
     Path output,
-    Path keep,
+    Path cacheDirectory,
     String prefix,
     String tag,
     String version,
     String revision,
-    boolean startCache) {
+    boolean aotCache) {
 
   /// The full image reference, such as `nodewright/agent:0.21.0`.
   public String imageName(String name) {

@@ -8,14 +8,14 @@ import java.util.List;
 /// The outputs of an image build.
 ///
 /// @param archive the image as a tar file
-/// @param components the SBOM file
+/// @param sbom the SBOM file
 /// @param layers base layer first
 /// @param plainDigest the manifest digest without the AOT cache layer, which is reproducible across
 ///   machines
 public record BuiltImage(
     ImageLayout layout,
     Path archive,
-    Path components,
+    Path sbom,
     List<PackedLayer> layers,
     String plainDigest) {
 

@@ -2,16 +2,16 @@ package io.nodewright.images;
 
 import io.nodewright.images.debian.DebianPackage;
 import io.nodewright.images.process.Folders;
-import io.nodewright.images.program.Program;
-import io.nodewright.images.program.ProgramFiles;
-import io.nodewright.images.sbom.Component;
-import io.nodewright.images.sbom.ComponentList;
+import io.nodewright.images.program.ImageDefinition;
+import io.nodewright.images.program.ImageContents;
+import io.nodewright.images.sbom.SbomComponent;
+import io.nodewright.images.sbom.Sbom;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.FixedTime;
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,15 +22,15 @@ import java.util.TreeMap;
 
 /// Builds one image: assembles its root file system in a directory, then packs it into layers, with
 /// those that change least often at the bottom.
-record ImageBuild(Program program, Foundation foundation, BuildSettings settings) {
+record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSettings settings) {
 
   /// Builds the image, replacing any earlier output.
   BuiltImage run() throws IOException {
     Path work = Folders.empty(settings.output().resolve("work").resolve(program.name()));
     Path root = Files.createDirectories(work.resolve("root"));
-    ProgramFiles files = new ProgramFiles(program, root);
-    List<DebianPackage> packages = foundation.lay(files);
-    Users.write(root);
+    ImageContents files = new ImageContents(program, root);
+    List<DebianPackage> packages = runtimeSource.install(files);
+    UserFiles.write(root);
     Path target = settings.project().resolve("apps").resolve(program.name()).resolve("target");
     Path libraries = target.resolve("image-lib");
     files.copyJars(ownJar(target), libraries);
@@ -38,23 +38,23 @@ record ImageBuild(Program program, Foundation foundation, BuildSettings settings
     List<PackedLayer> layers = new ArrayList<>(plainLayers(root, work));
     String plain =
         image(work.resolve("plain"), layers, files.entrypoint(false)).manifest().digest();
-    boolean cached = settings.startCache() && foundation instanceof Foundation.OfThisComputer;
+    boolean cached = settings.aotCache() && runtimeSource instanceof RuntimeSource.Native;
     if (cached) {
-      layers.add(new StartCacheLayer(settings.keep(), files, work).of(layers));
+      layers.add(new AotCacheLayer(settings.cacheDirectory(), files, work).of(layers));
     }
-    ImageFiles to = ImageFiles.of(settings.output(), foundation.platform(), program.name());
+    ImageFiles to = ImageFiles.of(settings.output(), runtimeSource.platform(), program.name());
     ImageLayout layout = image(Folders.empty(to.layout()), layers, files.entrypoint(cached));
     ImageArchive.write(layout, to.archive());
-    Files.writeString(to.components(), components(packages, root, target, libraries).text());
+    Files.writeString(to.sbom(), components(packages, root, target, libraries).text());
     Folders.remove(work);
-    return new BuiltImage(layout, to.archive(), to.components(), layers, plain);
+    return new BuiltImage(layout, to.archive(), to.sbom(), layers, plain);
   }
 
   private List<PackedLayer> plainLayers(Path root, Path work) throws IOException {
-    List<String> above = List.of(ProgramFiles.JAVA, ProgramFiles.LIBRARIES, ProgramFiles.PROGRAM);
+    List<String> above = List.of(ImageContents.JAVA, ImageContents.LIBRARIES, ImageContents.PROGRAM);
     List<PackedLayer> layers = new ArrayList<>();
     layers.add(
-        Packing.pack(
+        LayerPacker.pack(
             "Debian packages",
             root,
             path -> above.stream().noneMatch(path::startsWith),
@@ -62,7 +62,7 @@ record ImageBuild(Program program, Foundation foundation, BuildSettings settings
     for (String folder : above) {
       Path name = Path.of(folder);
       layers.add(
-          Packing.pack(
+          LayerPacker.pack(
               name.getFileName() + " files",
               root,
               path -> path.startsWith(name),
@@ -76,7 +76,7 @@ record ImageBuild(Program program, Foundation foundation, BuildSettings settings
     return ImageLayout.write(
         folder,
         settings.imageName(program.name()),
-        foundation.platform().architecture(),
+        runtimeSource.platform().architecture(),
         new ImageConfig(entrypoint, program.user(), labels()),
         layers);
   }
@@ -103,26 +103,26 @@ record ImageBuild(Program program, Foundation foundation, BuildSettings settings
     return jar;
   }
 
-  private ComponentList components(
+  private Sbom components(
       List<DebianPackage> packages, Path root, Path target, Path libraries) throws IOException {
-    Map<String, String> system = Properties.read(root.resolve("usr/lib/os-release"));
-    Map<String, String> java = Properties.read(root.resolve(ProgramFiles.JAVA).resolve("release"));
+    Map<String, String> system = KeyValueFile.read(root.resolve("usr/lib/os-release"));
+    Map<String, String> java = KeyValueFile.read(root.resolve(ImageContents.JAVA).resolve("release"));
     String distribution =
         system.getOrDefault("ID", "linux") + "-" + system.getOrDefault("VERSION_ID", "0");
-    List<Component> all = new ArrayList<>();
+    List<SbomComponent> all = new ArrayList<>();
     for (DebianPackage one : packages) {
-      all.add(Component.of(one, distribution));
+      all.add(SbomComponent.of(one, distribution));
     }
     all.add(
-        Component.ofJava(
+        SbomComponent.ofJava(
             java.getOrDefault("IMPLEMENTOR", "unknown"),
             java.getOrDefault("JAVA_RUNTIME_VERSION", java.getOrDefault("JAVA_VERSION", "0"))));
-    for (Path jar : ProgramFiles.jars(libraries)) {
-      all.add(Component.ofJar(libraries.relativize(jar), jar));
+    for (Path jar : ImageContents.jars(libraries)) {
+      all.add(SbomComponent.ofJar(libraries.relativize(jar), jar));
     }
     Path own =
         Path.of("io/nodewright", "nodewright-" + program.name(), settings.version(), "own.jar");
-    all.add(Component.ofJar(own, ownJar(target)));
-    return new ComponentList(settings.imageName(program.name()), all);
+    all.add(SbomComponent.ofJar(own, ownJar(target)));
+    return new Sbom(settings.imageName(program.name()), all);
   }
 }

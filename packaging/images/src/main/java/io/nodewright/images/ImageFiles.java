@@ -17,7 +17,7 @@ record ImageFiles(Path folder, String name) {
   ///
   /// @param images the output directory
   static ImageFiles of(Path images, Platform platform, String name) {
-    return new ImageFiles(platform.isHere() ? images : images.resolve(own(platform)), name);
+    return new ImageFiles(platform.isCurrent() ? images : images.resolve(own(platform)), name);
   }
 
   /// The images called `name` that exist in the output directory, for any platform.
@@ -40,7 +40,7 @@ record ImageFiles(Path folder, String name) {
   }
 
   /// The SBOM.
-  Path components() {
+  Path sbom() {
     return folder.resolve(name + ".cdx.json");
   }
 
@@ -48,7 +48,7 @@ record ImageFiles(Path folder, String name) {
   void remove() throws IOException {
     Folders.remove(layout());
     Files.deleteIfExists(archive());
-    Files.deleteIfExists(components());
+    Files.deleteIfExists(sbom());
   }
 
   private static String own(Platform platform) {

@@ -15,8 +15,8 @@ record Platform(String architecture) {
   private static final String SYSTEM = "linux/";
 
   /// This machine's platform.
-  static Platform here() {
-    return new Platform(Architecture.here());
+  static Platform current() {
+    return new Platform(Architecture.current());
   }
 
   /// Parses `linux/amd64`, `linux/arm64` and `all`, dropping duplicates. An empty list means this
@@ -32,11 +32,11 @@ record Platform(String architecture) {
         named.add(one(word));
       }
     }
-    return named.isEmpty() ? List.of(here()) : named.stream().distinct().toList();
+    return named.isEmpty() ? List.of(current()) : named.stream().distinct().toList();
   }
 
   private static Platform one(String word) {
-    for (Platform each : List.of(ALL.getFirst(), ALL.getLast(), here())) {
+    for (Platform each : List.of(ALL.getFirst(), ALL.getLast(), current())) {
       if (word.equals(each.toString())) {
         return each;
       }
@@ -47,8 +47,8 @@ record Platform(String architecture) {
   }
 
   /// Whether this is this machine's platform.
-  boolean isHere() {
-    return equals(here());
+  boolean isCurrent() {
+    return equals(current());
   }
 
   /// For example, `linux/arm64`.

@@ -1,9 +1,9 @@
 package io.nodewright.images;
 
-import io.nodewright.images.program.Program;
+import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.registry.DockerConfig;
-import io.nodewright.oci.registry.Push;
+import io.nodewright.oci.registry.ImagePusher;
 import io.nodewright.oci.registry.Registry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ final class PushCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Registry to = Registry.parse(registry, plain);
     List<Upload> uploads = new ArrayList<>();
-    for (Program program : Program.ALL) {
+    for (ImageDefinition program : ImageDefinition.ALL) {
       List<ImageLayout> images = built(program);
       if (!images.isEmpty()) {
         requireOneForEachPlatform(images);
@@ -68,7 +68,7 @@ final class PushCommand implements Callable<Integer> {
                 program.name(),
                 tag.isEmpty() ? full.substring(full.lastIndexOf(':') + 1) : tag,
                 images,
-                new Push(
+                new ImagePusher(
                     to, program.name(), DockerConfig.of(System.getenv()).credentials(to.host()))));
       }
     }
@@ -82,13 +82,13 @@ final class PushCommand implements Callable<Integer> {
     return 0;
   }
 
-  private record Upload(String name, String tag, List<ImageLayout> images, Push push) {}
+  private record Upload(String name, String tag, List<ImageLayout> images, ImagePusher push) {}
 
   private List<Path> folders() {
     return from.isEmpty() ? List.of(ProjectFolder.images()) : from;
   }
 
-  private List<ImageLayout> built(Program program) throws IOException {
+  private List<ImageLayout> built(ImageDefinition program) throws IOException {
     List<ImageLayout> images = new ArrayList<>();
     for (Path folder : folders()) {
       ImageFiles.in(folder, program.name())
@@ -98,7 +98,7 @@ final class PushCommand implements Callable<Integer> {
   }
 
   private void warnIfReplacing(Upload upload, Registry to) throws IOException {
-    String digest = Push.digest(upload.images());
+    String digest = ImagePusher.digest(upload.images());
     upload
         .push()
         .published(upload.tag())
@@ -148,7 +148,7 @@ final class PushCommand implements Callable<Integer> {
     Path sbom = image.folder().resolveSibling(upload.name() + ".cdx.json");
     try {
       if (Files.isRegularFile(sbom)) {
-        upload.push().components(image, sbom);
+        upload.push().attachSbom(image, sbom);
       }
     } catch (IOException e) {
       warn(

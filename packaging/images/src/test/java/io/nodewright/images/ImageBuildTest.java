@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nodewright.images.process.ChildProcess;
-import io.nodewright.images.program.Program;
-import io.nodewright.images.program.ProgramFiles;
+import io.nodewright.images.program.ImageDefinition;
+import io.nodewright.images.program.ImageContents;
 import io.nodewright.oci.layer.PackedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,11 +38,11 @@ class ImageBuildTest {
     assertEquals(one.layout().manifest(), two.layout().manifest());
     assertEquals(one.plainDigest(), one.layout().manifest().digest());
     assertEquals(-1, Files.mismatch(one.archive(), two.archive()));
-    assertEquals(-1, Files.mismatch(one.components(), two.components()));
+    assertEquals(-1, Files.mismatch(one.sbom(), two.sbom()));
     assertEquals(
         List.of("Debian packages", "java files", "lib files", "program files"),
         one.layers().stream().map(PackedLayer::title).toList());
-    String components = Files.readString(one.components());
+    String components = Files.readString(one.sbom());
     for (String expected : List.of("pkg:deb/", "bash", "java-runtime", "jackson-core")) {
       assertTrue(components.contains(expected), expected);
     }
@@ -53,7 +53,7 @@ class ImageBuildTest {
   /// Runs the image's entry point with variables that a package may set.
   private void assertReadsNonAsciiNames(BuiltImage image) throws IOException {
     Path root = Files.createDirectory(folder.resolve("root"));
-    for (Path layer : image.layout().layerFiles(Platform.here().architecture())) {
+    for (Path layer : image.layout().layerFiles(Platform.current().architecture())) {
       new ChildProcess(List.of("tar", "-xzf", layer.toString(), "-C", root.toString())).run();
     }
     String script =
@@ -67,15 +67,15 @@ class ImageBuildTest {
     List<String> command =
         new ArrayList<>(
             List.of("sh", "-ec", script, root.toString(), PROJECT + "/samples/packages/motd"));
-    command.addAll(new ProgramFiles(Program.AGENT, root).entrypoint(false));
+    command.addAll(new ImageContents(ImageDefinition.AGENT, root).entrypoint(false));
     assertEquals("[]\n", new ChildProcess(command).run());
   }
 
   private BuiltImage build(String name, String version) throws IOException {
     return new ImageBuild(
-            Program.AGENT,
-            Foundation.of(
-                Platform.here(),
+            ImageDefinition.AGENT,
+            RuntimeSource.of(
+                Platform.current(),
                 "",
                 folder.resolve("keep"),
                 Path.of(System.getProperty("java.home"))),

@@ -18,7 +18,7 @@ class PlatformTest {
 
   static Stream<Arguments> words() {
     return Stream.of(
-        Arguments.of("the default is this machine", List.of(), List.of(Platform.here())),
+        Arguments.of("the default is this machine", List.of(), List.of(Platform.current())),
         Arguments.of("one", List.of("linux/arm64"), List.of(ARM64)),
         Arguments.of(
             "two, in their order", List.of("linux/arm64", "linux/amd64"), List.of(ARM64, AMD64)),

@@ -42,10 +42,10 @@ class PushCommandTest {
     Platform arm = new Platform("arm64");
     ImageLayout one = image(new ImageFiles(folder.resolve("one"), "agent"), arm);
     ImageLayout two = image(new ImageFiles(folder.resolve("two/linux-arm64"), "agent"), arm);
-    StringWriter said = new StringWriter();
+    StringWriter errors = new StringWriter();
     int status =
         ImagesMain.commands()
-            .setErr(new PrintWriter(said))
+            .setErr(new PrintWriter(errors))
             .execute(
                 "push",
                 "registry.invalid/team",
@@ -55,7 +55,7 @@ class PushCommandTest {
     assertEquals(
         "images push: %s and %s: both are for linux/arm64; pass only one image per architecture%n"
             .formatted(one.folder(), two.folder()),
-        said.toString());
+        errors.toString());
   }
 
   private static ImageLayout image(ImageFiles files, Platform platform) throws IOException {
@@ -70,7 +70,7 @@ class PushCommandTest {
   @Test
   void aRefusedSbomAndAReplacedTagAreWarnings() throws IOException {
     for (String name : List.of("operator", "agent")) {
-      image(ImageFiles.of(folder, Platform.here(), name), Platform.here());
+      image(ImageFiles.of(folder, Platform.current(), name), Platform.current());
       Files.writeString(folder.resolve(name + ".cdx.json"), "{}");
     }
     HttpServer registry =

@@ -28,7 +28,7 @@ record SystemdMachine(Path folder) {
 
   void install() throws IOException {
     DebianPackages debian =
-        new DebianPackages(Caches.folder().resolve("nodewright-images/systemd"));
+        new DebianPackages(CacheDirectory.folder().resolve("nodewright-images/systemd"));
     DebianRoot.unpack(debian.fetch(GUEST), root());
     List<DebianPackage> tools = debian.fetch(List.of("qemu-system-x86", "e2fsprogs"));
     DebianRoot.unpack(

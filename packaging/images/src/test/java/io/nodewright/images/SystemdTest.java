@@ -3,7 +3,7 @@ package io.nodewright.images;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.images.process.ChildProcess;
-import io.nodewright.images.program.Program;
+import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.oci.image.ImageLayout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,13 +31,13 @@ class SystemdTest {
     SystemdMachine machine = new SystemdMachine(folder);
     machine.install();
     String version = ProjectVersion.of(PROJECT);
-    Path keep = Caches.folder().resolve("nodewright-images");
-    Foundation foundation =
-        Foundation.of(Platform.here(), "", keep, Path.of(System.getProperty("java.home")));
+    Path keep = CacheDirectory.folder().resolve("nodewright-images");
+    RuntimeSource foundation =
+        RuntimeSource.of(Platform.current(), "", keep, Path.of(System.getProperty("java.home")));
     BuildSettings settings =
         new BuildSettings(
             PROJECT, folder.resolve("images"), keep, "nodewright", version, version, "", true);
-    unpack(new ImageBuild(Program.AGENT, foundation, settings).run().layout(), machine.root());
+    unpack(new ImageBuild(ImageDefinition.AGENT, foundation, settings).run().layout(), machine.root());
     output = machine.run();
   }
 

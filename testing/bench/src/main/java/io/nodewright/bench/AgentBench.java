@@ -31,7 +31,7 @@ final class AgentBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("nodewright-bench");
     try {
-      AgentStart start = AgentStart.on(folder.resolve("host"));
+      AgentStartup start = AgentStartup.on(folder.resolve("host"));
       Path java = Path.of(System.getProperty("java.home"));
       Path small = folder.resolve("small-java");
       execute(List.of(java + "/bin/jlink", "--add-modules", "java.base", "--output", "" + small));
@@ -46,7 +46,7 @@ final class AgentBench implements Callable<Integer> {
     return 0;
   }
 
-  private static List<String> cache(AgentStart start, Path java, Path file)
+  private static List<String> cache(AgentStartup start, Path java, Path file)
       throws IOException, InterruptedException {
     start.once(java, List.of("-XX:AOTCacheOutput=" + file));
     if (!Files.exists(file)) {
@@ -55,18 +55,18 @@ final class AgentBench implements Callable<Integer> {
     return List.of("-XX:AOTCache=" + file);
   }
 
-  private void measure(String what, AgentStart start, Path java, List<String> flags)
+  private void measure(String what, AgentStartup start, Path java, List<String> flags)
       throws IOException, InterruptedException {
     start.once(java, flags); // warms the page cache
-    List<AgentStart.Cost> costs = new ArrayList<>();
+    List<AgentStartup.Cost> costs = new ArrayList<>();
     for (int run = 0; run < runs; run++) {
       costs.add(start.once(java, flags));
     }
-    double mean = costs.stream().mapToLong(AgentStart.Cost::cpuMillis).average().orElse(0);
-    long least = costs.stream().mapToLong(AgentStart.Cost::cpuMillis).min().orElse(0);
-    long wall = median(costs.stream().mapToLong(AgentStart.Cost::wallMillis).sorted().toArray());
+    double mean = costs.stream().mapToLong(AgentStartup.Cost::cpuMillis).average().orElse(0);
+    long least = costs.stream().mapToLong(AgentStartup.Cost::cpuMillis).min().orElse(0);
+    long wall = median(costs.stream().mapToLong(AgentStartup.Cost::wallMillis).sorted().toArray());
     long resident =
-        median(costs.stream().mapToLong(AgentStart.Cost::residentMib).sorted().toArray());
+        median(costs.stream().mapToLong(AgentStartup.Cost::residentMib).sorted().toArray());
     System.out.printf(
         "%-32s %11.0f ms (%d ms) %13d ms %6d MiB%n", what, mean, least, wall, resident);
   }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 final class CliBench implements Callable<Integer> {
 
   private static final int WRITERS = 16;
-  private static final int RUNS_ALIKE = 4;
+  private static final int STABLE_RUNS = 4;
   private static final double FASTER = 0.95;
   private static final String PREFIX = "nodewright.nvidia.com/";
   private static final String RECORD =
@@ -117,7 +117,7 @@ final class CliBench implements Callable<Integer> {
   /// Waits for the API server to recover from creating the nodes, until runs stop getting faster.
   private static void settle(CliRun measured) throws IOException, InterruptedException {
     long best = Long.MAX_VALUE;
-    for (int alike = 0; alike < RUNS_ALIKE; ) {
+    for (int alike = 0; alike < STABLE_RUNS; ) {
       long took = measured.once("node", "status").wallMillis();
       alike = took < best * FASTER ? 0 : alike + 1;
       best = Math.min(best, took);

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Runs the plugin as a separate process and measures its resource usage.
 record CliRun(Path program, Path kubeconfig) {
 
-  private static final Duration LOOK = Duration.ofMillis(4);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(4);
 
   /// The cost of one run. CPU and memory are sampled while it runs.
   ///
@@ -54,7 +54,7 @@ record CliRun(Path program, Path kubeconfig) {
             .totalCpuDuration()
             .ifPresent(used -> cpu.accumulateAndGet(used.toMillis(), Math::max));
         resident.accumulateAndGet(residentMib(process), Math::max);
-        Thread.sleep(LOOK);
+        Thread.sleep(SAMPLE_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

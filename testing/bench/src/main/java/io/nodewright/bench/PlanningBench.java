@@ -45,14 +45,14 @@ final class PlanningBench implements Callable<Integer> {
             .forks(0)
             .verbosity(VerboseMode.SILENT)
             .build();
-    Map<Change, Took> took = new EnumMap<>(Change.class);
+    Map<Change, MedianTimes> took = new EnumMap<>(Change.class);
     Collection<RunResult> results = new Runner(options).run();
     for (RunResult result : results) {
-      took.put(Change.valueOf(result.getParams().getParam("change")), Took.of(result));
+      took.put(Change.valueOf(result.getParams().getParam("change")), MedianTimes.of(result));
     }
-    Took none = Objects.requireNonNull(took.get(Change.NONE));
-    Took one = Objects.requireNonNull(took.get(Change.ONE));
-    Took all = Objects.requireNonNull(took.get(Change.ALL));
+    MedianTimes none = Objects.requireNonNull(took.get(Change.NONE));
+    MedianTimes one = Objects.requireNonNull(took.get(Change.ONE));
+    MedianTimes all = Objects.requireNonNull(took.get(Change.ALL));
     System.out.printf(
         Locale.ROOT,
         "%d nodes, %d NodeWrights, %d rounds after %d to warm up; CPU time: none changed"
@@ -73,9 +73,9 @@ final class PlanningBench implements Callable<Integer> {
   ///
   /// @param clock wall time
   /// @param processor CPU time
-  private record Took(double clock, double processor) {
-    static Took of(RunResult result) {
-      return new Took(
+  private record MedianTimes(double clock, double processor) {
+    static MedianTimes of(RunResult result) {
+      return new MedianTimes(
           median(result.getPrimaryResult()),
           median(Objects.requireNonNull(result.getSecondaryResults().get("processor"))));
     }

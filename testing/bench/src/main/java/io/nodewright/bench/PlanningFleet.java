@@ -70,7 +70,7 @@ final class PlanningFleet {
   ///
   /// @param text the serialized state
   /// @param word the status
-  private record Carried(NodeState state, String text, String word) {
+  private record NodeAnnotations(NodeState state, String text, String word) {
     NodeRecord record() {
       String absent = NodeRecord.ABSENT;
       String version = SETTINGS.operatorVersion();
@@ -79,19 +79,19 @@ final class PlanningFleet {
   }
 
   /// A node's progress for one NodeWright.
-  private enum Standing {
+  private enum NodeProgress {
     COMPLETE,
-    AT_WORK,
+    IN_PROGRESS,
     WAITING;
 
     /// A node that is in progress for one NodeWright is complete for the earlier ones.
-    static Standing of(int node, int nodeWright) {
+    static NodeProgress of(int node, int nodeWright) {
       return switch (node % 3) {
         case 0 -> COMPLETE;
         case 1 ->
-            nodeWright < worksFor(node)
+            nodeWright < activeNodeWright(node)
                 ? COMPLETE
-                : nodeWright == worksFor(node) ? AT_WORK : WAITING;
+                : nodeWright == activeNodeWright(node) ? IN_PROGRESS : WAITING;
         default -> WAITING;
       };
     }
@@ -116,24 +116,24 @@ final class PlanningFleet {
   FleetSnapshot snapshot(int restarts) {
     SortedMap<String, NodeView> nodes = new TreeMap<>();
     SortedMap<String, List<JobFacts>> jobs = new TreeMap<>();
-    List<Map<Standing, Carried>> records = records(restarts);
+    List<Map<NodeProgress, NodeAnnotations>> records = records(restarts);
     for (int i = 0; i < size; i++) {
       NodeView node = node(i, records);
       nodes.put(node.name(), node);
       if (i % 3 == 1) {
-        jobs.put(node.name(), List.of(job(node.name(), worksFor(i), restarts)));
+        jobs.put(node.name(), List.of(job(node.name(), activeNodeWright(i), restarts)));
       }
     }
     return snapshot(nodes, jobs);
   }
 
   /// A snapshot that reuses the objects of `seen`, except for one in-progress node and its Job.
-  FleetSnapshot oneOther(FleetSnapshot seen, int restarts) {
+  FleetSnapshot withOneNodeChanged(FleetSnapshot seen, int restarts) {
     SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
     SortedMap<String, List<JobFacts>> jobs = new TreeMap<>(seen.jobs());
     NodeView node = node(1, records(restarts));
     nodes.put(node.name(), node);
-    jobs.put(node.name(), List.of(job(node.name(), worksFor(1), restarts)));
+    jobs.put(node.name(), List.of(job(node.name(), activeNodeWright(1), restarts)));
     return snapshot(nodes, jobs);
   }
 
@@ -188,7 +188,7 @@ final class PlanningFleet {
         new TreeMap<>());
   }
 
-  private static int worksFor(int node) {
+  private static int activeNodeWright(int node) {
     return node / 3 % NODE_WRIGHTS;
   }
 
@@ -202,19 +202,19 @@ final class PlanningFleet {
 
   /// The possible node annotations for each NodeWright. Nodes with equal annotations share these
   /// objects, as they do in the operator.
-  private static List<Map<Standing, Carried>> records(int restarts) {
-    List<Map<Standing, Carried>> records = new ArrayList<>();
+  private static List<Map<NodeProgress, NodeAnnotations>> records(int restarts) {
+    List<Map<NodeProgress, NodeAnnotations>> records = new ArrayList<>();
     for (int k = 0; k < NODE_WRIGHTS; k++) {
-      Map<Standing, Carried> each = new EnumMap<>(Standing.class);
-      for (Standing standing : Standing.values()) {
-        each.put(standing, carried(k, standing, restarts));
+      Map<NodeProgress, NodeAnnotations> each = new EnumMap<>(NodeProgress.class);
+      for (NodeProgress standing : NodeProgress.values()) {
+        each.put(standing, annotations(k, standing, restarts));
       }
       records.add(each);
     }
     return records;
   }
 
-  private static NodeView node(int i, List<Map<Standing, Carried>> all) {
+  private static NodeView node(int i, List<Map<NodeProgress, NodeAnnotations>> all) {
     String name = "node-%05d".formatted(i);
     SortedMap<String, String> labels = new TreeMap<>();
     labels.put("kubernetes.io/hostname", name);
@@ -222,21 +222,21 @@ final class PlanningFleet {
     SortedMap<String, NodeRecord> records = new TreeMap<>();
     SortedMap<String, NodeView.NodeConditions> conditions = new TreeMap<>();
     for (int k = 0; k < NODE_WRIGHTS; k++) {
-      Standing standing = Standing.of(i, k);
+      NodeProgress standing = NodeProgress.of(i, k);
       records.put(NAMES.get(k), Objects.requireNonNull(all.get(k).get(standing)).record());
       conditions.put(
           NAMES.get(k),
-          new NodeView.NodeConditions(true, standing != Standing.COMPLETE, NOW, false, NOW));
+          new NodeView.NodeConditions(true, standing != NodeProgress.COMPLETE, NOW, false, NOW));
     }
     return new NodeView(
         name, "uid-" + name, "1", labels, List.of(), false, false, "boot", records, conditions);
   }
 
-  private static Carried carried(int k, Standing standing, int restarts) {
-    boolean complete = standing == Standing.COMPLETE;
+  private static NodeAnnotations annotations(int k, NodeProgress standing, int restarts) {
+    boolean complete = standing == NodeProgress.COMPLETE;
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
     for (int which = 0; which < 2; which++) {
-      if (complete || (standing == Standing.AT_WORK && which == 0)) {
+      if (complete || (standing == NodeProgress.IN_PROGRESS && which == 0)) {
         entries.put(
             ref(k, which),
             new PackageRecord(
@@ -255,10 +255,10 @@ final class PlanningFleet {
     String word =
         switch (standing) {
           case COMPLETE -> "complete";
-          case AT_WORK -> "in_progress";
+          case IN_PROGRESS -> "in_progress";
           case WAITING -> "waiting";
         };
-    return new Carried(state, entries.isEmpty() ? NodeRecord.ABSENT : state.toString(), word);
+    return new NodeAnnotations(state, entries.isEmpty() ? NodeRecord.ABSENT : state.toString(), word);
   }
 
   private static JobFacts job(String node, int k, int failedAttempts) {

@@ -78,7 +78,7 @@ public class PlanningPass {
     seen =
         switch (change) {
           case NONE -> fleet.again(seen);
-          case ONE -> fleet.oneOther(seen, ++state);
+          case ONE -> fleet.withOneNodeChanged(seen, ++state);
           case ALL -> fleet.snapshot(++state);
         };
   }

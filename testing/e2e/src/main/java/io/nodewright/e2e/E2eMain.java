@@ -2,23 +2,23 @@ package io.nodewright.e2e;
 
 import io.nodewright.e2e.cluster.Distribution;
 import io.nodewright.e2e.cluster.ImageRegistry;
-import io.nodewright.e2e.cluster.Publication;
+import io.nodewright.e2e.cluster.ReleasePublisher;
 import io.nodewright.e2e.cluster.RealCluster;
 import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.Prerequisites;
-import io.nodewright.e2e.story.Alarms;
-import io.nodewright.e2e.story.Authors;
-import io.nodewright.e2e.story.Basics;
-import io.nodewright.e2e.story.ByHand;
-import io.nodewright.e2e.story.Grant;
-import io.nodewright.e2e.story.Install;
-import io.nodewright.e2e.story.Measures;
-import io.nodewright.e2e.story.NoBudget;
-import io.nodewright.e2e.story.Permissions;
-import io.nodewright.e2e.story.Reboots;
-import io.nodewright.e2e.story.Removal;
-import io.nodewright.e2e.story.Scrape;
-import io.nodewright.e2e.story.UpgradeInFlight;
+import io.nodewright.e2e.story.AlertsScenario;
+import io.nodewright.e2e.story.PackageAuthorScenario;
+import io.nodewright.e2e.story.SamplePackagesScenario;
+import io.nodewright.e2e.story.ManualChangesScenario;
+import io.nodewright.e2e.story.RbacPermission;
+import io.nodewright.e2e.story.HelmRelease;
+import io.nodewright.e2e.story.OperatorFootprint;
+import io.nodewright.e2e.story.RebootAllNodesScenario;
+import io.nodewright.e2e.story.RbacAudit;
+import io.nodewright.e2e.story.RollingRebootScenario;
+import io.nodewright.e2e.story.UninstallScenario;
+import io.nodewright.e2e.story.MetricsScenario;
+import io.nodewright.e2e.story.OperatorUpgradeScenario;
 import io.nodewright.images.ImagesMain;
 import io.nodewright.images.process.ChildProcess;
 import io.nodewright.oci.image.ImageLayout;
@@ -123,7 +123,7 @@ public final class E2eMain implements Callable<Integer> {
       return 2;
     }
     try {
-      tell();
+      runSuite();
       System.out.println("e2e: passed");
       return 0;
     } catch (Exception e) {
@@ -133,12 +133,12 @@ public final class E2eMain implements Callable<Integer> {
     }
   }
 
-  private void tell() throws Exception {
-    Phases phases = new Phases(System.out);
-    EnumSet<Part> told = parts.isEmpty() ? EnumSet.allOf(Part.class) : EnumSet.copyOf(parts);
+  private void runSuite() throws Exception {
+    PhaseTimer phases = new PhaseTimer(System.out);
+    EnumSet<Part> selected = parts.isEmpty() ? EnumSet.allOf(Part.class) : EnumSet.copyOf(parts);
     Path project = Path.of(System.getProperty("project.root", ".")).toAbsolutePath().normalize();
     Path images = project.resolve("target/images");
-    Path binaries = RealCluster.programs(told.contains(Part.ALERTS));
+    Path binaries = RealCluster.programs(selected.contains(Part.ALERTS));
     phases.run("images built", () -> images(images));
     phases.run("archives built", () -> archives(project));
     ImageLayout agent = new ImageLayout(images.resolve("agent"));
@@ -148,7 +148,7 @@ public final class E2eMain implements Callable<Integer> {
       phases.run(
           "nodes ready",
           () -> {
-            cluster.addNodes(nodes, project, keep(), others);
+            cluster.addNodes(nodes, project, cacheDirectory(), others);
             return nodes + " nodes";
           });
       phases.run(
@@ -166,9 +166,9 @@ public final class E2eMain implements Callable<Integer> {
       Path target = cluster.folder().resolve("release");
       Distribution release =
           published
-              ? Publication.publish(project, target)
+              ? ReleasePublisher.publish(project, target)
               : Distribution.install(project.resolve("dist"), target);
-      new Story(cluster, project, release, phases, told).tell();
+      new Suite(cluster, project, release, phases, selected).run();
     }
   }
 
@@ -189,7 +189,7 @@ public final class E2eMain implements Callable<Integer> {
     return "";
   }
 
-  private static Path keep() throws IOException {
+  private static Path cacheDirectory() throws IOException {
     String given = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
     Path caches =
         given.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(given);
@@ -199,10 +199,10 @@ public final class E2eMain implements Callable<Integer> {
   /// Installs the chart, runs the selected scenarios, uninstalls the chart and checks RBAC usage.
   ///
   /// @param release the chart and the plugin under test
-  private record Story(
-      RealCluster cluster, Path project, Distribution release, Phases phases, EnumSet<Part> parts) {
-    void tell() throws Exception {
-      Install install = new Install(cluster, release);
+  private record Suite(
+      RealCluster cluster, Path project, Distribution release, PhaseTimer phases, EnumSet<Part> parts) {
+    void run() throws Exception {
+      HelmRelease install = new HelmRelease(cluster, release);
       phases.run(
           "chart installed",
           () -> {
@@ -210,47 +210,47 @@ public final class E2eMain implements Callable<Integer> {
             return "";
           });
       for (Part part : parts) {
-        tell(part, install);
+        run(part, install);
       }
-      Permissions permissions =
-          new Permissions(cluster, project.resolve("testing/e2e/grants-not-used.txt"));
+      RbacAudit permissions =
+          new RbacAudit(cluster, project.resolve("testing/e2e/grants-not-used.txt"));
       Files.writeString(cluster.folder().resolve("can-i.txt"), permissions.list());
-      SortedSet<Grant> granted = permissions.granted();
+      SortedSet<RbacPermission> granted = permissions.granted();
       permissions.nothingRefused();
-      phases.run("chart uninstalled", () -> new Removal(cluster, install).run());
+      phases.run("chart uninstalled", () -> new UninstallScenario(cluster, install).run());
       if (parts.size() == Part.values().length) {
         phases.run("permissions", () -> permissions.check(granted));
       }
     }
 
-    private void tell(Part part, Install install) throws Exception {
+    private void run(Part part, HelmRelease install) throws Exception {
       switch (part) {
         case SAMPLES ->
             phases.run(
                 "sample packages",
                 () -> {
-                  new Basics(cluster, project.resolve("samples")).rollOut();
+                  new SamplePackagesScenario(cluster, project.resolve("samples")).rollOut();
                   return "three packages on each node";
                 });
-        case REBOOTS -> phases.run("reboots, budget kept", () -> new Reboots(cluster).rollOut());
+        case REBOOTS -> phases.run("reboots, budget kept", () -> new RollingRebootScenario(cluster).rollOut());
         case NO_BUDGET ->
-            phases.run("reboots without a budget", () -> new NoBudget(cluster, install).run());
+            phases.run("reboots without a budget", () -> new RebootAllNodesScenario(cluster, install).run());
         case UPGRADE ->
             phases.run(
-                "upgrade in mid-rollout", () -> new UpgradeInFlight(cluster, install).run(SECOND));
+                "upgrade in mid-rollout", () -> new OperatorUpgradeScenario(cluster, install).run(SECOND));
         case AUTHORS ->
             phases.run(
                 "packages by their author",
-                () -> new Authors(cluster, project.resolve("samples"), release.plugin()).run());
-        case BY_HAND -> phases.run("changes by hand", () -> new ByHand(cluster).run());
+                () -> new PackageAuthorScenario(cluster, project.resolve("samples"), release.plugin()).run());
+        case BY_HAND -> phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
         case ALERTS -> {
           // Measure first, because the alert test scales the operator to zero.
-          for (String line : new Measures(cluster, install).operators()) {
+          for (String line : new OperatorFootprint(cluster, install).operators()) {
             System.out.println("  " + line);
           }
-          Scrape scrape = new Scrape(cluster, install);
+          MetricsScenario scrape = new MetricsScenario(cluster, install);
           phases.run("metrics", scrape::read);
-          Alarms alarms = new Alarms(cluster, install, project.resolve("chart"), scrape.token());
+          AlertsScenario alarms = new AlertsScenario(cluster, install, project.resolve("chart"), scrape.token());
           phases.run("alerts and dashboard", alarms::run);
         }
       }

@@ -67,9 +67,9 @@ final class LocalNodes implements AutoCloseable {
     if (options.nodes() == 0) {
       return;
     }
-    UserNamespace made = UserNamespace.create();
-    users = made;
-    List<NodeIdentity> identities = bootAll(made);
+    UserNamespace userNamespace = UserNamespace.create();
+    users = userNamespace;
+    List<NodeIdentity> identities = bootAll(userNamespace);
     heartbeats.add(identities);
     for (NodeIdentity identity : identities) {
       Host host = node(identity.name()).host();
@@ -108,12 +108,12 @@ final class LocalNodes implements AutoCloseable {
   }
 
   /// Boots the nodes in parallel, because a boot mostly waits for child processes.
-  private List<NodeIdentity> bootAll(UserNamespace made) throws IOException {
+  private List<NodeIdentity> bootAll(UserNamespace userNamespace) throws IOException {
     List<Future<NodeIdentity>> booting = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int number = 0; number < options.nodes(); number++) {
         int each = number;
-        booting.add(threads.submit(() -> boot(each, made)));
+        booting.add(threads.submit(() -> boot(each, userNamespace)));
       }
     }
     List<NodeIdentity> booted = new ArrayList<>();
@@ -140,16 +140,16 @@ final class LocalNodes implements AutoCloseable {
     }
   }
 
-  private NodeIdentity boot(int number, UserNamespace made) throws IOException {
+  private NodeIdentity boot(int number, UserNamespace userNamespace) throws IOException {
     String name = "node-" + number;
     NodeIdentity identity = new NodeIdentity(name, number, options.labels(), "", "sandbox://1");
     Host host =
         new Host(
-            made,
+            userNamespace,
             new NodeFolder(folder().resolve("nodes").resolve(name)),
             name,
             images.folder(),
-            new Reboots(identity));
+            new RebootReporter(identity));
     nodes.put(name, new SandboxNode(name, host));
     return identity.rebooted(host.powerOn());
   }
@@ -159,10 +159,10 @@ final class LocalNodes implements AutoCloseable {
   }
 
   /// Reports a host's shutdowns and reboots in its Node's status.
-  private final class Reboots implements Host.BootListener {
+  private final class RebootReporter implements Host.BootListener {
     private final NodeIdentity identity;
 
-    private Reboots(NodeIdentity identity) {
+    private RebootReporter(NodeIdentity identity) {
       this.identity = identity;
     }
 

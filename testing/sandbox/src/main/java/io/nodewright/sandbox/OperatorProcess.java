@@ -1,8 +1,8 @@
 package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.controlplane.FreePorts;
-import io.nodewright.sandbox.process.KnownProcess;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ProcessIdentity;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ public final class OperatorProcess implements AutoCloseable {
   /// The operator's default namespace in a sandbox.
   public static final String NAMESPACE = "nodewright";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final Path folder;
   private final Path kubeconfig;
@@ -125,12 +125,12 @@ public final class OperatorProcess implements AutoCloseable {
   /// Creates an AOT cache that speeds up later starts of this build's operator, by briefly running
   /// a second instance. Takes a few seconds, or no time if the cache exists.
   public void trainStarts() throws IOException {
-    Map<String, String> beside = new TreeMap<>(environment);
+    Map<String, String> trainingEnvironment = new TreeMap<>(environment);
     for (String port : List.of("PROBE_PORT", "METRICS_PORT", "WEBHOOK_PORT")) {
-      beside.put(port, freeAddress());
+      trainingEnvironment.put(port, freeAddress());
     }
-    beside.put("KUBECONFIG", kubeconfig.toString()); // the admin kubeconfig, even if this replica uses another
-    new OperatorProgram(folder, beside).makeCache();
+    trainingEnvironment.put("KUBECONFIG", kubeconfig.toString()); // the admin kubeconfig, even if this replica uses another
+    new OperatorProgram(folder, trainingEnvironment).createAotCache();
   }
 
   /// Sends SIGTERM without waiting.
@@ -165,7 +165,7 @@ public final class OperatorProcess implements AutoCloseable {
   public synchronized void close() {
     process.destroy();
     try {
-      if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         kill();
       }
     } catch (InterruptedException e) {
@@ -176,8 +176,8 @@ public final class OperatorProcess implements AutoCloseable {
 
   private Process launch() throws IOException {
     Files.createDirectories(log.getParent());
-    Process started = LinkedProcesses.start(program.builder(command.get(), log));
-    Optional<KnownProcess> known = KnownProcess.running(started.pid());
+    Process started = ChildProcesses.start(program.builder(command.get(), log));
+    Optional<ProcessIdentity> known = ProcessIdentity.running(started.pid());
     if (known.isPresent()) {
       known.get().write(pidFile);
     }

@@ -3,8 +3,8 @@ package io.nodewright.sandbox;
 import io.nodewright.sandbox.binaries.ProgramCache;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.Checkout;
-import io.nodewright.sandbox.process.LinkedProcesses;
-import io.nodewright.sandbox.process.StartCache;
+import io.nodewright.sandbox.process.ChildProcesses;
+import io.nodewright.sandbox.process.AotCache;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -39,7 +39,7 @@ final class OperatorProgram {
   /// The command that starts the operator on `classPath`, with an AOT cache if there is one.
   static List<String> command(List<Path> classPath) throws IOException {
     List<String> command = new ArrayList<>(jvm());
-    for (Path cache : StartCache.kept(CACHES, jvm(), classPath)) {
+    for (Path cache : AotCache.find(CACHES, jvm(), classPath)) {
       command.add("-XX:AOTCache=" + cache);
     }
     command.addAll(List.of("-cp", joined(classPath), MAIN));
@@ -47,8 +47,8 @@ final class OperatorProgram {
   }
 
   /// Creates the AOT cache, unless it exists.
-  void makeCache() throws IOException {
-    StartCache.of(CACHES, jvm(), currentBuild(), this::train);
+  void createAotCache() throws IOException {
+    AotCache.of(CACHES, jvm(), currentBuild(), this::train);
   }
 
   /// The AOT training run: starts the operator, then stops it cleanly so that it releases its
@@ -59,7 +59,7 @@ final class OperatorProgram {
     words.addAll(List.of("-cp", joined(currentBuild()), MAIN));
     Path log = folder.resolve("logs/operator-training.log");
     Files.createDirectories(log.getParent());
-    Process process = LinkedProcesses.start(builder(words, log));
+    Process process = ChildProcesses.start(builder(words, log));
     try {
       Await.until(
           "the operator is ready for its training",
@@ -70,16 +70,16 @@ final class OperatorProgram {
       return;
     }
     process.destroy();
-    StartCache.awaitEnd(process);
+    AotCache.awaitEnd(process);
   }
 
   /// Whether the readiness probe succeeds.
   boolean ready() {
     URI probe = URI.create("http://" + environment.get("PROBE_PORT") + "/readyz");
     try {
-      HttpURLConnection asked = (HttpURLConnection) probe.toURL().openConnection();
-      asked.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
-      return asked.getResponseCode() == HttpURLConnection.HTTP_OK;
+      HttpURLConnection connection = (HttpURLConnection) probe.toURL().openConnection();
+      connection.setReadTimeout((int) PROBE_TIMEOUT.toMillis());
+      return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
     } catch (IOException e) {
       return false; // not listening yet
     }

@@ -1,6 +1,6 @@
 package io.nodewright.sandbox;
 
-import io.nodewright.sandbox.process.KnownProcess;
+import io.nodewright.sandbox.process.ProcessIdentity;
 import io.nodewright.sandbox.process.ShutdownSignal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ final class RunCommand implements Callable<Integer> {
   /// The agent image for an operator that the user starts.
   private static final String AGENT_IMAGE = "nodewright.local/agent:0.21.0";
 
-  @Mixin private SandboxSize size = new SandboxSize();
+  @Mixin private SandboxCliOptions size = new SandboxCliOptions();
 
   private final SandboxFolder folder;
 
@@ -28,10 +28,10 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     SandboxOptions options = size.in(folder.path());
-    folder.endAll();
+    folder.stopAll();
     Files.createDirectories(folder.path());
     Files.setPosixFilePermissions(folder.path(), PosixFilePermissions.fromString("rwx------"));
-    KnownProcess.running(ProcessHandle.current().pid()).orElseThrow().write(folder.pidFile());
+    ProcessIdentity.running(ProcessHandle.current().pid()).orElseThrow().write(folder.pidFile());
     try (ShutdownSignal shutdown = new ShutdownSignal()) {
       try (Sandbox sandbox = Sandbox.start(options)) {
         run(sandbox, shutdown);

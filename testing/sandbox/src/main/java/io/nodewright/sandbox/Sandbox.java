@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.controlplane.ControlPlaneSettings;
-import io.nodewright.sandbox.controlplane.Reach;
+import io.nodewright.sandbox.controlplane.ClusterNetwork;
 import io.nodewright.sandbox.hollow.HollowRuntime;
 import io.nodewright.sandbox.image.ImageStore;
 import io.nodewright.sandbox.kubelet.ContainerRuntime;
@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 
 /// A running local Kubernetes cluster. Closing it stops every process that it started.
 public final class Sandbox implements AutoCloseable {
-  private static final Duration ACCOUNT_WITHIN = Duration.ofMinutes(2);
+  private static final Duration SERVICE_ACCOUNT_TIMEOUT = Duration.ofMinutes(2);
 
   private final SandboxOptions options;
   private final ControlPlane plane;
@@ -52,7 +52,7 @@ public final class Sandbox implements AutoCloseable {
     this.options = options;
     this.plane = plane;
     this.client = clientOf(plane).build();
-    this.kubeletClient = clientOf(plane).withKubernetesSerialization(new KubeletJson()).build();
+    this.kubeletClient = clientOf(plane).withKubernetesSerialization(new KubeletSerialization()).build();
     this.kubelet = new Kubelet(kubeletClient, options.backOff());
     this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
     KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());
@@ -76,7 +76,7 @@ public final class Sandbox implements AutoCloseable {
                 options.nodeGrace(),
                 options.audit(),
                 options.workloads(),
-                Reach.HERE));
+                ClusterNetwork.HERE));
     Sandbox sandbox = new Sandbox(options, plane);
     try {
       sandbox.bringUp();
@@ -158,12 +158,12 @@ public final class Sandbox implements AutoCloseable {
         .namespaces()
         .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
         .serverSideApply();
-    awaitAccount(name);
+    awaitServiceAccount(name);
   }
 
   /// Installs the NodeWright CRDs that are on the class path, and waits until they are established.
   public void installCrds() throws IOException {
-    Kinds.install(client);
+    CrdInstaller.install(client);
   }
 
   @Override
@@ -182,25 +182,25 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private void bringUp() throws IOException {
-    awaitAccount("default");
+    awaitServiceAccount("default");
     local.boot();
     List<NodeIdentity> hollow =
         IntStream.range(0, options.hollowNodes()).mapToObj(this::hollowNode).toList();
     heartbeats.add(hollow);
-    ContainerRuntime pretending =
+    ContainerRuntime hollowRuntime =
         new WorkloadRuntime(
             new HollowRuntime(options.hollowRule(), options.hollowReporting()),
             workloads,
             CompletableFuture::new);
     hollow.forEach(
-        node -> kubelet.add(new NodeRuntime(node.name(), node.address(), pretending, faults)));
+        node -> kubelet.add(new NodeRuntime(node.name(), node.address(), hollowRuntime, faults)));
   }
 
   /// The API server rejects pods in a namespace until its default ServiceAccount exists.
-  private void awaitAccount(String namespace) {
+  private void awaitServiceAccount(String namespace) {
     Await.until(
         "namespace %s has its default ServiceAccount".formatted(namespace),
-        ACCOUNT_WITHIN,
+        SERVICE_ACCOUNT_TIMEOUT,
         () -> client.serviceAccounts().inNamespace(namespace).withName("default").get() != null);
   }
 

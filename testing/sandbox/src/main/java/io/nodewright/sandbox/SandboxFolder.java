@@ -1,7 +1,7 @@
 package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.process.FolderRemoval;
-import io.nodewright.sandbox.process.KnownProcess;
+import io.nodewright.sandbox.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,9 +15,9 @@ import java.util.Optional;
 /// The data directory that the `sandbox` commands act on, including the PID files of its processes.
 record SandboxFolder(Path path) {
   /// Longer than a sandbox needs to stop all its components.
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration LEFTOVER_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration LEFTOVER_STOP_TIMEOUT = Duration.ofSeconds(2);
 
   /// `$NODEWRIGHT_SANDBOX_DIR`, else `nodewright/sandbox` below `$XDG_STATE_HOME` or
   /// `~/.local/state`.
@@ -62,20 +62,20 @@ record SandboxFolder(Path path) {
   }
 
   /// The sandbox's main process, if it is running.
-  Optional<KnownProcess> running() throws IOException {
-    return KnownProcess.read(pidFile()).filter(KnownProcess::alive);
+  Optional<ProcessIdentity> running() throws IOException {
+    return ProcessIdentity.read(pidFile()).filter(ProcessIdentity::alive);
   }
 
   /// Stops the running sandbox, and any processes left over from an earlier one.
-  void endAll() throws IOException {
-    Optional<KnownProcess> running = running();
+  void stopAll() throws IOException {
+    Optional<ProcessIdentity> running = running();
     if (running.isPresent()) {
-      running.get().end(PATIENCE);
+      running.get().end(STOP_TIMEOUT);
     }
     for (Path file : pidFiles()) {
-      KnownProcess.read(file)
-          .filter(KnownProcess::alive)
-          .ifPresent(left -> left.end(LEFTOVER_PATIENCE));
+      ProcessIdentity.read(file)
+          .filter(ProcessIdentity::alive)
+          .ifPresent(left -> left.end(LEFTOVER_STOP_TIMEOUT));
       Files.deleteIfExists(file);
     }
     Files.deleteIfExists(ready());

@@ -1,7 +1,7 @@
 package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.image.ImageInbox;
-import io.nodewright.sandbox.process.KnownProcess;
+import io.nodewright.sandbox.process.ProcessIdentity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
@@ -53,7 +53,7 @@ public final class SandboxMain {
 
   @Command(name = "down", description = "Stop the sandbox and delete its data. Logs are kept.")
   int down() throws IOException {
-    folder.endAll();
+    folder.stopAll();
     folder.remove();
     return 0;
   }
@@ -81,7 +81,7 @@ public final class SandboxMain {
 
   @Command(name = "status", description = "List the sandbox's processes and their PIDs.")
   int status() throws IOException {
-    Optional<KnownProcess> running = folder.running();
+    Optional<ProcessIdentity> running = folder.running();
     if (running.isEmpty()) {
       return missing();
     }
@@ -116,8 +116,8 @@ public final class SandboxMain {
 
   private void print(String name, Path pidFile) throws IOException {
     String pid =
-        KnownProcess.read(pidFile)
-            .filter(KnownProcess::alive)
+        ProcessIdentity.read(pidFile)
+            .filter(ProcessIdentity::alive)
             .map(process -> Long.toString(process.pid()))
             .orElse("stopped");
     out().printf("%-28s %8s%n", name, pid);

@@ -28,7 +28,7 @@ final class UpCommand implements Callable<Integer> {
   private static final int LOG_BYTES = 3000;
 
   @Spec private CommandSpec spec;
-  @Mixin private SandboxSize size = new SandboxSize();
+  @Mixin private SandboxCliOptions size = new SandboxCliOptions();
 
   private final SandboxFolder folder;
 
@@ -50,7 +50,7 @@ final class UpCommand implements Callable<Integer> {
         ChartRelease.provideHelm();
       }
       err.printf("Starting Kubernetes %s in %s%n", options.kubernetes(), folder.path());
-      folder.endAll();
+      folder.stopAll();
       if (!ready(start())) {
         throw new IOException(
             "startup failed; last lines of %s:%n%s"

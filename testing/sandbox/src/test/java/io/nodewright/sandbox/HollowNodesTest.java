@@ -49,7 +49,7 @@ class HollowNodesTest {
   }
 
   @Test
-  void eachOfTwoHundredRunsItsJobAndOneFailsByTheRule() {
+  void twoHundredNodesRunTheirJobsAndTheConfiguredOneFails() {
     Jobs jobs = new Jobs(sandbox.client());
     IntStream.range(0, NODES)
         .parallel()

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(TestCluster.Shared.class)
 class InterruptsOnHostsTest {
   private static final String AGENT = "nodewright.local/agent:0.21.0";
-  private static final Duration BOUND = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final TestCluster cluster;
   private final Sandbox sandbox;
@@ -61,7 +61,7 @@ class InterruptsOnHostsTest {
     String before = bootId("node-0");
     int reboots = reboots("node-0");
     List<String> readiness = new CopyOnWriteArrayList<>();
-    try (Watch _ = sandbox.client().nodes().withName("node-0").watch(new Readiness(readiness))) {
+    try (Watch _ = sandbox.client().nodes().withName("node-0").watch(new ReadinessRecorder(readiness))) {
       String job = create("proof", "node-0", Interrupt.Type.REBOOT);
 
       assertEquals("Complete", jobs.awaitEnd(job), cluster::logs);
@@ -74,15 +74,15 @@ class InterruptsOnHostsTest {
           "Unknown",
           interrupt(pod).getLastState().getTerminated().getReason(),
           "the reason for a container that died with its node");
-      Await.until("the node is ready again", BOUND, () -> ready("node-0"));
-      Await.until("its readiness is seen", BOUND, () -> "True".equals(last(readiness)));
+      Await.until("the node is ready again", TIMEOUT, () -> ready("node-0"));
+      Await.until("its readiness is seen", TIMEOUT, () -> "True".equals(last(readiness)));
       assertTrue(readiness.contains("False"), () -> "Ready was " + readiness);
     }
   }
 
   @Test
   @DisplayName("a reboot that has no effect fails and is retried")
-  void aRebootWithoutEffectIsAskedForAgain() throws IOException {
+  void aRebootWithoutEffectIsRetried() throws IOException {
     String before = bootId("node-1");
     int reboots = reboots("node-1");
     sandbox.node("node-1").ignoreReboots();
@@ -212,7 +212,7 @@ class InterruptsOnHostsTest {
   }
 
   /// Records each value of a node's `Ready` condition.
-  private record Readiness(List<String> seen) implements Watcher<Node> {
+  private record ReadinessRecorder(List<String> seen) implements Watcher<Node> {
     @Override
     public void eventReceived(Action action, Node node) {
       seen.add(readiness(node));

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 final class Jobs {
   static final String IMAGE = "example/tool:1.0.0";
   private static final String NAMESPACE = "default";
-  private static final Duration BOUND = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final KubernetesClient client;
 
@@ -111,14 +111,14 @@ final class Jobs {
 
   /// Waits until the Job finishes, and returns `Complete` or `Failed`.
   String awaitEnd(String name) {
-    Await.until("Job " + name + " ends", BOUND, () -> end(name).isPresent());
+    Await.until("Job " + name + " ends", TIMEOUT, () -> end(name).isPresent());
     return end(name).orElseThrow();
   }
 
   /// Waits for a pod of the Job that matches `wanted`, and returns it.
   Pod awaitPod(String name, String what, Predicate<Pod> wanted) {
     Await.until(
-        "a pod of Job " + name + " " + what, BOUND, () -> pods(name).stream().anyMatch(wanted));
+        "a pod of Job " + name + " " + what, TIMEOUT, () -> pods(name).stream().anyMatch(wanted));
     return pods(name).stream().filter(wanted).findFirst().orElseThrow();
   }
 

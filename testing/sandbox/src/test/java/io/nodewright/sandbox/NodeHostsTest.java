@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("sandbox")
 @ExtendWith(TestCluster.Shared.class)
 class NodeHostsTest {
-  private static final Duration BOUND = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final TestCluster cluster;
   private final Sandbox sandbox;
@@ -50,7 +50,7 @@ class NodeHostsTest {
     var first = lease.require().getSpec().getRenewTime();
     Await.until(
         "the lease is renewed",
-        BOUND,
+        TIMEOUT,
         () -> lease.require().getSpec().getRenewTime().isAfter(first));
   }
 
@@ -127,7 +127,7 @@ class NodeHostsTest {
   }
 
   @Test
-  void kernelSettingsAreTheNodesOwn() throws IOException {
+  void sysctlChangesStayOnTheNode() throws IOException {
     Path setting = Path.of("/proc/sys/vm/swappiness");
     String ours = Files.readString(setting);
     String script =
@@ -142,7 +142,7 @@ class NodeHostsTest {
   }
 
   @Test
-  void whatAStepLeavesRunningEndsWithIt() {
+  void backgroundProcessesAreKilledWithTheirStep() {
     jobs.create(
         aJob(
             "leftover",
@@ -173,11 +173,11 @@ class NodeHostsTest {
   }
 
   @Test
-  void stepsRunOnWhileTheApiServerIsAway() throws IOException {
+  void stepsKeepRunningDuringAnApiServerOutage() throws IOException {
     jobs.create(
         aJob("outage", aPod("node-0", "echo 1 >/root/etc/outage; sleep 3; exit 0").build()));
     Path began = sandbox.node("node-0").file("/etc/outage");
-    Await.until("the step runs", BOUND, () -> Files.exists(began));
+    Await.until("the step runs", TIMEOUT, () -> Files.exists(began));
     sandbox.stopApiServer();
     sandbox.startApiServer();
     assertEquals("Complete", jobs.awaitEnd("outage"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkloadsTest {
-  private static final Duration BOUND = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
@@ -54,7 +54,7 @@ class WorkloadsTest {
         spec: {maxUnavailable: 1, selector: {matchLabels: {app: guarded}}}
         """);
     awaitReady("guarded", 4);
-    Await.until("the budget allows one", BOUND, () -> allowed() == 1);
+    Await.until("the budget allows one", TIMEOUT, () -> allowed() == 1);
     List<Pod> pods = pods("guarded");
 
     evict(pods.getFirst());
@@ -66,11 +66,11 @@ class WorkloadsTest {
         List.of("DisruptionBudget"),
         refusal.getStatus().getDetails().getCauses().stream().map(StatusCause::getReason).toList());
     awaitReady("guarded", 4);
-    Await.until("the budget allows one again", BOUND, () -> allowed() == 1);
+    Await.until("the budget allows one again", TIMEOUT, () -> allowed() == 1);
   }
 
   @Test
-  void aWorkloadEndsByItselfOrIsKilledWhenItsGraceIsOver() {
+  void aWorkloadExitsOrIsKilledAfterItsGracePeriod() {
     sandbox.apply(Deployments.yaml("polite", 1, "0", "0.2", 30));
     sandbox.apply(Deployments.yaml("stubborn", 1, "0", "600", 2));
     awaitReady("polite", 1);
@@ -124,7 +124,7 @@ class WorkloadsTest {
   }
 
   @Test
-  void aWorkloadGoesWithItsNodeAndIsStartedAgainInPlace() {
+  void aWorkloadRestartsInPlaceAfterANodeReset() {
     sandbox.apply(
         """
         apiVersion: v1
@@ -147,7 +147,7 @@ class WorkloadsTest {
 
     Await.until(
         "the pod is restarted",
-        BOUND,
+        TIMEOUT,
         () ->
             pods("static")
                     .getFirst()
@@ -194,12 +194,12 @@ class WorkloadsTest {
   private void awaitReady(String app, int count) {
     Await.until(
         count + " pods of " + app + " are ready",
-        BOUND,
+        TIMEOUT,
         () -> pods(app).stream().filter(Readiness::isPodReady).count() == count);
   }
 
   private WorkloadEnd awaitEnd(Pod pod) {
-    Await.until("the end of " + pod.getMetadata().getName(), BOUND, () -> !ends(pod).isEmpty());
+    Await.until("the end of " + pod.getMetadata().getName(), TIMEOUT, () -> !ends(pod).isEmpty());
     return ends(pod).getFirst();
   }
 

@@ -23,22 +23,22 @@ public final class SharedControlPlane implements ParameterResolver {
     return context
         .getRoot()
         .getStore(Namespace.GLOBAL)
-        .computeIfAbsent(Running.class, _ -> start(), Running.class)
+        .computeIfAbsent(RunningSandbox.class, _ -> start(), RunningSandbox.class)
         .sandbox();
   }
 
-  private static Running start() {
+  private static RunningSandbox start() {
     TestFolder folder = new TestFolder();
     try {
       Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
       sandbox.installCrds();
-      return new Running(sandbox, folder);
+      return new RunningSandbox(sandbox, folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private record Running(Sandbox sandbox, TestFolder folder) implements AutoCloseable {
+  private record RunningSandbox(Sandbox sandbox, TestFolder folder) implements AutoCloseable {
     @Override
     public void close() {
       sandbox.close();

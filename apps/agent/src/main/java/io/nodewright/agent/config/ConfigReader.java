@@ -2,10 +2,10 @@ package io.nodewright.agent.config;
 
 import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonDocument;
-import io.nodewright.agent.json.JsonFault;
+import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.JsonReader;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.FailurePhase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,84 +29,84 @@ public final class ConfigReader {
   /// @throws AgentFailure listing every error of the first check that fails
   public static Result read(byte[] text, StepFiles files) throws AgentFailure {
     return switch (examine(text, files)) {
-      case Examined.Fit(var config, var warnings, var doubledKeys, _) -> {
+      case ConfigValidation.Valid(var config, var warnings, var doubledKeys, _) -> {
         List<Finding> all = new ArrayList<>();
-        doubledKeys.forEach(pointer -> all.add(doubled(Finding.Level.WARN, pointer)));
+        doubledKeys.forEach(pointer -> all.add(duplicateKey(Finding.Level.WARN, pointer)));
         all.addAll(warnings);
         yield new Result(config, all);
       }
-      case Examined.Refused(String lead, var findings, _, _, _) ->
-          throw Phase.CONFIG.failure(lead + Findings.errorLine(findings));
+      case ConfigValidation.Invalid(String lead, var findings, _, _, _) ->
+          throw FailurePhase.CONFIG.failure(lead + Findings.errorLine(findings));
     };
   }
 
   /// Like [#read], but returns all findings instead of throwing.
-  public static Examined examine(byte[] text, StepFiles files) {
+  public static ConfigValidation examine(byte[] text, StepFiles files) {
     Findings findings = new Findings();
     JsonDocument document;
     try {
       document = JsonReader.read(text);
-    } catch (JsonFault e) {
+    } catch (InvalidJsonException e) {
       findings.error(FindingCode.INVALID_JSON, "", e.reason());
-      return unknown("", findings, List.of());
+      return unreadable("", findings, List.of());
     }
     if (!(document.value() instanceof Json.Obj object)) {
       findings.error(FindingCode.WRONG_TYPE, "", "object expected", "object");
-      return unknown(doesNotFit("v1"), findings, document.doubledKeys());
+      return unreadable(schemaErrorPrefix("v1"), findings, document.doubledKeys());
     }
     return examine(object, files, document.doubledKeys());
   }
 
   /// The finding for a duplicate JSON key.
-  public static Finding doubled(Finding.Level level, String pointer) {
+  public static Finding duplicateKey(Finding.Level level, String pointer) {
     return new Finding(
         level, FindingCode.DUPLICATE_KEY, pointer, "duplicate key; the last value is used");
   }
 
-  private static Examined examine(Json.Obj document, StepFiles files, List<String> doubledKeys) {
+  private static ConfigValidation examine(Json.Obj document, StepFiles files, List<String> doubledKeys) {
     Findings findings = new Findings();
     Json.Obj current = document;
     for (SchemaVersion version : versions(document, findings)) {
       Findings fit = new Findings();
       version.check().accept(current, fit);
       if (!fit.errors().isEmpty()) {
-        return unfit(version, current, files, new Told(fit, doubledKeys));
+        return schemaViolation(version, current, files, new SchemaProblems(fit, doubledKeys));
       }
       current = version.toNext().apply(current);
     }
     if (!findings.errors().isEmpty()) {
-      return unknown("", findings, doubledKeys);
+      return unreadable("", findings, doubledKeys);
     }
-    NamedFiles named = NamedFiles.of(current);
+    ReferencedFiles named = ReferencedFiles.of(current);
     PackageConfig config = SchemaV1.read(current, findings);
     ConfigRules.check(config, files, findings);
     return findings.errors().isEmpty()
-        ? new Examined.Fit(config, findings.all(), doubledKeys, named)
-        : new Examined.Refused("", findings.all(), doubledKeys, named, List.of());
+        ? new ConfigValidation.Valid(config, findings.all(), doubledKeys, named)
+        : new ConfigValidation.Invalid("", findings.all(), doubledKeys, named, List.of());
   }
 
-  private record Told(Findings findings, List<String> doubledKeys) {}
+  private record SchemaProblems(Findings findings, List<String> doubledKeys) {}
 
   /// The result for a document that is too malformed for further checks.
-  private static Examined unknown(String lead, Findings findings, List<String> doubledKeys) {
-    return new Examined.Refused(lead, findings.all(), doubledKeys, NamedFiles.NONE, List.of());
+  private static ConfigValidation unreadable(String lead, Findings findings, List<String> doubledKeys) {
+    return new ConfigValidation.Invalid(lead, findings.all(), doubledKeys, ReferencedFiles.NONE, List.of());
   }
 
   /// The result for a document that violates its schema. [ConfigRules] run only if every step could
   /// be read; otherwise they would report a misspelled step or mode as missing. The referenced step
   /// files are checked either way.
-  private static Examined unfit(
-      SchemaVersion version, Json.Obj document, StepFiles files, Told told) {
-    NamedFiles named = version.newest() ? NamedFiles.of(document) : NamedFiles.NONE;
+  private static ConfigValidation schemaViolation(
+      SchemaVersion version, Json.Obj document, StepFiles files, SchemaProblems problems) {
+    ReferencedFiles named = version.newest() ? ReferencedFiles.of(document) : ReferencedFiles.NONE;
     Findings later = new Findings();
     if (named.everyStep()) {
       ConfigRules.check(SchemaV1.read(document, new Findings()), files, later);
     } else {
       ConfigRules.stepFiles(
-          named.steps().stream().map(NamedFiles.Named::name).toList(), files, later);
+          named.steps().stream().map(ReferencedFiles.FileReference::name).toList(), files, later);
     }
-    return new Examined.Refused(
-        doesNotFit(version.name()), told.findings().all(), told.doubledKeys(), named, later.all());
+    return new ConfigValidation.Invalid(
+        schemaErrorPrefix(version.name()), problems.findings().all(), problems.doubledKeys(), named, later.all());
   }
 
   /// The document's schema version and all later ones. If the version is missing or unknown, adds
@@ -131,7 +131,7 @@ public final class ConfigReader {
     return known.orElse(List.of());
   }
 
-  private static String doesNotFit(String version) {
+  private static String schemaErrorPrefix(String version) {
     return "config.json does not fit schema " + version + ": ";
   }
 }

@@ -1,7 +1,7 @@
 package io.nodewright.agent.config;
 
 import io.nodewright.agent.json.JsonPointer;
-import io.nodewright.agent.report.Causes;
+import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,18 +17,18 @@ final class ConfigRules {
   private ConfigRules() {}
 
   static void check(PackageConfig config, StepFiles files, Findings findings) {
-    someWork(config, findings);
+    requireSteps(config, findings);
     config.modes().forEach((mode, steps) -> upgradeSteps(mode, steps, findings));
     for (Mode mode : WORK) {
-      hasItsCheck(config, mode, findings);
+      requireCheckMode(config, mode, findings);
     }
     for (Mode mode : WORK) {
-      stepsHaveTheirChecks(config, mode, findings);
+      warnAboutUncheckedSteps(config, mode, findings);
     }
     stepFiles(config.allSteps().stream().map(Step::path).toList(), files, findings);
   }
 
-  private static void someWork(PackageConfig config, Findings findings) {
+  private static void requireSteps(PackageConfig config, Findings findings) {
     if (config.modes().isEmpty()) {
       findings.error(FindingCode.NO_STEPS, "", "modes: no mode has a step");
     } else if (WORK.stream().allMatch(mode -> config.steps(mode).isEmpty())) {
@@ -42,7 +42,7 @@ final class ConfigRules {
 
   private static void upgradeSteps(Mode mode, List<Step> steps, Findings findings) {
     for (int i = 0; i < steps.size(); i++) {
-      String at = JsonPointer.item(JsonPointer.field("/modes", mode.word()), i);
+      String at = JsonPointer.item(JsonPointer.field("/modes", mode.id()), i);
       Step step = steps.get(i);
       if (step.upgradeStep() && !mode.upgrades()) {
         findings.error(
@@ -56,18 +56,18 @@ final class ConfigRules {
     }
   }
 
-  private static void hasItsCheck(PackageConfig config, Mode mode, Findings findings) {
+  private static void requireCheckMode(PackageConfig config, Mode mode, Findings findings) {
     Optional<Mode> check = mode.check();
     if (check.isPresent() && !config.steps(mode).isEmpty() && config.steps(check.get()).isEmpty()) {
       findings.error(
           FindingCode.MISSING_CHECK_MODE,
           "",
-          "mode \"%s\" has steps but \"%s\" has none".formatted(mode.word(), check.get().word()),
-          mode.word());
+          "mode \"%s\" has steps but \"%s\" has none".formatted(mode.id(), check.get().id()),
+          mode.id());
     }
   }
 
-  private static void stepsHaveTheirChecks(PackageConfig config, Mode mode, Findings findings) {
+  private static void warnAboutUncheckedSteps(PackageConfig config, Mode mode, Findings findings) {
     Optional<Mode> check = mode.check();
     if (check.isEmpty() || config.steps(check.get()).isEmpty()) {
       return;
@@ -79,7 +79,7 @@ final class ConfigRules {
             FindingCode.MISSING_CHECK,
             "",
             "step \"%s\" has no check \"%s\" in \"%s\""
-                .formatted(step.path(), wanted, check.get().word()),
+                .formatted(step.path(), wanted, check.get().id()),
             wanted);
       }
     }
@@ -103,7 +103,7 @@ final class ConfigRules {
     SortedSet<String> missing = new TreeSet<>();
     SortedSet<String> unreadable = new TreeSet<>();
     for (String path : paths) {
-      if (!LocalPath.isLocal(path)) {
+      if (!RelativePaths.isLocal(path)) {
         outside.add(path);
         continue;
       }
@@ -112,7 +112,7 @@ final class ConfigRules {
           missing.add(path);
         }
       } catch (IOException e) {
-        unreadable.add("step \"" + path + "\" cannot be resolved: " + Causes.of(e));
+        unreadable.add("step \"" + path + "\" cannot be resolved: " + IoErrorMessages.of(e));
       }
     }
     for (String path : outside) {

@@ -41,7 +41,7 @@ record FieldReader(Json.Obj object, String pointer, Findings findings) {
     return value == null ? "" : text(value, JsonPointer.field(pointer, name));
   }
 
-  boolean truth(String name) {
+  boolean bool(String name) {
     Json value = object.fields().get(name);
     if (value instanceof Json.Bool(boolean truth)) {
       return truth;

@@ -18,21 +18,21 @@ public enum Mode {
   POST_INTERRUPT("post-interrupt"),
   POST_INTERRUPT_CHECK("post-interrupt-check");
 
-  private final String word;
+  private final String id;
 
-  Mode(String word) {
-    this.word = word;
+  Mode(String id) {
+    this.id = id;
   }
 
   /// The mode's name on the command line and in config.json.
-  public String word() {
-    return word;
+  public String id() {
+    return id;
   }
 
   /// Looks up a mode by its case-sensitive name.
   public static Optional<Mode> of(String word) {
     for (Mode mode : values()) {
-      if (mode.word.equals(word)) {
+      if (mode.id.equals(word)) {
         return Optional.of(mode);
       }
     }
@@ -40,16 +40,16 @@ public enum Mode {
   }
 
   /// All mode names, comma-separated, for messages.
-  public static String words() {
+  public static String allIds() {
     List<String> words = new ArrayList<>();
     for (Mode mode : values()) {
-      words.add(mode.word);
+      words.add(mode.id);
     }
     return String.join(", ", words);
   }
 
   /// Whether this is a check mode, in which every step runs and none writes a completion marker.
-  public boolean checks() {
+  public boolean isCheck() {
     return switch (this) {
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK, POST_INTERRUPT_CHECK -> true;
       case UNINSTALL, UPGRADE, APPLY, CONFIG, INTERRUPT, POST_INTERRUPT -> false;

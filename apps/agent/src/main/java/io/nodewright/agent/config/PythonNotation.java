@@ -28,7 +28,7 @@ public final class PythonNotation {
     return list.append(']').toString();
   }
 
-  public static String truth(boolean value) {
+  public static String bool(boolean value) {
     return value ? "True" : "False";
   }
 

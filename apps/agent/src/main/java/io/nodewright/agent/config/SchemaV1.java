@@ -111,16 +111,16 @@ final class SchemaV1 {
     SortedMap<String, String> env =
         given.containsKey("env") ? fields.textMap("env") : new TreeMap<>();
     if (given.containsKey("requires_interrupt")) {
-      fields.truth("requires_interrupt"); // type-checked, otherwise ignored
+      fields.bool("requires_interrupt"); // type-checked, otherwise ignored
     }
     return new Step(
         stepName(fields),
         fields.text("path"),
         fields.texts("arguments"),
         returnCodes(fields),
-        fields.truth("on_host"),
-        fields.truth("idempotence"),
-        fields.truth("upgrade_step"),
+        fields.bool("on_host"),
+        fields.bool("idempotence"),
+        fields.bool("upgrade_step"),
         env);
   }
 

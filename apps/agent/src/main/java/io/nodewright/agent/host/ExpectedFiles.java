@@ -1,9 +1,9 @@
 package io.nodewright.agent.host;
 
-import io.nodewright.agent.config.LocalPath;
+import io.nodewright.agent.config.RelativePaths;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.FailurePhase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -23,7 +23,7 @@ public final class ExpectedFiles {
     List<String> problems = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (String name : names) {
-      if (!LocalPath.isLocal(name)) {
+      if (!RelativePaths.isLocal(name)) {
         problems.add("expected config file \"" + name + "\" leads out of configmaps");
         continue;
       }
@@ -35,14 +35,14 @@ public final class ExpectedFiles {
           problems.add("expected config file \"" + name + "\" is not a regular file");
         }
       } catch (IOException e) {
-        problems.add("expected config file \"" + name + "\" cannot be read: " + Causes.of(e));
+        problems.add("expected config file \"" + name + "\" cannot be read: " + IoErrorMessages.of(e));
       }
     }
     if (!missing.isEmpty()) {
       problems.add("expected config files missing: " + String.join(", ", missing));
     }
     if (!problems.isEmpty()) {
-      throw Phase.CONFIG.failure(String.join("; ", problems));
+      throw FailurePhase.CONFIG.failure(String.join("; ", problems));
     }
   }
 }

@@ -17,7 +17,7 @@ final class HostFiles {
 
   /// Gives `target` the content and permission bits of `source`, atomically where possible. An
   /// existing file keeps its owner and extended attributes, including its ACL and SELinux label.
-  static void replace(Path source, Path target, DraftFiles drafts) throws IOException {
+  static void replace(Path source, Path target, TempFiles tempFiles) throws IOException {
     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(source);
     boolean exists = Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS);
     if (exists
@@ -25,20 +25,20 @@ final class HostFiles {
         && Files.mismatch(source, target) < 0) {
       return;
     }
-    Path draft = drafts.beside(target);
+    Path temp = tempFiles.beside(target);
     try {
       if (exists) {
         // Files.copy is the only JDK call that preserves extended attributes outside "user.*".
-        Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));
-        overwrite(source, draft);
+        Files.copy(target, temp, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.setPosixFilePermissions(temp, PosixFilePermissions.fromString("rw-------"));
+        overwrite(source, temp);
       } else {
-        Files.copy(source, draft);
+        Files.copy(source, temp);
       }
-      Files.setPosixFilePermissions(draft, permissions);
-      DraftFiles.sync(draft);
+      Files.setPosixFilePermissions(temp, permissions);
+      TempFiles.sync(temp);
       try {
-        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temp, target, StandardCopyOption.ATOMIC_MOVE);
       } catch (IOException e) {
         if (!exists) {
           throw e;
@@ -48,7 +48,7 @@ final class HostFiles {
         overwrite(source, target);
       }
     } finally {
-      Files.deleteIfExists(draft);
+      Files.deleteIfExists(temp);
     }
   }
 

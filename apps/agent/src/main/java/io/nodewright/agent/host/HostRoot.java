@@ -103,7 +103,7 @@ public final class HostRoot {
       throw new IOException("\"" + hostPath(directory) + "\" is not a directory");
     }
     newDirectory(directory);
-    DraftFiles.sync(parent(directory));
+    TempFiles.sync(parent(directory));
   }
 
   /// Creates one directory with mode 0755 regardless of the umask. Tolerates another agent creating

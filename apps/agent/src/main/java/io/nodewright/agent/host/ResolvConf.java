@@ -1,8 +1,8 @@
 package io.nodewright.agent.host;
 
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.FailurePhase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,7 +18,7 @@ public final class ResolvConf {
   /// root.
   ///
   /// @param source the container's `/etc/resolv.conf`
-  public static void copy(Path source, HostRoot root, DraftFiles drafts) throws AgentFailure {
+  public static void copy(Path source, HostRoot root, TempFiles tempFiles) throws AgentFailure {
     try {
       Path target = root.resolve("/etc/resolv.conf");
       if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
@@ -26,10 +26,10 @@ public final class ResolvConf {
       }
       String parent = root.hostPath(target) + "/..";
       root.createDirectories(parent);
-      drafts.sweep(target.resolveSibling("."));
-      HostFiles.replace(source, target, drafts);
+      tempFiles.sweep(target.resolveSibling("."));
+      HostFiles.replace(source, target, tempFiles);
     } catch (IOException e) {
-      throw Phase.RESOLV_CONF.failure("cannot be copied: " + Causes.of(e));
+      throw FailurePhase.RESOLV_CONF.failure("cannot be copied: " + IoErrorMessages.of(e));
     }
   }
 }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The directory that holds the agent's state for one NodeWright. On a host it is a [GuardedTree];
+/// The directory that holds the agent's state for one NodeWright. On a host it is a [SymlinkSafeTree];
 /// the simulator keeps one in memory. Paths are relative and separated by `/`. Each change is
 /// atomic, and durable once the method returns.
 public interface StateTree {
@@ -13,7 +13,7 @@ public interface StateTree {
   /// The file's content; empty if it does not exist.
   Optional<byte[]> read(String path) throws IOException;
 
-  boolean holds(String path) throws IOException;
+  boolean exists(String path) throws IOException;
 
   /// When an existing file was last written.
   Instant modified(String path) throws IOException;
@@ -37,5 +37,5 @@ public interface StateTree {
   List<String> directoryNames(String directory) throws IOException;
 
   /// The host path of a file, for messages.
-  String shown(String path);
+  String displayPath(String path);
 }

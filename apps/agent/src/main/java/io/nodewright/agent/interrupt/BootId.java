@@ -2,8 +2,8 @@ package io.nodewright.agent.interrupt;
 
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Detail;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.LogField;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ final class BootId {
     try {
       id = new String(Files.readAllBytes(root.resolve(FILE)), StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
-      throw failure("host boot id cannot be read: " + Causes.of(e));
+      throw failure("host boot id cannot be read: " + IoErrorMessages.of(e));
     }
     if (id.isEmpty()) {
       throw failure("host boot id is empty");
@@ -33,6 +33,6 @@ final class BootId {
   }
 
   private static AgentFailure failure(String text) {
-    return AgentFailure.ofInterrupt("node_restart", text, List.of(Detail.of("file", FILE)));
+    return AgentFailure.ofInterrupt("node_restart", text, List.of(LogField.of("file", FILE)));
   }
 }

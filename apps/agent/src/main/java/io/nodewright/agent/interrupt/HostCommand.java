@@ -1,6 +1,6 @@
 package io.nodewright.agent.interrupt;
 
-import io.nodewright.agent.report.Detail;
+import io.nodewright.agent.report.LogField;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param program a name to look up on the host's `PATH`
 /// @param about extra log fields for a failure, such as the systemd unit
-public record HostCommand(String program, List<String> arguments, List<Detail> about) {
+public record HostCommand(String program, List<String> arguments, List<LogField> about) {
 
   public HostCommand {
     arguments = List.copyOf(arguments);
@@ -21,7 +21,7 @@ public record HostCommand(String program, List<String> arguments, List<Detail> a
 
   /// Restarts a systemd unit. A failure names the unit, so that the operator can report it.
   static HostCommand restartOf(String unit) {
-    return new HostCommand("systemctl", List.of("restart", unit), List.of(Detail.of("unit", unit)));
+    return new HostCommand("systemctl", List.of("restart", unit), List.of(LogField.of("unit", unit)));
   }
 
   /// The command line, for messages.

@@ -1,7 +1,7 @@
 package io.nodewright.agent.interrupt;
 
 import io.nodewright.agent.json.Json;
-import io.nodewright.agent.json.JsonFault;
+import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.JsonReader;
 import io.nodewright.agent.report.AgentFailure;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public sealed interface InterruptRequest {
   private static Json decode(String data) throws AgentFailure {
     try {
       return JsonReader.read(Base64.getDecoder().decode(data)).value();
-    } catch (IllegalArgumentException | JsonFault e) {
+    } catch (IllegalArgumentException | InvalidJsonException e) {
       throw malformed();
     }
   }

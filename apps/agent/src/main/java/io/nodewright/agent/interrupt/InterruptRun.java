@@ -5,9 +5,9 @@ import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Messages;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
 import java.io.IOException;
@@ -20,21 +20,21 @@ public record InterruptRun(
     InterruptMarkers markers,
     StepContext context,
     StepLogs logs,
-    Messages messages,
+    AgentLog messages,
     StopSignal stop) {
 
   static final String DONE_BEFORE = "interrupt already done for this resource id";
 
   public void run() throws AgentFailure {
     markers.sweep();
-    CommandRun commands = new CommandRun(request.type(), context, messages);
+    HostCommandRunner commands = new HostCommandRunner(request.type(), context, messages);
     switch (request) {
       case InterruptRequest.NodeRestart _ ->
           new Reboot(markers, commands, logs, messages, stop).run();
-      case InterruptRequest.ServiceRestart _ -> inOrder(request.commands(), commands);
+      case InterruptRequest.ServiceRestart _ -> runRemaining(request.commands(), commands);
       case InterruptRequest.RestartAllServices _ -> {
         String searchPath = context.stepEnvironment().getOrDefault("PATH", "");
-        inOrder(List.of(SysctlReload.on(context.root(), searchPath)), commands);
+        runRemaining(List.of(SysctlReload.on(context.root(), searchPath)), commands);
       }
       case InterruptRequest.NoOp _ -> {
         if (markers.complete()) {
@@ -48,7 +48,7 @@ public record InterruptRun(
     }
   }
 
-  private void inOrder(List<HostCommand> wanted, CommandRun commands) throws AgentFailure {
+  private void runRemaining(List<HostCommand> wanted, HostCommandRunner commands) throws AgentFailure {
     List<Integer> remaining = markers.remaining(wanted.size());
     if (remaining.isEmpty()) {
       messages.info(DONE_BEFORE);
@@ -67,7 +67,7 @@ public record InterruptRun(
     close(log, request.type());
   }
 
-  private void runOne(int n, HostCommand command, CommandRun commands, StepLog log)
+  private void runOne(int n, HostCommand command, HostCommandRunner commands, StepLog log)
       throws AgentFailure {
     refuseAfterStopSignal(stop, command);
     StepOutcome outcome = commands.run(command, log);
@@ -81,8 +81,8 @@ public record InterruptRun(
     try {
       log.close();
     } catch (IOException e) {
-      throw Phase.LOG.failure(
-          "old logs of interrupt \"%s\" cannot be removed: %s".formatted(type, Causes.of(e)));
+      throw FailurePhase.LOG.failure(
+          "old logs of interrupt \"%s\" cannot be removed: %s".formatted(type, IoErrorMessages.of(e)));
     }
   }
 
@@ -92,7 +92,7 @@ public record InterruptRun(
     try {
       log.close();
     } catch (IOException e) {
-      messages.warn("log: old logs cannot be removed: " + Causes.of(e));
+      messages.warn("log: old logs cannot be removed: " + IoErrorMessages.of(e));
     }
   }
 

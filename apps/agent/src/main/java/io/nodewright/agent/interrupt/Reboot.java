@@ -6,8 +6,8 @@ import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Detail;
-import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.report.LogField;
+import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.step.StepOutcome;
 import java.time.Duration;
 
@@ -17,9 +17,9 @@ import java.time.Duration;
 /// repeated.
 record Reboot(
     InterruptMarkers markers,
-    CommandRun commands,
+    HostCommandRunner commands,
     StepLogs logs,
-    Messages messages,
+    AgentLog messages,
     StopSignal stop) {
 
   /// How long to wait for the host's shutdown to signal the agent.
@@ -32,14 +32,14 @@ record Reboot(
       case DONE -> messages.info(InterruptRun.DONE_BEFORE);
       case REBOOTED -> {
         markers.completePending();
-        messages.info("the host has rebooted", Detail.of("boot_id", bootId()));
+        messages.info("the host has rebooted", LogField.of("boot_id", bootId()));
       }
-      case REQUEST_AGAIN -> askAgain();
+      case REQUEST_AGAIN -> requestAgain();
       case REPLACE_AND_REQUEST -> {
         messages.warn("unreadable reboot marker replaced");
-        recordAndAsk(bootId());
+        recordAndRequest(bootId());
       }
-      case REQUEST -> recordAndAsk(bootId());
+      case REQUEST -> recordAndRequest(bootId());
     }
   }
 
@@ -47,12 +47,12 @@ record Reboot(
     return BootId.of(commands.context().root());
   }
 
-  private void askAgain() throws AgentFailure {
+  private void requestAgain() throws AgentFailure {
     InterruptRun.refuseAfterStopSignal(stop, COMMAND);
-    ask(logs.openForInterrupt(commands.type()));
+    request(logs.openForInterrupt(commands.type()));
   }
 
-  private void recordAndAsk(String bootId) throws AgentFailure {
+  private void recordAndRequest(String bootId) throws AgentFailure {
     InterruptRun.refuseAfterStopSignal(stop, COMMAND);
     markers.setPending(bootId);
     StepLog log;
@@ -62,17 +62,17 @@ record Reboot(
       markers.removePending(); // no reboot was requested
       throw e;
     }
-    ask(log);
+    request(log);
   }
 
-  private void ask(StepLog log) throws AgentFailure {
+  private void request(StepLog log) throws AgentFailure {
     StepOutcome outcome = commands.run(COMMAND, log);
     InterruptRun.close(log, commands.type());
     switch (outcome) {
       case StepOutcome.Killed(int signal) when signal == SignalName.SIGTERM ->
           messages.info(
               "host shutdown has started and terminated the command",
-              Detail.of("command", "reboot"));
+              LogField.of("command", "reboot"));
       case StepOutcome.Exited(int code) when code == 0 -> awaitShutdown();
       case StepOutcome.Exited _,
           StepOutcome.Killed _,

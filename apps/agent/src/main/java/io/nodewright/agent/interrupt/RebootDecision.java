@@ -1,7 +1,7 @@
 package io.nodewright.agent.interrupt;
 
 import io.nodewright.agent.record.InterruptMarkers;
-import io.nodewright.agent.record.InterruptMarkers.Pending;
+import io.nodewright.agent.record.InterruptMarkers.PendingReboot;
 import io.nodewright.agent.report.AgentFailure;
 
 /// The next action of a reboot interrupt. Shared with the simulator.
@@ -20,19 +20,19 @@ public enum RebootDecision {
 
   /// Supplies the host's current boot ID.
   @FunctionalInterface
-  public interface CurrentBoot {
+  public interface BootIdSupplier {
     String id() throws AgentFailure;
   }
 
   /// Decides from the markers of the interrupt's resource ID.
-  public static RebootDecision of(InterruptMarkers markers, CurrentBoot boot) throws AgentFailure {
+  public static RebootDecision of(InterruptMarkers markers, BootIdSupplier boot) throws AgentFailure {
     if (markers.complete(0)) {
       return DONE;
     }
     return switch (markers.pending()) {
-      case Pending.Since(String before) -> before.equals(boot.id()) ? REQUEST_AGAIN : REBOOTED;
-      case Pending.Unreadable _ -> REPLACE_AND_REQUEST;
-      case Pending.None _ -> REQUEST;
+      case PendingReboot.Requested(String before) -> before.equals(boot.id()) ? REQUEST_AGAIN : REBOOTED;
+      case PendingReboot.Unreadable _ -> REPLACE_AND_REQUEST;
+      case PendingReboot.None _ -> REQUEST;
     };
   }
 }

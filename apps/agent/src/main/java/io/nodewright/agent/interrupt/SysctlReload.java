@@ -14,7 +14,7 @@ final class SysctlReload {
   private SysctlReload() {}
 
   static HostCommand on(HostRoot root, String searchPath) {
-    Predicate<String> installed = name -> CommandFile.find(root, name, searchPath).isPresent();
+    Predicate<String> installed = name -> HostExecutable.find(root, name, searchPath).isPresent();
     if (installed.test("service")
         && (exists(root, "/etc/init.d/procps") || hasUnit(root, "procps"))) {
       return DEBIAN;

@@ -33,13 +33,13 @@ public final class JsonReader {
   /// Parses a complete document.
   ///
   /// @throws JsonFault if it is not valid JSON, is too large or is nested too deeply
-  public static JsonDocument read(byte[] bytes) throws JsonFault {
+  public static JsonDocument read(byte[] bytes) throws InvalidJsonException {
     if (bytes.length > MAX_BYTES) {
-      throw new JsonFault("too large");
+      throw new InvalidJsonException("too large");
     }
     String text = decode(bytes);
     if (text.startsWith("\uFEFF")) {
-      throw JsonFault.notJson(1, 1, "begins with a byte order mark");
+      throw InvalidJsonException.notJson(1, 1, "begins with a byte order mark");
     }
     try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
       return new JsonReader(parser).document();
@@ -47,11 +47,11 @@ public final class JsonReader {
       TokenStreamLocation at = e.getLocation();
       int line = at == null ? 1 : Math.max(1, at.getLineNr());
       int column = at == null ? 1 : Math.max(1, at.getColumnNr());
-      throw JsonFault.notJson(line, column, String.valueOf(e.getOriginalMessage()));
+      throw InvalidJsonException.notJson(line, column, String.valueOf(e.getOriginalMessage()));
     }
   }
 
-  private JsonDocument document() throws JsonFault {
+  private JsonDocument document() throws InvalidJsonException {
     JsonToken first = parser.nextToken();
     if (first == null) {
       throw faultHere("the input is empty");
@@ -64,7 +64,7 @@ public final class JsonReader {
   }
 
   // Has a `default` case because JsonToken is Jackson's enum, not ours.
-  private Json value(JsonToken token, String pointer, int depth) throws JsonFault {
+  private Json value(JsonToken token, String pointer, int depth) throws InvalidJsonException {
     return switch (token) {
       case START_OBJECT -> object(pointer, deeper(depth));
       case START_ARRAY -> array(pointer, deeper(depth));
@@ -77,7 +77,7 @@ public final class JsonReader {
     };
   }
 
-  private Json object(String pointer, int depth) throws JsonFault {
+  private Json object(String pointer, int depth) throws InvalidJsonException {
     Map<String, Json> fields = new LinkedHashMap<>();
     for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       String at = JsonPointer.field(pointer, name);
@@ -88,7 +88,7 @@ public final class JsonReader {
     return new Json.Obj(fields);
   }
 
-  private Json array(String pointer, int depth) throws JsonFault {
+  private Json array(String pointer, int depth) throws InvalidJsonException {
     List<Json> items = new ArrayList<>();
     for (JsonToken token = parser.nextToken();
         token != JsonToken.END_ARRAY;
@@ -98,19 +98,19 @@ public final class JsonReader {
     return new Json.Arr(items);
   }
 
-  private static int deeper(int depth) throws JsonFault {
+  private static int deeper(int depth) throws InvalidJsonException {
     if (depth == MAX_DEPTH) {
-      throw new JsonFault("nested too deeply");
+      throw new InvalidJsonException("nested too deeply");
     }
     return depth + 1;
   }
 
-  private JsonFault faultHere(String reason) {
+  private InvalidJsonException faultHere(String reason) {
     TokenStreamLocation at = parser.currentLocation();
-    return JsonFault.notJson(at.getLineNr(), at.getColumnNr(), reason);
+    return InvalidJsonException.notJson(at.getLineNr(), at.getColumnNr(), reason);
   }
 
-  private static String decode(byte[] bytes) throws JsonFault {
+  private static String decode(byte[] bytes) throws InvalidJsonException {
     CharBuffer text = CharBuffer.allocate(bytes.length);
     CoderResult result =
         StandardCharsets.UTF_8
@@ -122,7 +122,7 @@ public final class JsonReader {
       String before = text.toString();
       int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
       int column = before.length() - before.lastIndexOf('\n');
-      throw JsonFault.notJson(line, column, "not UTF-8");
+      throw InvalidJsonException.notJson(line, column, "not UTF-8");
     }
     return text.toString();
   }

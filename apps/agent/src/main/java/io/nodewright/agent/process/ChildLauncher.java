@@ -35,8 +35,8 @@ public final class ChildLauncher {
   private final MemorySegment pid;
 
   // Written by the launcher thread and read after joining it.
-  private @Nullable String refusedCall;
-  private int refusedFor;
+  private @Nullable String failedCall;
+  private int failedErrno;
   private @Nullable Throwable broken;
 
   private ChildLauncher(Arena arena, Command command) {
@@ -55,33 +55,33 @@ public final class ChildLauncher {
     this.pid = arena.allocate(Integer.BYTES, Integer.BYTES);
   }
 
-  /// Starts the command. If it starts, the caller must wait for it with [Child#follow].
-  public static Start start(Command command) throws InterruptedException {
+  /// Starts the command. If it starts, the caller must wait for it with [RunningProcess#follow].
+  public static LaunchResult start(Command command) throws InterruptedException {
     try (Arena arena = Arena.ofShared()) {
       return new ChildLauncher(arena, command).start();
     }
   }
 
-  private Start start() throws InterruptedException {
-    Descriptors descriptors = Descriptors.open(libc, arena);
+  private LaunchResult start() throws InterruptedException {
+    ChildDescriptors descriptors = ChildDescriptors.open(libc, arena);
     try {
       describe(descriptors);
       Thread.ofPlatform().name("step-start").start(this::startOnOwnThread).join();
     } finally {
       descriptors.closeChildSide(libc);
     }
-    if (broken == null && refusedCall == null) {
-      return new Start.Running(
-          new Child(LibC.view(pid).getInt(0), descriptors.stdout(), descriptors.stderr()));
+    if (broken == null && failedCall == null) {
+      return new LaunchResult.Running(
+          new RunningProcess(LibC.view(pid).getInt(0), descriptors.stdout(), descriptors.stderr()));
     }
     descriptors.closeOwnSide(libc);
-    if (refusedCall != null) {
-      return new Start.Refused(refusedCall, refusedFor);
+    if (failedCall != null) {
+      return new LaunchResult.Failed(failedCall, failedErrno);
     }
     throw new IllegalStateException("the starting thread broke off", broken);
   }
 
-  private void describe(Descriptors descriptors) {
+  private void describe(ChildDescriptors descriptors) {
     libc.initFileActions(actions);
     libc.addDup2(actions, descriptors.stdin(), 0);
     libc.addDup2(actions, descriptors.childStdout(), 1);
@@ -107,28 +107,28 @@ public final class ChildLauncher {
   /// Makes each call once in the container's root first, so that the JVM loads and links what the
   /// call needs while its own files are still reachable.
   private void inChangedRoot() {
-    if (refuses("unshare", libc.unshare(LibC.CLONE_FS))) {
+    if (recordIfFailed("unshare", libc.unshare(LibC.CLONE_FS))) {
       return;
     }
     libc.spawn(pid, nothing, actions, attributes, arguments, environment); // warm-up; fails
     if (!command.root().equals("/")) {
-      if (refuses("chroot", libc.chroot(container))
-          || refuses("chdir", libc.chdir(container))
-          || refuses("chroot", libc.chroot(root))) {
+      if (recordIfFailed("chroot", libc.chroot(container))
+          || recordIfFailed("chdir", libc.chdir(container))
+          || recordIfFailed("chroot", libc.chroot(root))) {
         return;
       }
     }
     libc.umask(UMASK);
-    if (refuses("chdir", libc.chdir(workingDirectory))) {
+    if (recordIfFailed("chdir", libc.chdir(workingDirectory))) {
       return;
     }
-    refuses(SPAWN, -libc.spawn(pid, program, actions, attributes, arguments, environment));
+    recordIfFailed(SPAWN, -libc.spawn(pid, program, actions, attributes, arguments, environment));
   }
 
-  private boolean refuses(String call, int result) {
+  private boolean recordIfFailed(String call, int result) {
     if (result < 0) {
-      refusedCall = call; // primitives and strings only: classes cannot be loaded here
-      refusedFor = -result;
+      failedCall = call; // primitives and strings only: classes cannot be loaded here
+      failedErrno = -result;
     }
     return result < 0;
   }

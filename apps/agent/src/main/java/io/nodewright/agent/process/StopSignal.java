@@ -20,9 +20,9 @@ public final class StopSignal {
   }
 
   /// Waits up to the timeout for a stop request, and returns whether there was one.
-  public boolean raisedWithin(Duration patience) {
+  public boolean raisedWithin(Duration timeout) {
     try {
-      return raised.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return raised.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       throw new IllegalStateException("nobody interrupts the agent's own thread", e);
     }

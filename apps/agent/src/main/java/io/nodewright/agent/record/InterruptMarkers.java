@@ -2,8 +2,8 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,16 +24,16 @@ public record InterruptMarkers(
   private static final String BOOT_ID = "boot-id:";
 
   /// The content of the `.pending` marker of a reboot.
-  public sealed interface Pending {
+  public sealed interface PendingReboot {
 
     /// No reboot is pending.
-    record None() implements Pending {}
+    record None() implements PendingReboot {}
 
     /// A reboot was requested, or was about to be, while the host had this boot ID.
-    record Since(String bootId) implements Pending {}
+    record Requested(String bootId) implements PendingReboot {}
 
     /// The marker exists but contains no boot ID.
-    record Unreadable() implements Pending {}
+    record Unreadable() implements PendingReboot {}
   }
 
   /// Removes the temporary files that killed runs left in the marker directory.
@@ -41,7 +41,7 @@ public record InterruptMarkers(
     try {
       state.sweep(directory());
     } catch (IOException e) {
-      throw Phase.MARKER.failure(Causes.of(e));
+      throw FailurePhase.MARKER.failure(IoErrorMessages.of(e));
     }
   }
 
@@ -81,19 +81,19 @@ public record InterruptMarkers(
   }
 
   /// Reads the `.pending` marker.
-  public Pending pending() throws AgentFailure {
+  public PendingReboot pending() throws AgentFailure {
     Optional<byte[]> bytes;
     try {
       bytes = state.read(pendingFile());
     } catch (IOException e) {
-      throw Phase.MARKER.failure(Causes.of(e));
+      throw FailurePhase.MARKER.failure(IoErrorMessages.of(e));
     }
     if (bytes.isEmpty()) {
-      return new Pending.None();
+      return new PendingReboot.None();
     }
     String text = new String(bytes.get(), StandardCharsets.UTF_8).strip();
     String id = text.startsWith(BOOT_ID) ? text.substring(BOOT_ID.length()).strip() : "";
-    return id.isEmpty() ? new Pending.Unreadable() : new Pending.Since(id);
+    return id.isEmpty() ? new PendingReboot.Unreadable() : new PendingReboot.Requested(id);
   }
 
   /// Durably records that a reboot is about to be requested.
@@ -103,7 +103,7 @@ public record InterruptMarkers(
     try {
       state.write(pendingFile(), (BOOT_ID + bootId + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw Phase.MARKER.failure("the reboot could not be recorded: " + Causes.of(e));
+      throw FailurePhase.MARKER.failure("the reboot could not be recorded: " + IoErrorMessages.of(e));
     }
   }
 
@@ -112,7 +112,7 @@ public record InterruptMarkers(
     try {
       state.delete(pendingFile());
     } catch (IOException e) {
-      throw Phase.MARKER.failure(Causes.of(e));
+      throw FailurePhase.MARKER.failure(IoErrorMessages.of(e));
     }
   }
 
@@ -121,15 +121,15 @@ public record InterruptMarkers(
     try {
       state.rename(pendingFile(), name(0) + ".complete");
     } catch (IOException e) {
-      throw Phase.MARKER.failure("the reboot could not be recorded: " + Causes.of(e));
+      throw FailurePhase.MARKER.failure("the reboot could not be recorded: " + IoErrorMessages.of(e));
     }
   }
 
   private boolean holds(String file) throws AgentFailure {
     try {
-      return state.holds(directory() + file);
+      return state.exists(directory() + file);
     } catch (IOException e) {
-      throw Phase.MARKER.failure(Causes.of(e));
+      throw FailurePhase.MARKER.failure(IoErrorMessages.of(e));
     }
   }
 
@@ -138,7 +138,7 @@ public record InterruptMarkers(
     try {
       state.write(directory() + name + ".complete", time.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw Phase.MARKER.failure(what + " is done but could not be recorded: " + Causes.of(e));
+      throw FailurePhase.MARKER.failure(what + " is done but could not be recorded: " + IoErrorMessages.of(e));
     }
   }
 

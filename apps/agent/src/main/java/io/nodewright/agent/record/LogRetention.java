@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.GuardedTree;
+import io.nodewright.agent.host.SymlinkSafeTree;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.List;
 /// Keeps the newest five logs of one step.
 ///
 /// @param base the prefix of the step's log file names
-public record LogRetention(GuardedTree logs, String directory, String base) {
+public record LogRetention(SymlinkSafeTree logs, String directory, String base) {
 
   private static final int KEPT = 5;
 

@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.DraftFiles;
+import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
@@ -53,7 +53,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
       throws IOException {
     List<String> files = new ArrayList<>();
     for (String file : state.fileNames(directory + prefix)) {
-      if (!DraftFiles.isDraft(file)) {
+      if (!TempFiles.isTempFile(file)) {
         files.add(prefix + file);
       }
     }

@@ -2,7 +2,7 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.config.PythonNotation;
 import io.nodewright.agent.config.Step;
-import io.nodewright.agent.json.JsonText;
+import io.nodewright.agent.json.JsonStrings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -40,15 +40,15 @@ public record MarkerNames(String legacy, String fingerprint, String fingerprintF
 
   private static String json(Step step) {
     List<String> arguments = new ArrayList<>();
-    step.arguments().forEach(argument -> arguments.add(JsonText.quote(argument)));
+    step.arguments().forEach(argument -> arguments.add(JsonStrings.quote(argument)));
     List<String> codes = new ArrayList<>();
     step.returnCodes().forEach(code -> codes.add(code.toString()));
     List<String> env = new ArrayList<>();
     step.env()
-        .forEach((name, value) -> env.add(JsonText.quote(name) + ":" + JsonText.quote(value)));
+        .forEach((name, value) -> env.add(JsonStrings.quote(name) + ":" + JsonStrings.quote(value)));
     return "{\"path\":%s,\"arguments\":[%s],\"returnCodes\":[%s],\"env\":{%s},\"onHost\":%s}"
         .formatted(
-            JsonText.quote(step.path()),
+            JsonStrings.quote(step.path()),
             String.join(",", arguments),
             String.join(",", codes),
             String.join(",", env),

@@ -2,7 +2,7 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.json.Json;
-import io.nodewright.agent.json.JsonFault;
+import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.JsonReader;
 import java.io.IOException;
 import java.time.Instant;
@@ -45,7 +45,7 @@ record PackageCopy(String directory, String key, String version, Instant copied)
               && config.fields().get("package_name") instanceof Json.Text(String name)
           ? Optional.of(name)
           : Optional.empty();
-    } catch (IOException | JsonFault e) {
+    } catch (IOException | InvalidJsonException e) {
       // The copy belongs to another package, whose Job may be rewriting it.
       return Optional.empty();
     }

@@ -4,8 +4,8 @@ import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.settings.ResourceId;
 import java.io.IOException;
 import java.time.Instant;
@@ -17,9 +17,9 @@ import java.util.Optional;
 /// Removes the completion markers of a package key that no longer describe the host: those of other
 /// versions, and those written before another version or an uninstall started.
 ///
-/// Markers are removed first and [LastStart] is written last, before any step runs. If a run is
+/// Markers are removed first and [LastOperation] is written last, before any step runs. If a run is
 /// killed in between, the next run reaches the same decision.
-public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id, History history) {
+public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id, VersionHistory history) {
 
   /// Removes stale markers before a run in that mode. An uninstall removes all of the key's
   /// markers.
@@ -27,20 +27,20 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
   /// @throws AgentFailure if a marker cannot be removed or the start cannot be recorded
   public void removeBefore(Mode mode) throws AgentFailure {
     try {
-      state.sweep(LastStart.DIRECTORY);
-      start(new LastStart.Work(id.version(), config.name(), config.version(), mode.uninstalls()));
+      state.sweep(LastOperation.DIRECTORY);
+      start(new LastOperation.Operation(id.version(), config.name(), config.version(), mode.uninstalls()));
     } catch (IOException e) {
-      throw Phase.MARKER.failure(Causes.of(e));
+      throw FailurePhase.MARKER.failure(IoErrorMessages.of(e));
     }
   }
 
-  private void start(LastStart.Work work) throws IOException {
-    LastStart last =
-        LastStart.read(state, id.packageKey()).orElse(new LastStart(work, Instant.EPOCH, false));
+  private void start(LastOperation.Operation work) throws IOException {
+    LastOperation last =
+        LastOperation.read(state, id.packageKey()).orElse(new LastOperation(work, Instant.EPOCH, false));
     List<MarkerFile> markers = new ArrayList<>(MarkerFile.all(state));
     // Delete oldest first: a newer marker may be the evidence that an older one is stale.
     markers.sort(Comparator.comparing(MarkerFile::written));
-    Traces traces = new Traces(state, config, id, history, markers);
+    PastRunEvidence traces = new PastRunEvidence(state, config, id, history, markers);
     Instant validFrom = validFrom(work, last, traces.otherWork(markers));
 
     List<MarkerFile> kept = new ArrayList<>();
@@ -56,15 +56,15 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
       }
     }
 
-    LastStart next = new LastStart(work, traces.otherWork(kept), ignoresUnowned);
-    if (!LastStart.read(state, id.packageKey()).equals(Optional.of(next))) {
+    LastOperation next = new LastOperation(work, traces.otherWork(kept), ignoresUnowned);
+    if (!LastOperation.read(state, id.packageKey()).equals(Optional.of(next))) {
       next.write(state, id.packageKey());
     }
   }
 
   /// The time before which this version's markers are stale. Each `otherWork` time is applied only
   /// once, so a clock that was set back cannot make every retry repeat its steps.
-  private static Instant validFrom(LastStart.Work work, LastStart last, Instant otherWork) {
+  private static Instant validFrom(LastOperation.Operation work, LastOperation last, Instant otherWork) {
     if (work.uninstall() || !last.work().equals(work)) {
       return Instant.MAX;
     }

@@ -18,7 +18,7 @@ public sealed interface StepLog {
   Optional<String> hostPath();
 
   /// Discards output. Used when log files are disabled.
-  record Off() implements StepLog {
+  record Disabled() implements StepLog {
 
     @Override
     public void write(byte[] bytes, int count) {
@@ -39,7 +39,7 @@ public sealed interface StepLog {
   /// Writes to a file on the host.
   ///
   /// @param path a host path
-  record Kept(String path, OutputStream file, LogRetention retention) implements StepLog {
+  record ToFile(String path, OutputStream file, LogRetention retention) implements StepLog {
 
     @Override
     public void write(byte[] bytes, int count) throws IOException {

@@ -1,9 +1,9 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.GuardedTree;
+import io.nodewright.agent.host.SymlinkSafeTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Causes;
-import io.nodewright.agent.report.Phase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -12,8 +12,8 @@ import java.time.InstantSource;
 /// Opens the logs of one package version, in `<SKYHOOK_LOG_DIR>/<name>/<version>`.
 ///
 /// @param directory relative to the log root, such as `tuning/1.1.6`
-/// @param on if false, no log file or directory is created
-public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSource clock) {
+/// @param enabled if false, no log file or directory is created
+public record StepLogs(SymlinkSafeTree logs, String directory, boolean enabled, InstantSource clock) {
 
   /// Creates a log for a step.
   ///
@@ -31,8 +31,8 @@ public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSo
   }
 
   private StepLog open(String path, String subject) throws AgentFailure {
-    if (!on) {
-      return new StepLog.Off();
+    if (!enabled) {
+      return new StepLog.Disabled();
     }
     int slash = path.lastIndexOf('/');
     String at = slash < 0 ? directory : directory + "/" + path.substring(0, slash);
@@ -40,7 +40,7 @@ public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSo
     try {
       return create(retention, UtcTime.forLogName(clock.instant()));
     } catch (IOException e) {
-      throw Phase.LOG.failure("cannot be created for " + subject + ": " + Causes.of(e));
+      throw FailurePhase.LOG.failure("cannot be created for " + subject + ": " + IoErrorMessages.of(e));
     }
   }
 
@@ -49,7 +49,7 @@ public record StepLogs(GuardedTree logs, String directory, boolean on, InstantSo
     while (true) {
       String file = retention.directory() + "/" + LogName.of(retention.base(), time, number).file();
       try {
-        return new StepLog.Kept(logs.shown(file), logs.create(file), retention);
+        return new StepLog.ToFile(logs.displayPath(file), logs.create(file), retention);
       } catch (FileAlreadyExistsException e) {
         number++; // another agent took the name
       }

@@ -8,9 +8,9 @@ public final class AgentFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final String text;
-  private final transient List<Detail> details;
+  private final transient List<LogField> details;
 
-  private AgentFailure(String text, List<Detail> details) {
+  private AgentFailure(String text, List<LogField> details) {
     super(text, null, false, false);
     this.text = text;
     this.details = List.copyOf(details);
@@ -22,13 +22,13 @@ public final class AgentFailure extends Exception {
   }
 
   /// A step failure. The message is prefixed with `step "<path>"`.
-  public static AgentFailure ofStep(String path, String text, List<Detail> details) {
+  public static AgentFailure ofStep(String path, String text, List<LogField> details) {
     String name = "step \"" + path + "\"";
     return new AgentFailure(text.startsWith(name) ? text : name + ": " + text, details);
   }
 
   /// An interrupt failure. The message is prefixed with `interrupt "<type>"`.
-  public static AgentFailure ofInterrupt(String type, String text, List<Detail> details) {
+  public static AgentFailure ofInterrupt(String type, String text, List<LogField> details) {
     return new AgentFailure("interrupt \"" + type + "\": " + text, details);
   }
 
@@ -38,7 +38,7 @@ public final class AgentFailure extends Exception {
   }
 
   /// Log fields such as the stage, step and exit code, in print order.
-  public List<Detail> details() {
+  public List<LogField> details() {
     return details;
   }
 }

@@ -45,9 +45,9 @@ public record AgentSettings(
         hostDirectory(environment, ROOT_DIR, "/etc/skyhook"),
         hostDirectory(environment, LOG_DIR, "/var/log/skyhook"),
         text(environment, DATA_DIR, "/skyhook-package"),
-        truth(environment, "SKYHOOK_AGENT_WRITE_LOGS", true, notBoolean),
-        truth(environment, "COPY_RESOLV", true, notBoolean),
-        truth(environment, ALWAYS_RUN, false, notBoolean),
+        bool(environment, "SKYHOOK_AGENT_WRITE_LOGS", true, notBoolean),
+        bool(environment, "COPY_RESOLV", true, notBoolean),
+        bool(environment, ALWAYS_RUN, false, notBoolean),
         rootMode(environment),
         notBoolean);
   }
@@ -87,7 +87,7 @@ public record AgentSettings(
     return false;
   }
 
-  private static boolean truth(
+  private static boolean bool(
       Map<String, String> environment, String name, boolean standard, List<String> notBoolean) {
     String value = environment.get(name);
     if (value == null) {

@@ -1,12 +1,12 @@
 package io.nodewright.agent.step;
 
-import io.nodewright.agent.process.Output;
+import io.nodewright.agent.process.OutputSink;
 import io.nodewright.agent.record.StepLog;
 import java.io.IOException;
 import java.io.OutputStream;
 
 /// Forwards a child's stdout and stderr unchanged to the agent's own, and copies both to a log.
-public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log) implements Output {
+public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log) implements OutputSink {
 
   @Override
   public void stdout(byte[] bytes, int count) throws IOException {

@@ -4,15 +4,15 @@ import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.host.ExpectedFiles;
-import io.nodewright.agent.host.Overlay;
+import io.nodewright.agent.host.RootDirOverlay;
 import io.nodewright.agent.process.StopSignal;
-import io.nodewright.agent.record.History;
-import io.nodewright.agent.record.RunFlags;
-import io.nodewright.agent.record.RunFlags.CheckResult;
+import io.nodewright.agent.record.VersionHistory;
+import io.nodewright.agent.record.FlagFiles;
+import io.nodewright.agent.record.FlagFiles.CheckResult;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Detail;
-import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.report.LogField;
+import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.AgentSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +26,10 @@ public record PackageRun(
     StepContext context,
     boolean alwaysRun,
     StepJournal journal,
-    RunFlags flags,
-    History history,
+    FlagFiles flags,
+    VersionHistory history,
     StepLogs logs,
-    Messages messages,
+    AgentLog messages,
     StopSignal stop) {
 
   /// Runs the steps. A check mode runs all of them; any other mode stops at the first failure.
@@ -41,15 +41,15 @@ public record PackageRun(
     sweep();
     journal.begin();
     if (!mode.uninstalls()) {
-      Overlay.lay(context.root(), context.copy(), context.drafts());
+      RootDirOverlay.install(context.root(), context.copy(), context.tempFiles());
     }
     flags.started();
     List<Step> steps = config.steps(mode);
     if (steps.isEmpty()) {
-      messages.warn("no steps for \"" + mode.word() + "\": nothing to do");
+      messages.warn("no steps for \"" + mode.id() + "\": nothing to do");
     }
-    SingleStep single = new SingleStep(mode, stepRun(), logs, messages);
-    if (mode.checks()) {
+    StepLifecycle single = new StepLifecycle(mode, stepRun(), logs, messages);
+    if (mode.isCheck()) {
       check(steps, single);
       journal.checksPassed();
     } else {
@@ -64,14 +64,14 @@ public record PackageRun(
   }
 
   private StepRun stepRun() throws AgentFailure {
-    Versions versions =
+    StepVersions versions =
         mode.upgrades()
-            ? new Versions.Upgrade(history.currentVersion(), config.version())
-            : new Versions.Untold();
+            ? new StepVersions.Upgrade(history.currentVersion(), config.version())
+            : new StepVersions.None();
     return new StepRun(context, versions, messages);
   }
 
-  private void work(List<Step> steps, SingleStep single) throws AgentFailure {
+  private void work(List<Step> steps, StepLifecycle single) throws AgentFailure {
     for (Step step : steps) {
       refuseAfterStopSignal(step);
       switch (journal.decide(step, alwaysRun)) {
@@ -87,15 +87,15 @@ public record PackageRun(
     }
   }
 
-  private void runAndMark(Step step, SingleStep single) throws AgentFailure {
+  private void runAndMark(Step step, StepLifecycle single) throws AgentFailure {
     try {
       single.run(step, () -> journal.succeeded(step));
-    } catch (StepFailed e) {
+    } catch (StepFailedException e) {
       throw e.failure();
     }
   }
 
-  private void check(List<Step> steps, SingleStep single) throws AgentFailure {
+  private void check(List<Step> steps, StepLifecycle single) throws AgentFailure {
     if (steps.isEmpty()) {
       return;
     }
@@ -105,9 +105,9 @@ public record PackageRun(
     for (Step step : steps) {
       refuseAfterStopSignal(step);
       try {
-        single.run(step, SingleStep.NOTHING_TO_RECORD);
+        single.run(step, StepLifecycle.NOTHING_TO_RECORD);
         results.add(new CheckResult(step.path(), false));
-      } catch (StepFailed e) {
+      } catch (StepFailedException e) {
         failures.add(e.failure());
         results.add(new CheckResult(step.path(), true));
       }
@@ -115,7 +115,7 @@ public record PackageRun(
     flags.checkResults(results);
     if (!failures.isEmpty()) {
       for (AgentFailure later : failures.subList(1, failures.size())) {
-        messages.warn(later.text(), later.details().toArray(new Detail[0]));
+        messages.warn(later.text(), later.details().toArray(new LogField[0]));
       }
       throw failures.getFirst();
     }

@@ -42,15 +42,15 @@ public sealed interface StepArguments {
 
   /// The arguments for the step header: `env:` references stay unresolved, and an upgrade step
   /// shows its two versions.
-  static List<String> shown(Step step, Versions versions) {
-    if (step.upgradeStep() && versions instanceof Versions.Upgrade(var previous, var current)) {
+  static List<String> shown(Step step, StepVersions versions) {
+    if (step.upgradeStep() && versions instanceof StepVersions.Upgrade(var previous, var current)) {
       return List.of(previous, current);
     }
     return step.arguments();
   }
 
   /// Resolves `env:NAME` from the agent's own environment, not the step's.
-  static StepArguments resolve(Step step, Versions versions, Map<String, String> environment) {
+  static StepArguments resolve(Step step, StepVersions versions, Map<String, String> environment) {
     if (step.upgradeStep()) {
       return new Resolved(shown(step, versions)); // no env: references
     }

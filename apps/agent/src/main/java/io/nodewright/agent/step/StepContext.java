@@ -1,6 +1,6 @@
 package io.nodewright.agent.step;
 
-import io.nodewright.agent.host.DraftFiles;
+import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.settings.RootMode;
 import java.io.OutputStream;
@@ -17,7 +17,7 @@ public record StepContext(
     HostRoot root,
     RootMode rootMode,
     String copy,
-    DraftFiles drafts,
+    TempFiles tempFiles,
     Map<String, String> ownEnvironment,
     Map<String, String> stepEnvironment,
     OutputStream stdout,
@@ -29,7 +29,7 @@ public record StepContext(
   }
 
   /// The root that a step runs in. Prefix mode never chroots, even for on-host steps.
-  public StepRoot place(boolean onHost) {
+  public StepRoot stepRoot(boolean onHost) {
     String path = root.path().toString();
     return onHost && rootMode == RootMode.CHROOT ? StepRoot.host(path) : StepRoot.container(path);
   }

@@ -2,7 +2,7 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.host.HostRoot;
-import io.nodewright.agent.report.Causes;
+import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -25,11 +25,11 @@ public record StepFile(String hostPath, Path file, Path copy) {
           PosixFilePermission.OTHERS_EXECUTE);
 
   /// The file cannot be run as a step.
-  public static final class Unfit extends Exception {
+  public static final class InvalidStepException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    Unfit(String message) {
+    InvalidStepException(String message) {
       super(message, null, false, false);
     }
 
@@ -40,7 +40,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
   }
 
   /// Resolves the step's file and makes it executable.
-  static StepFile prepare(HostRoot root, String copy, Step step) throws Unfit {
+  static StepFile prepare(HostRoot root, String copy, Step step) throws InvalidStepException {
     String hostPath = copy + "/skyhook_dir/" + step.path();
     String name = "\"" + step.path() + "\"";
     Path file;
@@ -49,41 +49,41 @@ public record StepFile(String hostPath, Path file, Path copy) {
       file = root.resolve(hostPath);
       copyDirectory = root.resolve(copy);
       if (!file.startsWith(copyDirectory)) {
-        throw new Unfit("step " + name + " leads outside the package directory");
+        throw new InvalidStepException("step " + name + " leads outside the package directory");
       }
     } catch (IOException e) {
-      throw new Unfit("step " + name + " cannot be resolved: " + Causes.of(e));
+      throw new InvalidStepException("step " + name + " cannot be resolved: " + IoErrorMessages.of(e));
     }
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new Unfit("step files not found: " + step.path()); // deleted since validation
+      throw new InvalidStepException("step files not found: " + step.path()); // deleted since validation
     }
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new Unfit("step " + name + " is not a regular file");
+      throw new InvalidStepException("step " + name + " is not a regular file");
     }
     makeExecutable(file, name);
     return new StepFile(hostPath, file, copyDirectory);
   }
 
   /// The executable's path as seen from the step's root.
-  String programSeen(StepRoot place, HostRoot root) {
-    return seen(hostPath, file, place, root);
+  String programPath(StepRoot place, HostRoot root) {
+    return pathInRoot(hostPath, file, place, root);
   }
 
   /// The package directory as seen from the step's root.
   ///
   /// @param hostPath the host path of that directory
-  String copySeen(String hostPath, StepRoot place, HostRoot root) {
-    return seen(hostPath, copy, place, root);
+  String packagePath(String hostPath, StepRoot place, HostRoot root) {
+    return pathInRoot(hostPath, copy, place, root);
   }
 
   /// Without chroot, an absolute symlink on the host would resolve to the container's files, so the
   /// resolved path is used instead.
-  private static String seen(String hostPath, Path leadsTo, StepRoot place, HostRoot root) {
+  private static String pathInRoot(String hostPath, Path leadsTo, StepRoot place, HostRoot root) {
     return place.prefix().isEmpty() ? hostPath : place.prefix() + root.hostPath(leadsTo);
   }
 
   /// Adds any missing execute bits. Doing so also clears the setuid, setgid and sticky bits.
-  private static void makeExecutable(Path file, String name) throws Unfit {
+  private static void makeExecutable(Path file, String name) throws InvalidStepException {
     try {
       Set<PosixFilePermission> now = Files.getPosixFilePermissions(file, LinkOption.NOFOLLOW_LINKS);
       if (!now.containsAll(EXECUTE)) {
@@ -92,7 +92,7 @@ public record StepFile(String hostPath, Path file, Path copy) {
         Files.setPosixFilePermissions(file, wanted);
       }
     } catch (IOException e) {
-      throw new Unfit("setting permissions on " + name + ": " + Causes.of(e));
+      throw new InvalidStepException("setting permissions on " + name + ": " + IoErrorMessages.of(e));
     }
   }
 }

@@ -10,15 +10,15 @@ final class StepHeader {
   private StepHeader() {}
 
   /// For example: `apply apply.sh ['plain', "it's"] [0, 2] Idempotence.Disabled False`.
-  static String of(Mode mode, Step step, Versions versions) {
+  static String of(Mode mode, Step step, StepVersions versions) {
     return String.join(
             " ",
-            mode.word(),
+            mode.id(),
             step.path(),
             PythonNotation.texts(StepArguments.shown(step, versions)),
             PythonNotation.numbers(step.returnCodes()),
             step.alwaysRuns() ? "Idempotence.Disabled" : "Idempotence.Auto",
-            PythonNotation.truth(step.onHost()))
+            PythonNotation.bool(step.onHost()))
         + "\n";
   }
 }

@@ -4,8 +4,8 @@ import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.host.StateTree;
-import io.nodewright.agent.record.History;
-import io.nodewright.agent.record.Markers;
+import io.nodewright.agent.record.VersionHistory;
+import io.nodewright.agent.record.StepMarkers;
 import io.nodewright.agent.record.StaleMarkers;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.settings.ResourceId;
@@ -17,8 +17,8 @@ public final class StepJournal {
 
   private final Mode mode;
   private final PackageConfig config;
-  private final History history;
-  private final Markers markers;
+  private final VersionHistory history;
+  private final StepMarkers markers;
   private final StaleMarkers stale;
 
   public StepJournal(
@@ -26,18 +26,18 @@ public final class StepJournal {
       PackageConfig config,
       ResourceId id,
       StateTree state,
-      History history,
+      VersionHistory history,
       InstantSource clock) {
     this.mode = mode;
     this.config = config;
     this.history = history;
-    this.markers = new Markers(state, config, id.packageKey(), clock);
+    this.markers = new StepMarkers(state, config, id.packageKey(), clock);
     this.stale = new StaleMarkers(state, config, id, history);
   }
 
   /// Call this before the run changes anything on the host.
   public void begin() throws AgentFailure {
-    if (!mode.checks()) {
+    if (!mode.isCheck()) {
       stale.removeBefore(mode);
     }
   }
@@ -64,7 +64,7 @@ public final class StepJournal {
     switch (mode) {
       case APPLY_CHECK, UPGRADE_CHECK -> history.record(config.version());
       case UNINSTALL_CHECK -> {
-        history.record(History.UNINSTALLED);
+        history.record(VersionHistory.UNINSTALLED);
         stale.removeBefore(mode);
       }
       case CONFIG_CHECK, POST_INTERRUPT_CHECK -> {}

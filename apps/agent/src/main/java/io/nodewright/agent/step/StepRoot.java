@@ -4,8 +4,8 @@ package io.nodewright.agent.step;
 ///
 /// @param changeTo the directory to chroot into; `/` for no chroot
 /// @param prefix prepended to host paths; may be empty
-/// @param place a phrase for messages, such as "on the host"
-public record StepRoot(String changeTo, String prefix, String place) {
+/// @param description a phrase for messages, such as "on the host"
+public record StepRoot(String changeTo, String prefix, String description) {
 
   /// Chrooted into the host.
   public static StepRoot host(String root) {

@@ -3,20 +3,20 @@ package io.nodewright.agent.step;
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.process.Command;
 import io.nodewright.agent.record.StepLog;
-import io.nodewright.agent.report.Detail;
-import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.report.LogField;
+import io.nodewright.agent.report.AgentLog;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Builds the command for a step and runs it.
-record StepRun(StepContext context, Versions versions, Messages messages) {
+record StepRun(StepContext context, StepVersions versions, AgentLog messages) {
 
   /// A step that is ready to start, or the reason why it cannot start.
   sealed interface Prepared {
 
     record Ready(StepFile file, StepRoot place, Command command) implements Prepared {}
 
-    record Unready(StepOutcome.NotStarted outcome) implements Prepared {}
+    record CannotStart(StepOutcome.NotStarted outcome) implements Prepared {}
   }
 
   /// Resolves the executable, arguments and environment without starting the step.
@@ -34,23 +34,23 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
   private Prepared prepare(Step step, StepArguments.Resolved arguments) {
     try {
       StepFile file = StepFile.prepare(context.root(), context.copy(), step);
-      StepRoot place = context.place(step.onHost());
-      String copy = file.copySeen(context.copy(), place, context.root());
+      StepRoot place = context.stepRoot(step.onHost());
+      String copy = file.packagePath(context.copy(), place, context.root());
       Command command =
           new Command(
               place.changeTo(),
               copy,
-              file.programSeen(place, context.root()),
+              file.programPath(place, context.root()),
               arguments.values(),
               environment(step, copy));
       return new Prepared.Ready(file, place, command);
-    } catch (StepFile.Unfit e) {
+    } catch (StepFile.InvalidStepException e) {
       return unready(e.cause());
     }
   }
 
   private static Prepared unready(String cause) {
-    return new Prepared.Unready(new StepOutcome.NotStarted(cause));
+    return new Prepared.CannotStart(new StepOutcome.NotStarted(cause));
   }
 
   StepOutcome run(Step step, Prepared.Ready ready, StepLog log) {
@@ -59,7 +59,7 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
             ready.command(),
             ready.file().file(),
             ready.place(),
-            Detail.of("step", step.path()),
+            LogField.of("step", step.path()),
             log);
   }
 
@@ -70,8 +70,8 @@ record StepRun(StepContext context, Versions versions, Messages messages) {
     environment.put("SKYHOOK_DIR", copy);
     environment.put("STEP_ROOT", copy + "/skyhook_dir");
     switch (versions) {
-      case Versions.Untold _ -> {}
-      case Versions.Upgrade(String previous, String current) -> {
+      case StepVersions.None _ -> {}
+      case StepVersions.Upgrade(String previous, String current) -> {
         environment.put("PREVIOUS_VERSION", previous);
         environment.put("CURRENT_VERSION", current);
       }

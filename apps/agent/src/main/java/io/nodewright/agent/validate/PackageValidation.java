@@ -1,15 +1,15 @@
 package io.nodewright.agent.validate;
 
 import io.nodewright.agent.config.ConfigReader;
-import io.nodewright.agent.config.Examined;
+import io.nodewright.agent.config.ConfigValidation;
 import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.FindingCode;
-import io.nodewright.agent.config.LocalPath;
-import io.nodewright.agent.config.NamedFiles.Named;
+import io.nodewright.agent.config.RelativePaths;
+import io.nodewright.agent.config.ReferencedFiles.FileReference;
 import io.nodewright.agent.config.StepFiles;
 import io.nodewright.agent.host.BoundedRead;
 import io.nodewright.agent.host.HostRoot;
-import io.nodewright.agent.report.Causes;
+import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -39,7 +39,7 @@ public final class PackageValidation {
   public static List<Finding> of(Path path) {
     Path config = Files.isDirectory(path) ? path.resolve("config.json") : path;
     PackageValidation validation = new PackageValidation(config.resolveSibling("."));
-    validation.look(config);
+    validation.validate(config);
     return List.copyOf(validation.findings);
   }
 
@@ -48,25 +48,25 @@ public final class PackageValidation {
     return CONFIG_MAP_KEY.matcher(name).matches() && !name.equals(".") && !name.startsWith("..");
   }
 
-  private void look(Path config) {
+  private void validate(Path config) {
     byte[] text;
     try {
       text = BoundedRead.of(config.toRealPath());
     } catch (IOException e) {
       error(
-          FindingCode.CONFIG_UNREADABLE, "", "\"" + config + "\" cannot be read: " + Causes.of(e));
+          FindingCode.CONFIG_UNREADABLE, "", "\"" + config + "\" cannot be read: " + IoErrorMessages.of(e));
       return;
     }
     StepFiles files =
         step ->
             Files.exists(
                 HostRoot.child(directory, "skyhook_dir/" + step), LinkOption.NOFOLLOW_LINKS);
-    Examined examined = ConfigReader.examine(text, files);
+    ConfigValidation examined = ConfigReader.examine(text, files);
     for (String pointer : examined.doubledKeys()) {
-      findings.add(ConfigReader.doubled(Finding.Level.ERROR, pointer));
+      findings.add(ConfigReader.duplicateKey(Finding.Level.ERROR, pointer));
     }
     findings.addAll(examined.findings());
-    if (examined instanceof Examined.Refused refused) {
+    if (examined instanceof ConfigValidation.Invalid refused) {
       findings.addAll(refused.later());
     }
     stepFiles(examined.named().steps(), files);
@@ -75,29 +75,29 @@ public final class PackageValidation {
 
   /// Checks each file once, at the first step that references it. Missing files have already been
   /// reported.
-  private void stepFiles(List<Named> steps, StepFiles files) {
+  private void stepFiles(List<FileReference> steps, StepFiles files) {
 
     Set<String> seen = new HashSet<>();
-    for (Named step : steps) {
-      if (seen.add(step.name()) && isThere(step.name(), files)) {
+    for (FileReference step : steps) {
+      if (seen.add(step.name()) && stepExists(step.name(), files)) {
         new StepFileCheck(directory, step.name(), step.pointer(), findings).check();
       }
     }
   }
 
-  private static boolean isThere(String step, StepFiles files) {
+  private static boolean stepExists(String step, StepFiles files) {
     try {
-      return LocalPath.isLocal(step) && files.exists(step);
+      return RelativePaths.isLocal(step) && files.exists(step);
     } catch (IOException e) {
       return false;
     }
   }
 
-  private void expectedFiles(List<Named> expected) {
-    for (Named each : expected) {
+  private void expectedFiles(List<FileReference> expected) {
+    for (FileReference each : expected) {
       String name = each.name();
       String at = each.pointer();
-      if (!LocalPath.isLocal(name)) {
+      if (!RelativePaths.isLocal(name)) {
         error(
             FindingCode.CONFIG_KEY,
             at,

@@ -4,7 +4,7 @@ import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.FindingCode;
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.report.ByteOrderMark;
-import io.nodewright.agent.report.Causes;
+import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ record StepFileCheck(Path directory, String path, String pointer, List<Finding> 
         checkFirstLine(file);
       }
     } catch (IOException e) {
-      error(FindingCode.STEP_UNREADABLE, "cannot be read: " + Causes.of(e));
+      error(FindingCode.STEP_UNREADABLE, "cannot be read: " + IoErrorMessages.of(e));
     }
   }
 

@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
     })
 public final class BuildCommand implements Callable<Integer> {
 
-  private final Desk desk;
+  private final AuthoringContext context;
 
   @Mixin private final ImageFlags image = new ImageFlags();
 
@@ -63,13 +63,13 @@ public final class BuildCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  public BuildCommand(Desk desk) {
-    this.desk = desk;
+  public BuildCommand(AuthoringContext context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    String folder = Desk.exactly(arguments, 1).getFirst();
+    String folder = AuthoringContext.requireArguments(arguments, 1).getFirst();
     if (!image.given()) {
       throw new UsageFailure(
           "--base is required: pass an image that has a shell (registry reference, OCI"
@@ -79,16 +79,16 @@ public final class BuildCommand implements Callable<Integer> {
       throw new UsageFailure("expected one of --layout and --archive");
     }
     try (WorkFolder work = WorkFolder.make("")) {
-      BaseLayers base = image.fetch(desk, work.path());
+      BaseLayers base = image.fetch(context, work.path());
       Path merged = base.merge(Path.of(folder), work.path());
-      refuseBroken(folder, merged);
+      requireValid(folder, merged);
       PackageFolder source =
           PackageFolder.read(merged).withFolder(PackageFolder.directoryOf(Path.of(folder)));
       String name = imageName(source);
-      source.contents().notes().forEach(desk.console()::note);
-      tell(name, built(new PackageImage(source, base, name), work.path()));
+      source.contents().notes().forEach(context.console()::note);
+      printResult(name, built(new PackageImage(source, base, name), work.path()));
     } catch (IOException e) {
-      throw Desk.failure(e);
+      throw AuthoringContext.failure(e);
     }
     return 0;
   }
@@ -97,7 +97,7 @@ public final class BuildCommand implements Callable<Integer> {
     ImageName named = ImageName.parse(tag.isEmpty() ? PackageImage.nameOf(source) : tag);
     String expected = PackageImage.tagOf(source);
     if (!named.tag().equals(expected)) {
-      desk.console()
+      context.console()
           .warning(
               "the tag is %s, but the operator pulls tag %s for version %s"
                   .formatted(named.tag(), expected, source.version()));
@@ -106,7 +106,7 @@ public final class BuildCommand implements Callable<Integer> {
   }
 
   /// Fails on validation errors, so that no image is built for a package that would fail on a node.
-  private static void refuseBroken(String folder, Path merged) throws IOException {
+  private static void requireValid(String folder, Path merged) throws IOException {
     List<Issue> errors =
         Lint.of(merged).stream().filter(issue -> issue.level() == Issue.Level.ERROR).toList();
     if (!errors.isEmpty()) {
@@ -117,7 +117,7 @@ public final class BuildCommand implements Callable<Integer> {
   }
 
   private ImageLayout built(PackageImage image, Path work) throws IOException {
-    if (desk.dryRun().getAsBoolean()) {
+    if (context.dryRun().getAsBoolean()) {
       return image.layout(work.resolve("dry-run"), work);
     }
     return layout.isEmpty()
@@ -125,19 +125,19 @@ public final class BuildCommand implements Callable<Integer> {
         : image.layout(Path.of(layout), work);
   }
 
-  private void tell(String name, ImageLayout built) throws IOException {
+  private void printResult(String name, ImageLayout built) throws IOException {
     String where = layout.isEmpty() ? archive : layout;
     String digest = built.manifest().digest();
-    if (desk.format().get().document()) {
+    if (context.format().get().machineReadable()) {
       ObjectNode json = Documents.object();
       json.put("image", name);
       json.put("digest", digest);
       json.put("written", where);
       json.put("architecture", built.architecture());
-      json.put("dryRun", desk.dryRun().getAsBoolean());
-      desk.document(json);
+      json.put("dryRun", context.dryRun().getAsBoolean());
+      context.printDocument(json);
     } else {
-      desk.console().result("%s %s".formatted(name, digest));
+      context.console().result("%s %s".formatted(name, digest));
     }
   }
 }

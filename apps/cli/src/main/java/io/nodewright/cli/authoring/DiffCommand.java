@@ -2,7 +2,7 @@ package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.Documents;
 import io.nodewright.packages.PackageFolder;
-import io.nodewright.packages.compare.Comparison;
+import io.nodewright.packages.compare.PackageComparison;
 import io.nodewright.packages.compare.Difference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,29 +27,29 @@ import tools.jackson.databind.node.ObjectNode;
     })
 public final class DiffCommand implements Callable<Integer> {
 
-  private final Desk desk;
+  private final AuthoringContext context;
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  public DiffCommand(Desk desk) {
-    this.desk = desk;
+  public DiffCommand(AuthoringContext context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    List<String> both = Desk.exactly(arguments, 2);
+    List<String> both = AuthoringContext.requireArguments(arguments, 2);
     List<Difference> differences;
     try {
       differences =
-          new Comparison(
+          new PackageComparison(
                   PackageFolder.read(Path.of(both.getFirst())),
                   PackageFolder.read(Path.of(both.getLast())))
               .differences();
     } catch (IOException e) {
-      throw Desk.failure(e);
+      throw AuthoringContext.failure(e);
     }
-    if (desk.format().get().document()) {
+    if (context.format().get().machineReadable()) {
       ArrayNode all = Documents.object().arrayNode();
       for (Difference each : differences) {
         ObjectNode one = all.addObject();
@@ -58,11 +58,11 @@ public final class DiffCommand implements Callable<Integer> {
         one.put("what", each.what());
         one.put("detail", each.detail());
       }
-      desk.document(all);
+      context.printDocument(all);
     } else if (differences.isEmpty()) {
-      desk.console().say("No difference.");
+      context.console().info("No difference.");
     } else {
-      differences.forEach(each -> desk.console().result(each.line()));
+      differences.forEach(each -> context.console().result(each.line()));
     }
     return 0;
   }

@@ -3,7 +3,7 @@ package io.nodewright.cli.authoring;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.registry.DockerConfig;
-import io.nodewright.oci.registry.Pull;
+import io.nodewright.oci.registry.ImagePuller;
 import io.nodewright.packages.image.BaseImage;
 import io.nodewright.packages.image.BaseLayers;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class ImageFlags {
       paramLabel = "<linux/arch>",
       description =
           "Platform of the nodes, such as linux/arm64 (default: this machine's architecture).")
-  private String platform = "linux/" + Architecture.here();
+  private String platform = "linux/" + Architecture.current();
 
   @Option(
       names = "--plain-http",
@@ -37,19 +37,19 @@ final class ImageFlags {
     return !base.isEmpty();
   }
 
-  BaseLayers fetch(Desk desk, Path work) throws IOException {
+  BaseLayers fetch(AuthoringContext context, Path work) throws IOException {
     if (!platform.matches("linux/([a-z0-9]+|arm64/v8)")) {
       throw new UsageFailure(
           "invalid --platform \"%s\": expected one platform, such as linux/amd64 or linux/arm64"
               .formatted(platform));
     }
-    DockerConfig config = DockerConfig.of(desk.environment());
-    return BaseImage.parse(base, image -> new Pull(image, plain, config.credentials(image.host())))
+    DockerConfig config = DockerConfig.of(context.environment());
+    return BaseImage.parse(base, image -> new ImagePuller(image, plain, config.credentials(image.host())))
         .fetch(platform.split("/", -1)[1], work);
   }
 
   /// The package in `folder`, merged with its parent package if the base image has one.
-  Path merge(Desk desk, Path folder, Path work) throws IOException {
-    return given() ? fetch(desk, work).merge(folder, work) : folder;
+  Path merge(AuthoringContext context, Path folder, Path work) throws IOException {
+    return given() ? fetch(context, work).merge(folder, work) : folder;
   }
 }

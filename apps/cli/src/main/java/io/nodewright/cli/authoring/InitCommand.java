@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 public final class InitCommand implements Callable<Integer> {
 
   private static final String STAGES = "apply,config,uninstall";
-  private final Desk desk;
+  private final AuthoringContext context;
 
   @Option(
       names = "--directory",
@@ -62,41 +62,41 @@ public final class InitCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  public InitCommand(Desk desk) {
-    this.desk = desk;
+  public InitCommand(AuthoringContext context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    String name = Desk.exactly(arguments, 1).getFirst();
+    String name = AuthoringContext.requireArguments(arguments, 1).getFirst();
     Skeleton skeleton = skeleton(name);
     Path folder = Path.of(directory.isEmpty() ? name : directory);
-    if (desk.dryRun().getAsBoolean()) {
+    if (context.dryRun().getAsBoolean()) {
       skeleton.files(folder.toString()).keySet().forEach(file -> show(folder.resolve(file)));
       return 0;
     }
     try {
       skeleton.write(folder).forEach(file -> show(folder.resolve(file)));
     } catch (IOException e) {
-      throw Desk.failure(e);
+      throw AuthoringContext.failure(e);
     }
     boolean config = skeleton.stages().contains(SkeletonStage.CONFIG);
-    desk.console()
-        .say(
+    context.console()
+        .info(
             "Next: kubectl nodewright package validate %s, then package run %s%s"
                 .formatted(folder, folder, config ? " --config settings='color = green'" : ""));
     return 0;
   }
 
   private void show(Path file) {
-    desk.console().result(file.toString());
+    context.console().result(file.toString());
   }
 
   private Skeleton skeleton(String name) {
     try {
-      String chosen = answer(stages, "Stages (" + SkeletonStage.words() + ")", STAGES);
-      String proposed = answer(interrupt, "Interrupt (none, reboot, service:NAME)", "none");
-      String first = answer(version, "Version", "1.0.0");
+      String chosen = valueOrPrompt(stages, "Stages (" + SkeletonStage.allIds() + ")", STAGES);
+      String proposed = valueOrPrompt(interrupt, "Interrupt (none, reboot, service:NAME)", "none");
+      String first = valueOrPrompt(version, "Version", "1.0.0");
       return new Skeleton(
           name,
           first,
@@ -107,10 +107,10 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private String answer(String flag, String question, String proposal) {
+  private String valueOrPrompt(String flag, String question, String defaultValue) {
     if (!flag.isEmpty()) {
       return flag;
     }
-    return desk.attended().getAsBoolean() ? desk.console().ask(question, proposal) : proposal;
+    return context.interactive().getAsBoolean() ? context.console().prompt(question, defaultValue) : defaultValue;
   }
 }

@@ -6,7 +6,7 @@ import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.image.ImageSource;
 import io.nodewright.oci.registry.DockerConfig;
-import io.nodewright.oci.registry.Push;
+import io.nodewright.oci.registry.ImagePusher;
 import io.nodewright.oci.registry.Registry;
 import io.nodewright.packages.trial.WorkFolder;
 import java.io.IOException;
@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
     })
 public final class PushCommand implements Callable<Integer> {
 
-  private final Desk desk;
+  private final AuthoringContext context;
 
   @Option(names = "--plain-http", description = "Use HTTP instead of HTTPS. Implied for localhost.")
   private boolean plain;
@@ -46,8 +46,8 @@ public final class PushCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  public PushCommand(Desk desk) {
-    this.desk = desk;
+  public PushCommand(AuthoringContext context) {
+    this.context = context;
   }
 
   @Override
@@ -60,7 +60,7 @@ public final class PushCommand implements Callable<Integer> {
       Registry registry = Registry.parse(as.registry(), plain);
       push(images(work.path()), registry, as);
     } catch (IOException e) {
-      throw Desk.failure(e);
+      throw AuthoringContext.failure(e);
     } catch (IllegalArgumentException e) {
       throw new Failure(String.valueOf(e.getMessage()));
     }
@@ -82,27 +82,27 @@ public final class PushCommand implements Callable<Integer> {
   }
 
   private void push(List<ImageLayout> images, Registry registry, ImageName as) throws IOException {
-    boolean dry = desk.dryRun().getAsBoolean();
-    String digest = Push.digest(images);
+    boolean dry = context.dryRun().getAsBoolean();
+    String digest = ImagePusher.digest(images);
     int uploads = 0;
     if (!dry) {
-      Push push =
-          new Push(
+      ImagePusher push =
+          new ImagePusher(
               registry,
               as.name(),
-              DockerConfig.of(desk.environment()).credentials(registry.host()));
+              DockerConfig.of(context.environment()).credentials(registry.host()));
       digest = push.images(images, as.tag());
       uploads = push.uploads();
     }
-    if (desk.format().get().document()) {
+    if (context.format().get().machineReadable()) {
       ObjectNode json = Documents.object();
       json.put("image", as.text());
       json.put("digest", digest);
       json.put("uploads", uploads);
       json.put("dryRun", dry);
-      desk.document(json);
+      context.printDocument(json);
     } else {
-      desk.console()
+      context.console()
           .result(
               "%s@%s (%s)"
                   .formatted(

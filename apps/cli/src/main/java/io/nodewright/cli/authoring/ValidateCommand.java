@@ -1,7 +1,7 @@
 package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.Documents;
-import io.nodewright.cli.console.Told;
+import io.nodewright.cli.console.ExitException;
 import io.nodewright.packages.lint.Issue;
 import io.nodewright.packages.lint.Lint;
 import io.nodewright.packages.trial.WorkFolder;
@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
     })
 public final class ValidateCommand implements Callable<Integer> {
 
-  private final Desk desk;
+  private final AuthoringContext context;
 
   @Option(names = "--strict", description = "Treat warnings as errors.")
   private boolean strict;
@@ -45,35 +45,35 @@ public final class ValidateCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  public ValidateCommand(Desk desk) {
-    this.desk = desk;
+  public ValidateCommand(AuthoringContext context) {
+    this.context = context;
   }
 
   @Override
   public Integer call() {
-    String folder = Desk.exactly(arguments, 1).getFirst();
+    String folder = AuthoringContext.requireArguments(arguments, 1).getFirst();
     List<Issue> issues;
     try (WorkFolder work = WorkFolder.make("")) {
-      issues = Lint.of(image.merge(desk, Path.of(folder), work.path()));
+      issues = Lint.of(image.merge(context, Path.of(folder), work.path()));
     } catch (IOException e) {
-      throw Desk.failure(e);
+      throw AuthoringContext.failure(e);
     }
-    if (desk.format().get().document()) {
-      desk.document(document(issues));
+    if (context.format().get().machineReadable()) {
+      context.printDocument(document(issues));
     } else {
       for (Issue issue : issues) {
-        desk.console().result(issue.line());
-        desk.console().result("      fix: " + issue.fix());
+        context.console().result(issue.line());
+        context.console().result("      fix: " + issue.fix());
       }
-      desk.console().result(verdict(folder, issues));
+      context.console().result(summary(folder, issues));
     }
     if (count(issues, Issue.Level.ERROR) > 0 || (strict && !issues.isEmpty())) {
-      throw new Told(1);
+      throw new ExitException(1);
     }
     return 0;
   }
 
-  private static String verdict(String folder, List<Issue> issues) {
+  private static String summary(String folder, List<Issue> issues) {
     return issues.isEmpty()
         ? folder + ": good"
         : "%s: %s, %s"

@@ -6,7 +6,7 @@ import io.nodewright.cli.console.Failure;
 public final class ApiFailure extends Failure {
 
   private static final long serialVersionUID = 1L;
-  private static final int UNANSWERED = 0;
+  private static final int NO_RESPONSE = 0;
   private final int code;
 
   ApiFailure(int code, String message) {
@@ -14,12 +14,12 @@ public final class ApiFailure extends Failure {
     this.code = code;
   }
 
-  static ApiFailure unanswered(String message) {
-    return new ApiFailure(UNANSWERED, message);
+  static ApiFailure noResponse(String message) {
+    return new ApiFailure(NO_RESPONSE, message);
   }
 
   /// Whether the response was 400 Bad Request.
-  boolean malformed() {
+  boolean badRequest() {
     return code == 400;
   }
 

@@ -33,7 +33,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
   private static final JsonMapper JSON = new JsonMapper();
 
   /// A token is renewed this long before it expires.
-  private static final Duration EARLY = Duration.ofSeconds(10);
+  private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(10);
 
   private final String user;
   private final ExecConfig exec;
@@ -51,15 +51,15 @@ final class CredentialPlugin implements OAuthTokenProvider {
 
   /// The plugin's response: either a token, or a certificate and its key in PEM. Unused parts are
   /// empty.
-  record Credentials(String token, String certificate, String key, Instant until) {}
+  record Credentials(String token, String certificate, String key, Instant expiry) {}
 
   /// Returns the cached credentials, or runs the plugin if they are missing or about to expire.
   ///
   /// @throws Failure if the plugin fails
   synchronized Credentials credentials() {
     Credentials known = last;
-    if (known == null || Instant.now().isAfter(known.until().minus(EARLY))) {
-      known = read(answer());
+    if (known == null || Instant.now().isAfter(known.expiry().minus(EXPIRY_MARGIN))) {
+      known = read(runPlugin());
       last = known;
     }
     return known;
@@ -70,15 +70,15 @@ final class CredentialPlugin implements OAuthTokenProvider {
     return credentials().token();
   }
 
-  private String answer() {
+  private String runPlugin() {
     ProcessBuilder builder = new ProcessBuilder(command());
     Optional.ofNullable(exec.getEnv())
         .orElse(List.of())
         .forEach(each -> builder.environment().put(each.getName(), each.getValue()));
-    boolean interactive = attended() && !"Never".equals(exec.getInteractiveMode());
+    boolean interactive = hasTerminal() && !"Never".equals(exec.getInteractiveMode());
     builder
         .environment()
-        .put("KUBERNETES_EXEC_INFO", JSON.writeValueAsString(question(interactive)));
+        .put("KUBERNETES_EXEC_INFO", JSON.writeValueAsString(execInfo(interactive)));
     builder.redirectError(ProcessBuilder.Redirect.INHERIT);
     if (interactive) {
       builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
@@ -86,14 +86,14 @@ final class CredentialPlugin implements OAuthTokenProvider {
     try {
       Process process = builder.start();
       process.getOutputStream().close();
-      String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       int code = process.waitFor();
       if (code != 0) {
         throw failed("failed with exit code " + code);
       }
-      return answer;
+      return output;
     } catch (IOException e) {
-      String why = Connection.firstLine(e);
+      String why = ConnectionResolver.firstLine(e);
       throw failed(
           (why.contains("No such file") ? "is not installed" : "cannot be run: " + why) + hint());
     } catch (InterruptedException e) {
@@ -113,23 +113,23 @@ final class CredentialPlugin implements OAuthTokenProvider {
     return command;
   }
 
-  private ObjectNode question(boolean interactive) {
-    ObjectNode question = Documents.object();
-    question.put("kind", "ExecCredential");
-    question.put("apiVersion", exec.getApiVersion());
-    ObjectNode spec = question.putObject("spec");
+  private ObjectNode execInfo(boolean interactive) {
+    ObjectNode execInfo = Documents.object();
+    execInfo.put("kind", "ExecCredential");
+    execInfo.put("apiVersion", exec.getApiVersion());
+    ObjectNode spec = execInfo.putObject("spec");
     spec.put("interactive", interactive);
     if (Boolean.TRUE.equals(exec.getProvideClusterInfo())) {
       ObjectNode about = spec.putObject("cluster");
       about.put("server", cluster.getServer());
       put(about, "tls-server-name", cluster.getTlsServerName());
       put(about, "proxy-url", cluster.getProxyUrl());
-      put(about, "certificate-authority-data", authorities());
+      put(about, "certificate-authority-data", caData());
       if (Boolean.TRUE.equals(cluster.getInsecureSkipTlsVerify())) {
         about.put("insecure-skip-tls-verify", true);
       }
     }
-    return question;
+    return execInfo;
   }
 
   private static void put(ObjectNode json, String member, @Nullable String value) {
@@ -138,7 +138,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
     }
   }
 
-  private @Nullable String authorities() {
+  private @Nullable String caData() {
     String file = cluster.getCertificateAuthority();
     if (cluster.getCertificateAuthorityData() != null || file == null || file.isEmpty()) {
       return cluster.getCertificateAuthorityData();
@@ -151,10 +151,10 @@ final class CredentialPlugin implements OAuthTokenProvider {
     }
   }
 
-  private Credentials read(String answer) {
+  private Credentials read(String output) {
     JsonNode read;
     try {
-      read = JSON.readTree(answer);
+      read = JSON.readTree(output);
     } catch (JacksonException e) {
       throw failed("did not return JSON");
     }
@@ -170,7 +170,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
             status.path("token").stringValue(""),
             status.path("clientCertificateData").stringValue(""),
             status.path("clientKeyData").stringValue(""),
-            until(status.path("expirationTimestamp").stringValue("")));
+            parseExpiry(status.path("expirationTimestamp").stringValue("")));
     if (credentials.token().isEmpty()
         && (credentials.certificate().isEmpty() || credentials.key().isEmpty())) {
       throw failed("returned neither a token nor a certificate and its key");
@@ -178,7 +178,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
     return credentials;
   }
 
-  private static Instant until(String text) {
+  private static Instant parseExpiry(String text) {
     try {
       return text.isEmpty() ? Instant.MAX : Instant.parse(text);
     } catch (DateTimeParseException e) {
@@ -196,7 +196,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
     return hint == null || hint.isBlank() ? "" : "; " + hint.strip().replaceAll("\\s*\n\\s*", " ");
   }
 
-  private static boolean attended() {
+  private static boolean hasTerminal() {
     return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }
 }

@@ -28,10 +28,10 @@ record Kubeconfig(List<KubeconfigFile> files) {
   }
 
   /// The selected context, with its cluster and user.
-  record Chosen(String context, Entry<Cluster> cluster, Entry<AuthInfo> user) {}
+  record SelectedContext(String context, Entry<Cluster> cluster, Entry<AuthInfo> user) {}
 
   /// @throws Failure if an entry is missing or malformed
-  Chosen choose(Target target) {
+  SelectedContext choose(KubeconfigOverrides target) {
     String name = target.flag("context").isEmpty() ? current() : target.flag("context");
     if (name.isEmpty() && target.flag("server").isEmpty() && target.flag("cluster").isEmpty()) {
       throw new Failure(
@@ -45,7 +45,7 @@ record Kubeconfig(List<KubeconfigFile> files) {
     if (cluster.value().path("server").asString("").isEmpty()) {
       throw new Failure("cluster \"%s\" has no server in %s".formatted(cluster.name(), shown()));
     }
-    return new Chosen(name, typed(cluster, Cluster.class), typed(user, AuthInfo.class));
+    return new SelectedContext(name, typed(cluster, Cluster.class), typed(user, AuthInfo.class));
   }
 
   private String current() {
@@ -56,7 +56,7 @@ record Kubeconfig(List<KubeconfigFile> files) {
         .orElse("");
   }
 
-  private Entry<ObjectNode> referenced(String kind, Entry<ObjectNode> context, Target target) {
+  private Entry<ObjectNode> referenced(String kind, Entry<ObjectNode> context, KubeconfigOverrides target) {
     String flag = target.flag(kind);
     return require(kind, flag.isEmpty() ? context.value().path(kind).stringValue("") : flag);
   }

@@ -48,7 +48,7 @@ record KubeconfigFile(File file, JsonNode content) {
       String line = e.getProblemMark().map(at -> "line " + (at.getLine() + 1) + ": ").orElse("");
       throw unusable(file, line + e.getProblem());
     } catch (IOException | YamlEngineException | JacksonException e) {
-      throw unusable(file, Connection.firstLine(e));
+      throw unusable(file, ConnectionResolver.firstLine(e));
     }
   }
 

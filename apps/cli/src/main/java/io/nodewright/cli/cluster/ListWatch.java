@@ -22,7 +22,7 @@ final class ListWatch<V> implements AutoCloseable {
 
   private static final int MAX_BACKOFF_SECONDS = 8;
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final String path;
   private final Function<JsonNode, Optional<V>> view;
   private final Runnable changed;
@@ -34,7 +34,7 @@ final class ListWatch<V> implements AutoCloseable {
   private String resourceVersion = "";
   private int backoffSeconds = 1;
 
-  ListWatch(ApiServer api, String path, Function<JsonNode, Optional<V>> view, Runnable changed) {
+  ListWatch(ApiClient api, String path, Function<JsonNode, Optional<V>> view, Runnable changed) {
     this.api = api;
     this.path = path;
     this.view = view;
@@ -66,11 +66,11 @@ final class ListWatch<V> implements AutoCloseable {
       } catch (ApiFailure e) {
         failed(e);
       } catch (StreamReadException _) {
-        failed(ApiFailure.unanswered("the connection to the API server was interrupted"));
+        failed(ApiFailure.noResponse("the connection to the API server was interrupted"));
       } catch (RuntimeException e) {
         // A parser's message may quote the object, including its env and config values.
         failed(
-            ApiFailure.unanswered(
+            ApiFailure.noResponse(
                 "cannot decode %s: %s".formatted(path, e.getClass().getSimpleName())));
         resourceVersion = "";
       } finally {
@@ -89,7 +89,7 @@ final class ListWatch<V> implements AutoCloseable {
     JsonNode page;
     String next = "";
     do {
-      page = api.json(ApiServer.page(path, next));
+      page = api.json(ApiClient.page(path, next));
       page.path("items").forEach(item -> store(fresh, item));
       next = page.at("/metadata/continue").stringValue("");
     } while (!next.isEmpty());
@@ -107,7 +107,7 @@ final class ListWatch<V> implements AutoCloseable {
   private void watch() {
     String query =
         "watch=true&allowWatchBookmarks=true&timeoutSeconds=%s&resourceVersion=%s"
-            .formatted(WATCH_TIMEOUT.toSeconds(), ApiServer.encoded(resourceVersion));
+            .formatted(WATCH_TIMEOUT.toSeconds(), ApiClient.encoded(resourceVersion));
     api.watch(
         path + (path.contains("?") ? "&" : "?") + query,
         WATCH_TIMEOUT.plusSeconds(10),

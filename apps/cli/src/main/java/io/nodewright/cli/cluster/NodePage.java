@@ -30,7 +30,7 @@ final class NodePage {
     return version;
   }
 
-  void each(Consumer<SeenNode> reader) {
+  void each(Consumer<NodeSummary> reader) {
     NodeReader.items(text, reader);
   }
 }

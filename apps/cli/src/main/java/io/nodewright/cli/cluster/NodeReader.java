@@ -24,7 +24,7 @@ final class NodeReader {
 
   private NodeReader() {}
 
-  static SeenNode one(byte[] text) {
+  static NodeSummary one(byte[] text) {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
       json.nextToken();
       return new NodeReader().node(json);
@@ -48,7 +48,7 @@ final class NodeReader {
     return new NodePage(text, "", "");
   }
 
-  static void items(byte[] text, Consumer<SeenNode> each) {
+  static void items(byte[] text, Consumer<NodeSummary> each) {
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
       json.nextToken();
       for (String member = json.nextName(); member != null; member = json.nextName()) {
@@ -64,7 +64,7 @@ final class NodeReader {
     }
   }
 
-  private SeenNode node(JsonParser json) {
+  private NodeSummary node(JsonParser json) {
     for (String member = json.nextName(); member != null; member = json.nextName()) {
       json.nextToken();
       switch (member) {
@@ -73,7 +73,7 @@ final class NodeReader {
         default -> json.skipChildren();
       }
     }
-    return new SeenNode(name, version, unschedulable, labels, annotations);
+    return new NodeSummary(name, version, unschedulable, labels, annotations);
   }
 
   private void metadata(JsonParser json) {

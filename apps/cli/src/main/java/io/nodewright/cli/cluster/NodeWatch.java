@@ -14,13 +14,13 @@ public final class NodeWatch {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String PATH = "/api/v1/nodes?watch=true&allowWatchBookmarks=true";
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final String selector;
-  private SortedMap<String, SeenNode> nodes;
+  private SortedMap<String, NodeSummary> nodes;
   private String version;
   private boolean stale;
 
-  public NodeWatch(ApiServer api, Nodes.Listed from) {
+  public NodeWatch(ApiClient api, NodeClient.ListResult from) {
     this.api = api;
     this.selector = from.selector();
     this.nodes = new TreeMap<>(from.byName());
@@ -29,22 +29,22 @@ public final class NodeWatch {
 
   /// Passes all nodes to the listener whenever one is added or deleted, or its labels, NodeWright
   /// annotations or cordon change. Runs until the thread is interrupted.
-  public void follow(Consumer<Collection<SeenNode>> news) {
+  public void follow(Consumer<Collection<NodeSummary>> listener) {
     while (!Thread.currentThread().isInterrupted()) {
       if (stale) {
-        Nodes.Listed again = new Nodes(api).list(selector);
+        NodeClient.ListResult again = new NodeClient(api).list(selector);
         nodes = new TreeMap<>(again.byName());
         version = again.version();
         stale = false;
-        news.accept(nodes.values());
+        listener.accept(nodes.values());
       }
-      String filter = selector.isEmpty() ? "" : "&labelSelector=" + ApiServer.encoded(selector);
+      String filter = selector.isEmpty() ? "" : "&labelSelector=" + ApiClient.encoded(selector);
       api.lines(
-          PATH + filter + "&resourceVersion=" + version, line -> take(JSON.readTree(line), news));
+          PATH + filter + "&resourceVersion=" + version, line -> applyEvent(JSON.readTree(line), listener));
     }
   }
 
-  private boolean take(JsonNode event, Consumer<Collection<SeenNode>> news) {
+  private boolean applyEvent(JsonNode event, Consumer<Collection<NodeSummary>> listener) {
     JsonNode object = event.path("object");
     String type = event.path("type").stringValue("");
     if (type.equals("ERROR")) {
@@ -55,18 +55,18 @@ public final class NodeWatch {
     if (type.equals("BOOKMARK")) {
       return true;
     }
-    SeenNode node =
+    NodeSummary node =
         NodeReader.one(JSON.writeValueAsString(object).getBytes(StandardCharsets.UTF_8));
-    SeenNode old =
+    NodeSummary old =
         type.equals("DELETED") ? nodes.remove(node.name()) : nodes.put(node.name(), node);
     if (old == null || type.equals("DELETED") || differs(old, node)) {
-      news.accept(nodes.values());
+      listener.accept(nodes.values());
     }
     return true;
   }
 
   /// Ignores the resourceVersion, which also changes with every heartbeat.
-  private static boolean differs(SeenNode old, SeenNode now) {
+  private static boolean differs(NodeSummary old, NodeSummary now) {
     return old.unschedulable() != now.unschedulable()
         || !old.labels().equals(now.labels())
         || !old.annotations().equals(now.annotations());

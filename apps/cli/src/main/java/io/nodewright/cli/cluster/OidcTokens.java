@@ -77,13 +77,13 @@ final class OidcTokens implements OAuthTokenProvider {
     try {
       Map<String, String> request = new HashMap<>(settings);
       request.put(CA_DATA, issuerCa());
-      URI proxy = Connection.proxy(URI.create(setting("idp-issuer-url")), "", env).orElse(null);
+      URI proxy = ConnectionResolver.proxy(URI.create(setting("idp-issuer-url")), "", env).orElse(null);
       OpenIDConnectionUtils.resolveOIDCTokenFromAuthConfig(
               config, request, new Transport(proxy, null, new AuthInfo()).newBuilder())
           .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
           .join();
     } catch (IOException | RuntimeException e) {
-      throw failure(Connection.firstLine(e));
+      throw failure(ConnectionResolver.firstLine(e));
     }
     if (setting(ID_TOKEN).isEmpty() || setting(ID_TOKEN).equals(previous)) {
       throw failure(setting("idp-issuer-url") + " did not issue a new token");
@@ -95,7 +95,7 @@ final class OidcTokens implements OAuthTokenProvider {
       return setting(CA_DATA);
     }
     String named = setting("idp-certificate-authority");
-    String file = named.isEmpty() ? Connection.authorities(env) : named;
+    String file = named.isEmpty() ? ConnectionResolver.systemCaBundle(env) : named;
     return file == null
         ? ""
         : Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(file)));
@@ -112,7 +112,7 @@ final class OidcTokens implements OAuthTokenProvider {
     try {
       file.write();
     } catch (IOException e) {
-      throw failure("cannot write " + user.file() + ": " + Connection.firstLine(e));
+      throw failure("cannot write " + user.file() + ": " + ConnectionResolver.firstLine(e));
     }
   }
 

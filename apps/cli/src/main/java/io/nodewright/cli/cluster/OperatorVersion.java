@@ -12,7 +12,7 @@ public final class OperatorVersion {
   }
 
   /// The version with a leading `v`; empty if the text is not a version.
-  public static String shown(String text) {
+  public static String normalize(String text) {
     if (!isVersion(text)) {
       return "";
     }

@@ -16,20 +16,20 @@ public final class PackagePods {
 
   private static final String COPY = "-init";
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final String namespace;
   private final boolean everyContainer;
 
   /// @param namespace the operator's namespace
   /// @param everyContainer whether to also show containers that run no step
-  public PackagePods(ApiServer api, String namespace, boolean everyContainer) {
+  public PackagePods(ApiClient api, String namespace, boolean everyContainer) {
     this.api = api;
     this.namespace = namespace;
     this.everyContainer = everyContainer;
   }
 
   /// Which attempts (pods) of each node to include.
-  public enum Attempts {
+  public enum AttemptFilter {
     ALL,
     FIRST_FAILED,
     LAST_FAILED
@@ -39,11 +39,11 @@ public final class PackagePods {
   ///
   /// @param node empty for all nodes
   /// @param stage empty for all stages
-  public record Wanted(
-      String nodeWright, String packageName, String node, String stage, Attempts attempts) {}
+  public record Query(
+      String nodeWright, String packageName, String node, String stage, AttemptFilter attempts) {}
 
   /// A pod and its step containers in the order in which they run.
-  public record PodOfPackage(
+  public record PackagePod(
       String namespace,
       String name,
       String uid,
@@ -51,27 +51,27 @@ public final class PackagePods {
       String started,
       boolean failed,
       List<StepContainer> containers) {
-    public PodOfPackage {
+    public PackagePod {
       containers = List.copyOf(containers);
     }
   }
 
   /// A container of a package pod.
   ///
-  /// @param begun whether it has started, and so may have a log
+  /// @param started whether it has started, and so may have a log
   /// @param shown whether its log is to be printed
-  /// @param trouble a problem that no printed log reveals, such as `has not started:
+  /// @param problem a problem that no printed log reveals, such as `has not started:
   ///   ImagePullBackOff`; empty if there is none
   public record StepContainer(
-      String name, boolean begun, boolean shown, int restarts, String trouble) {}
+      String name, boolean started, boolean shown, int restarts, String problem) {}
 
   /// The matching pods, sorted by node and then by start time.
-  public List<PodOfPackage> find(Wanted wanted) {
+  public List<PackagePod> find(Query wanted) {
     String field =
         wanted.node().isEmpty()
             ? ""
-            : "&fieldSelector=" + ApiServer.encoded("spec.nodeName=" + wanted.node());
-    List<PodOfPackage> pods = new ArrayList<>();
+            : "&fieldSelector=" + ApiClient.encoded("spec.nodeName=" + wanted.node());
+    List<PackagePod> pods = new ArrayList<>();
     for (JsonNode pod :
         api.json("/api/v1/namespaces/" + namespace + "/pods?" + labels(wanted) + field)
             .path("items")) {
@@ -80,14 +80,14 @@ public final class PackagePods {
       }
     }
     pods.sort(
-        Comparator.comparing(PodOfPackage::node)
-            .thenComparing(PodOfPackage::started)
-            .thenComparing(PodOfPackage::name));
+        Comparator.comparing(PackagePod::node)
+            .thenComparing(PackagePod::started)
+            .thenComparing(PackagePod::name));
     return of(wanted.attempts(), pods);
   }
 
   /// Whether any matching Job is unfinished.
-  public boolean running(Wanted wanted) {
+  public boolean running(Query wanted) {
     for (JsonNode job :
         api.json("/apis/batch/v1/namespaces/" + namespace + "/jobs?" + labels(wanted))
             .path("items")) {
@@ -119,14 +119,14 @@ public final class PackagePods {
     return false;
   }
 
-  private static List<PodOfPackage> of(Attempts attempts, List<PodOfPackage> pods) {
-    if (attempts == Attempts.ALL) {
+  private static List<PackagePod> of(AttemptFilter attempts, List<PackagePod> pods) {
+    if (attempts == AttemptFilter.ALL) {
       return pods;
     }
-    Map<String, PodOfPackage> byNode = new LinkedHashMap<>();
-    for (PodOfPackage pod : pods) {
+    Map<String, PackagePod> byNode = new LinkedHashMap<>();
+    for (PackagePod pod : pods) {
       if (pod.failed()) {
-        if (attempts == Attempts.FIRST_FAILED) {
+        if (attempts == AttemptFilter.FIRST_FAILED) {
           byNode.putIfAbsent(pod.node(), pod);
         } else {
           byNode.put(pod.node(), pod);
@@ -136,10 +136,10 @@ public final class PackagePods {
     return List.copyOf(byNode.values());
   }
 
-  private static String labels(Wanted wanted) {
+  private static String labels(Query wanted) {
     String stage = wanted.stage().isEmpty() ? "" : "," + Keys.STAGE + "=" + wanted.stage();
     return "labelSelector="
-        + ApiServer.encoded(Keys.NAME + "=" + Names.labelValue(wanted.nodeWright()) + stage);
+        + ApiClient.encoded(Keys.NAME + "=" + Names.labelValue(wanted.nodeWright()) + stage);
   }
 
   /// Matches on the package annotation, or on the package label if the annotation is missing.
@@ -155,7 +155,7 @@ public final class PackagePods {
         && OperatorVersion.isVersion(label.substring(packageName.length() + 1));
   }
 
-  private PodOfPackage read(JsonNode pod) {
+  private PackagePod read(JsonNode pod) {
     JsonNode metadata = pod.path("metadata");
     JsonNode status = pod.path("status");
     List<StepContainer> containers = new ArrayList<>();
@@ -171,7 +171,7 @@ public final class PackagePods {
         containers.add(container(name, true, false, status.path("containerStatuses")));
       }
     }
-    return new PodOfPackage(
+    return new PackagePod(
         metadata.path("namespace").stringValue(""),
         metadata.path("name").stringValue(""),
         metadata.path("uid").stringValue(""),

@@ -12,7 +12,7 @@ public final class Preflight {
   /// Runs the check.
   ///
   /// @throws Failure if the API group is not served or the cluster is unreachable
-  public static void check(ApiServer api) {
+  public static void check(ApiClient api) {
     boolean ours = false;
     boolean legacy = false;
     for (JsonNode group : api.json("/apis").path("groups")) {

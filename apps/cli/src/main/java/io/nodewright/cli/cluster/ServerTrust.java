@@ -21,10 +21,10 @@ final class ServerTrust {
   /// @throws IOException or GeneralSecurityException if the CA certificates cannot be read
   static TrustManager[] of(Config config) throws IOException, GeneralSecurityException {
     boolean named = config.getCaCertData() != null || config.getCaCertFile() != null;
-    return named && !config.isTrustCerts() ? authorities(config) : SSLUtils.trustManagers(config);
+    return named && !config.isTrustCerts() ? trustOnlyKubeconfigCa(config) : SSLUtils.trustManagers(config);
   }
 
-  private static TrustManager[] authorities(Config config)
+  private static TrustManager[] trustOnlyKubeconfigCa(Config config)
       throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);

@@ -46,7 +46,7 @@ final class Transport extends OkHttpClientFactory {
       OkHttpClient defaults = builder.build();
       String name = serverName;
       builder.sslSocketFactory(
-          new ServerNameSockets(defaults.sslSocketFactory(), name),
+          new SniSocketFactory(defaults.sslSocketFactory(), name),
           Objects.requireNonNull(defaults.x509TrustManager()));
       builder.hostnameVerifier((_, session) -> defaults.hostnameVerifier().verify(name, session));
     }
@@ -57,7 +57,7 @@ final class Transport extends OkHttpClientFactory {
     builder.proxy(
         new Proxy(type, InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort())));
     if (proxy.getScheme().equals("https")) {
-      builder.socketFactory(new TlsProxySockets());
+      builder.socketFactory(new TlsProxySocketFactory());
     }
     if (proxy.getUserInfo() != null) {
       String header = "Proxy-Authorization";
@@ -83,7 +83,7 @@ final class Transport extends OkHttpClientFactory {
     }
     user.getAsGroups().forEach(group -> headers.addUnsafeNonAscii("Impersonate-Group", group));
     for (var extra : user.getAsUserExtra().entrySet()) {
-      String name = "Impersonate-Extra-" + ApiServer.encoded(extra.getKey());
+      String name = "Impersonate-Extra-" + ApiClient.encoded(extra.getKey());
       extra.getValue().forEach(value -> headers.addUnsafeNonAscii(name, value));
     }
     return request.newBuilder().headers(headers.build()).build();

@@ -16,13 +16,13 @@ public final class WatchCache implements AutoCloseable {
 
   private static final Duration KEEP_UNUSED = Duration.ofSeconds(20);
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final Map<String, Entry> watches = new ConcurrentHashMap<>();
   private final AtomicLong revision = new AtomicLong();
 
   private record Entry(ListWatch<?> watch, Instant used) {}
 
-  public WatchCache(ApiServer api) {
+  public WatchCache(ApiClient api) {
     this.api = api;
   }
 
@@ -32,17 +32,17 @@ public final class WatchCache implements AutoCloseable {
   }
 
   /// Returns a lister that tracks the errors of its own list calls.
-  public Read read() {
-    return new Read();
+  public CachedLister read() {
+    return new CachedLister();
   }
 
   /// A lister that returns the last known items instead of failing, and records the errors.
-  public final class Read implements Lister, AutoCloseable {
+  public final class CachedLister implements Lister, AutoCloseable {
     private final Instant started = Instant.now();
     private final Map<String, ApiFailure> failures = new ConcurrentSkipListMap<>();
     private volatile boolean complete = true;
 
-    private Read() {}
+    private CachedLister() {}
 
     @Override
     @SuppressWarnings("unchecked") // Lister requires the same view for the same path

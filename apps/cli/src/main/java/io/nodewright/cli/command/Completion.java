@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.Target;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.console.Console;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Status;
@@ -23,17 +23,17 @@ import picocli.CommandLine.Model.OptionSpec;
 final class Completion {
 
   /// The hidden first argument that marks a completion request.
-  static final String WORD = "__complete";
+  static final String COMMAND = "__complete";
 
   /// The commands that take paths as arguments.
   private static final Set<String> AUTHORING =
       Set.of("package validate", "package run", "package build", "package push", "package diff");
 
   private final Console console;
-  private final LiveNames live;
+  private final ClusterNameLookup live;
   private final CommandLine root;
-  private final List<String> begun;
-  private final String last;
+  private final List<String> completeWords;
+  private final String partialWord;
 
   /// @param name the program name
   /// @param words the command line so far; the last word may be partial or empty
@@ -46,17 +46,17 @@ final class Completion {
       apart.add(half.substring(0, equals));
       half = half.substring(equals + 1);
     }
-    this.begun = List.copyOf(apart);
-    this.last = half;
+    this.completeWords = List.copyOf(apart);
+    this.partialWord = half;
     // Once the first word is complete, only that command needs to be built.
-    this.root = Tree.of(session, name, begun.isEmpty() ? List.of() : begun.subList(0, 1));
-    this.live = new LiveNames(session);
+    this.root = CommandTree.of(session, name, completeWords.isEmpty() ? List.of() : completeWords.subList(0, 1));
+    this.live = new ClusterNameLookup(session);
   }
 
   /// Prints the candidates and the final directive.
   void print() {
     for (String candidate : new TreeSet<>(candidates())) {
-      if (candidate.startsWith(last)) {
+      if (candidate.startsWith(partialWord)) {
         console.result(candidate);
       }
     }
@@ -65,16 +65,16 @@ final class Completion {
 
   /// Whether the shell should also complete file names.
   private boolean files() {
-    return AUTHORING.contains(Typed.read(root, begun).path()) && !last.startsWith("-");
+    return AUTHORING.contains(PartialCommandLine.read(root, completeWords).path()) && !partialWord.startsWith("-");
   }
 
   private Collection<String> candidates() {
-    Typed typed = Typed.read(root, begun);
-    live.of(typed.target());
+    PartialCommandLine typed = PartialCommandLine.read(root, completeWords);
+    live.useOverrides(typed.target());
     if (!typed.flag().isEmpty()) {
       return values(typed.flag(), typed);
     }
-    if (last.startsWith("-")) {
+    if (partialWord.startsWith("-")) {
       List<String> flags = new ArrayList<>();
       for (OptionSpec option : typed.command().getCommandSpec().options()) {
         if (!option.hidden()) {
@@ -97,7 +97,7 @@ final class Completion {
     return found;
   }
 
-  private List<String> arguments(Typed typed) {
+  private List<String> arguments(PartialCommandLine typed) {
     int position = typed.positions().size();
     return switch (typed.path()) {
       case "pause",
@@ -125,7 +125,7 @@ final class Completion {
           switch (position) {
             case 0 -> nodeWrights();
             case 1 -> packages(typed.positions().getFirst());
-            case 3 -> Words.stages();
+            case 3 -> StageArguments.stages();
             case 4 -> Arrays.stream(StageState.values()).map(StageState::word).toList();
             default -> List.of();
           };
@@ -134,12 +134,12 @@ final class Completion {
     };
   }
 
-  private List<String> values(String flag, Typed typed) {
+  private List<String> values(String flag, PartialCommandLine typed) {
     return switch (flag) {
       case "--nodewright", "--skyhook" -> nodeWrights();
       case "--node" -> nodes();
       case "--package" -> packages(typed.positions().isEmpty() ? "" : typed.positions().getFirst());
-      case "--stage" -> Words.stages();
+      case "--stage" -> StageArguments.stages();
       case "--failed" -> List.of("first", "last");
       case "--for" -> Arrays.stream(Status.values()).map(Status::word).toList();
       case "-o", "--output" -> List.of("table", "json", "yaml", "wide", "name");
@@ -148,17 +148,17 @@ final class Completion {
   }
 
   private List<String> nodeWrights() {
-    return live.names((api, each) -> new NodeWrights(api).names(each));
+    return live.names((api, each) -> new NodeWrightClient(api).names(each));
   }
 
   private List<String> nodes() {
-    return live.names((api, each) -> new Nodes(api).names(each));
+    return live.names((api, each) -> new NodeClient(api).names(each));
   }
 
   private List<String> packages(String nodeWright) {
     return nodeWright.isEmpty()
         ? List.of()
-        : live.names((api, each) -> new NodeWrights(api).packages(nodeWright, each));
+        : live.names((api, each) -> new NodeWrightClient(api).packages(nodeWright, each));
   }
 
   /// A partly typed command line.
@@ -168,14 +168,14 @@ final class Completion {
   /// @param positions the positional arguments
   /// @param values the flag values, by flag name
   /// @param flag the flag whose value comes next; empty if none
-  private record Typed(
+  private record PartialCommandLine(
       CommandLine command,
       String path,
       List<String> positions,
       Map<String, String> values,
       String flag) {
 
-    static Typed read(CommandLine root, List<String> words) {
+    static PartialCommandLine read(CommandLine root, List<String> words) {
       CommandLine at = root;
       List<String> path = new ArrayList<>();
       List<String> positions = new ArrayList<>();
@@ -198,15 +198,15 @@ final class Completion {
           positions.add(word);
         }
       }
-      return new Typed(at, String.join(" ", path), positions, values, flag);
+      return new PartialCommandLine(at, String.join(" ", path), positions, values, flag);
     }
 
     String nodeWright() {
       return values.getOrDefault("--nodewright", values.getOrDefault("--skyhook", ""));
     }
 
-    Target target() {
-      return new Target(values, List.of());
+    KubeconfigOverrides target() {
+      return new KubeconfigOverrides(values, List.of());
     }
   }
 }

@@ -34,7 +34,7 @@ final class CompletionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = Session.exactly(arguments, 1).getFirst();
+    String name = Session.requireArguments(arguments, 1).getFirst();
     Shell shell =
         Shell.of(name)
             .orElseThrow(

@@ -1,7 +1,7 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.value.Durations;
-import io.nodewright.cli.cluster.Target;
+import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.console.UsageFailure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class ConnectionFlags {
       description = "Timeout of each API request; 0 for none (default: 30s).")
   private String timeout = "";
 
-  Target target() {
+  KubeconfigOverrides target() {
     Map<String, String> flags = new HashMap<>();
     flags.put("--kubeconfig", kubeconfig);
     flags.put("--context", context);
@@ -109,7 +109,7 @@ final class ConnectionFlags {
     flags.put("--client-key", clientKey);
     flags.put("--tls-server-name", tlsServerName);
     flags.put("--insecure-skip-tls-verify", insecure ? "true" : "");
-    return new Target(flags, groups);
+    return new KubeconfigOverrides(flags, groups);
   }
 
   Duration timeout(Duration fallback) {

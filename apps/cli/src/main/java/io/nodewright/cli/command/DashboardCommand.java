@@ -43,13 +43,13 @@ final class DashboardCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Session.exactly(arguments, 0);
+    Session.requireArguments(arguments, 0);
     if (port < 0 || port > 65535) {
       throw new UsageFailure("invalid --port \"" + port + "\": expected 0 to 65535");
     }
-    if (session.format().document()) {
+    if (session.format().machineReadable()) {
       throw new UsageFailure(
-          "dashboard has no " + session.format().word() + " output; use explain or node status");
+          "dashboard has no " + session.format().flagValue() + " output; use explain or node status");
     }
     try (Dashboard dashboard = new Dashboard(session.api(), session.operators());
         DashboardServer server = new DashboardServer(dashboard, port)) {
@@ -64,7 +64,7 @@ final class DashboardCommand implements Callable<Integer> {
       session.console().flush();
       session
           .console()
-          .say(
+          .info(
               "Open this address in a browser. It contains an access token. Press Ctrl-C to stop.");
       Thread.currentThread().join();
     }

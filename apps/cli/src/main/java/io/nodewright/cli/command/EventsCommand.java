@@ -1,7 +1,7 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.console.Table;
-import io.nodewright.cli.explain.ToldEvents;
+import io.nodewright.cli.explain.OperatorEvents;
 import io.nodewright.cli.nodes.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +38,9 @@ final class EventsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = arguments.isEmpty() ? "" : Session.exactly(arguments, 1).getFirst();
-    List<ToldEvents.Told> events = read(name);
-    if (session.format().document()) {
+    String name = arguments.isEmpty() ? "" : Session.requireArguments(arguments, 1).getFirst();
+    List<OperatorEvents.RecordedEvent> events = read(name);
+    if (session.format().machineReadable()) {
       ArrayNode document = JsonNodeFactory.instance.arrayNode();
       events.forEach(
           each ->
@@ -52,7 +52,7 @@ final class EventsCommand implements Callable<Integer> {
                   .put("object", each.object())
                   .put("count", each.count())
                   .put("message", each.message()));
-      session.document(document);
+      session.printDocument(document);
       return 0;
     }
     Table table = new Table(List.of("TIME", "TYPE", "REASON", "OBJECT", "COUNT", "MESSAGE"));
@@ -70,12 +70,12 @@ final class EventsCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<ToldEvents.Told> read(String argument) {
+  private List<OperatorEvents.RecordedEvent> read(String argument) {
     String name = ResourceKind.stripAny(argument);
     boolean node = !ResourceKind.NODEWRIGHT.prefixes(argument);
     boolean nodeWright = !ResourceKind.NODE.prefixes(argument);
-    List<ToldEvents.Told> events =
-        ToldEvents.read(session.api(), name).stream()
+    List<OperatorEvents.RecordedEvent> events =
+        OperatorEvents.read(session.api(), name).stream()
             .filter(event -> ResourceKind.NODE.prefixes(event.object()) ? node : nodeWright)
             .toList();
     // Events outlive their object, so a name that has events is accepted even if it was deleted.

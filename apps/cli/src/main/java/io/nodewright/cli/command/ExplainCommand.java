@@ -1,12 +1,12 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.Deployed;
-import io.nodewright.cli.cluster.NodeWrights;
+import io.nodewright.cli.cluster.OperatorDeployment;
+import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.Explanation.Finding;
-import io.nodewright.cli.explain.Story;
+import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -63,11 +63,11 @@ final class ExplainCommand implements Callable<Integer> {
     session.api();
     Explanation fleet =
         Explanation.read(session.api(), session.operators().namespace(), operator());
-    boolean ofNodeWright = !ResourceKind.NODE.prefixes(given) && fleet.knowsNodeWright(name);
-    if (!flag.isEmpty() && !fleet.knowsNodeWright(flag)) {
-      throw NodeWrights.missing(flag);
+    boolean ofNodeWright = !ResourceKind.NODE.prefixes(given) && fleet.hasNodeWright(name);
+    if (!flag.isEmpty() && !fleet.hasNodeWright(flag)) {
+      throw NodeWrightClient.missing(flag);
     }
-    List<String> nodes = new ArrayList<>(session.chosen(chosen, fleet.nodes()));
+    List<String> nodes = new ArrayList<>(session.matchNodes(chosen, fleet.nodes()));
     if (!ofNodeWright && !name.isEmpty()) {
       if (ResourceKind.NODEWRIGHT.prefixes(given) || !fleet.nodes().contains(name)) {
         throw ResourceKind.notFound(given);
@@ -76,20 +76,20 @@ final class ExplainCommand implements Callable<Integer> {
     }
     Instant now = Instant.now();
     if (nodes.isEmpty() && patterns.isEmpty()) {
-      tellNodeWright(fleet, name, now);
+      explainNodeWright(fleet, name, now);
     } else {
-      tellNodes(fleet, nodes, ofNodeWright ? name : flag, now);
+      explainNodes(fleet, nodes, ofNodeWright ? name : flag, now);
     }
     return 0;
   }
 
   private String only() {
-    return Session.exactly(arguments, 1).getFirst();
+    return Session.requireArguments(arguments, 1).getFirst();
   }
 
   /// The operator's Deployment, or null. Prints a note if there is none, since no rollout can
   /// progress.
-  private @Nullable Deployed operator() {
+  private @Nullable OperatorDeployment operator() {
     try {
       return session.operators().required();
     } catch (ApiFailure e) {
@@ -100,10 +100,10 @@ final class ExplainCommand implements Callable<Integer> {
     return null;
   }
 
-  private void tellNodeWright(Explanation fleet, String name, Instant now) {
+  private void explainNodeWright(Explanation fleet, String name, Instant now) {
     List<Finding> findings = fleet.of(name, now);
-    if (session.format().document()) {
-      session.document(Story.document(findings));
+    if (session.format().machineReadable()) {
+      session.printDocument(ExplainRenderer.document(findings));
       return;
     }
     fleet.nodeWright(name).ifPresent(view -> session.console().result(header(view)));
@@ -111,7 +111,7 @@ final class ExplainCommand implements Callable<Integer> {
       session.console().result("  no node matches spec.nodeSelectors");
       return;
     }
-    Story.lines(findings, false, now).forEach(session.console()::result);
+    ExplainRenderer.lines(findings, false, now).forEach(session.console()::result);
   }
 
   private static String header(NodeWrightView view) {
@@ -119,14 +119,14 @@ final class ExplainCommand implements Callable<Integer> {
         .formatted(view.name(), view.status().status().word(), view.status().completeNodes());
   }
 
-  private void tellNodes(Explanation fleet, List<String> nodes, String only, Instant now) {
+  private void explainNodes(Explanation fleet, List<String> nodes, String only, Instant now) {
     List<Finding> all = new ArrayList<>();
     for (String node : nodes) {
       List<NodeWrightView> concerning =
-          fleet.concerning(node).stream()
+          fleet.nodeWrightsOf(node).stream()
               .filter(view -> only.isEmpty() || view.name().equals(only))
               .toList();
-      if (!session.format().document() && concerning.isEmpty()) {
+      if (!session.format().machineReadable() && concerning.isEmpty()) {
         session.console().result("node " + node + ": no NodeWright selects it");
       }
       for (NodeWrightView view : concerning) {
@@ -136,18 +136,18 @@ final class ExplainCommand implements Callable<Integer> {
                     each -> each.verdict().node().equals(node) || each.verdict().node().isEmpty())
                 .toList();
         all.addAll(findings);
-        if (!session.format().document()) {
+        if (!session.format().machineReadable()) {
           session
               .console()
               .result(
                   "node %s, NodeWright %s: %s"
                       .formatted(node, view.name(), fleet.status(view, node)));
-          Story.lines(findings, true, now).forEach(session.console()::result);
+          ExplainRenderer.lines(findings, true, now).forEach(session.console()::result);
         }
       }
     }
-    if (session.format().document()) {
-      session.document(Story.document(all));
+    if (session.format().machineReadable()) {
+      session.printDocument(ExplainRenderer.document(all));
     }
   }
 }

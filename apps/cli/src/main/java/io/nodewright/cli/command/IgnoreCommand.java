@@ -1,9 +1,9 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.edit.IgnoreLabel;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 abstract class IgnoreCommand implements Callable<Integer> {
 
   private final Session session;
-  private final String word;
+  private final String commandName;
   private final IgnoreLabel change;
 
   @Mixin private SelectorFlag selector = new SelectorFlag();
@@ -24,9 +24,9 @@ abstract class IgnoreCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", hidden = true)
   private List<String> patterns = new ArrayList<>();
 
-  IgnoreCommand(Session session, String word, IgnoreLabel change) {
+  IgnoreCommand(Session session, String commandName, IgnoreLabel change) {
     this.session = session;
-    this.word = word;
+    this.commandName = commandName;
     this.change = change;
   }
 
@@ -65,14 +65,14 @@ abstract class IgnoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodePatterns chosen = selector.patterns(patterns);
-    List<SeenNode> targets = selector.targets(session, chosen);
-    Report report = new Report();
-    NodeWriter.Told telling = session.telling();
-    new NodeWriter(session.nodes(), telling, false).run(targets, change, report);
+    List<NodeSummary> targets = selector.targets(session, chosen);
+    ChangeReport report = new ChangeReport();
+    NodeWriter.ResultPrinter printer = session.resultPrinter();
+    new NodeWriter(session.nodes(), printer, false).run(targets, change, report);
     if (!session.dryRun()) {
-      telling.result(report.summary());
+      printer.result(report.summary());
     }
-    session.conclude(report, word, "");
+    session.finish(report, commandName, "");
     return 0;
   }
 }

@@ -1,6 +1,6 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
@@ -14,13 +14,13 @@ import picocli.CommandLine.Parameters;
 abstract class LifecycleCommand implements Callable<Integer> {
 
   private final Session session;
-  private final Verb verb;
+  private final LifecycleVerb verb;
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
 
-  LifecycleCommand(Session session, Verb verb) {
+  LifecycleCommand(Session session, LifecycleVerb verb) {
     this.session = session;
     this.verb = verb;
   }
@@ -41,7 +41,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
       })
   static final class Pause extends LifecycleCommand {
     Pause(Session session) {
-      super(session, Verb.PAUSE);
+      super(session, LifecycleVerb.PAUSE);
     }
   }
 
@@ -60,7 +60,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
       })
   static final class Resume extends LifecycleCommand {
     Resume(Session session) {
-      super(session, Verb.RESUME);
+      super(session, LifecycleVerb.RESUME);
     }
   }
 
@@ -79,7 +79,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
       })
   static final class Disable extends LifecycleCommand {
     Disable(Session session) {
-      super(session, Verb.DISABLE);
+      super(session, LifecycleVerb.DISABLE);
     }
   }
 
@@ -99,35 +99,35 @@ abstract class LifecycleCommand implements Callable<Integer> {
       })
   static final class Enable extends LifecycleCommand {
     Enable(Session session) {
-      super(session, Verb.ENABLE);
+      super(session, LifecycleVerb.ENABLE);
     }
   }
 
   @Override
   public Integer call() {
-    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
+    String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().get(name);
-    session.gate(verb.word(), Session.ANNOTATIONS, nodeWright.operatorVersion());
-    Report report = new Report();
-    if (verb.holds(nodeWright)) {
-      session.telling().result("NodeWright \"%s\" %s".formatted(name, verb.already()));
-      report.skipped(name, verb.already());
+    session.requireOperatorVersion(verb.commandName(), Session.MIN_VERSION_FOR_ROLLOUT_CONTROL, nodeWright.operatorVersion());
+    ChangeReport report = new ChangeReport();
+    if (verb.alreadyApplied(nodeWright)) {
+      session.resultPrinter().result("NodeWright \"%s\" %s".formatted(name, verb.alreadyAppliedMessage()));
+      report.skipped(name, verb.alreadyAppliedMessage());
     } else {
       change(name, report);
     }
-    String held = verb.stillHeld(nodeWright);
+    String held = verb.remainingHold(nodeWright);
     if (!held.isEmpty()) {
       session.console().note("nodewright \"%s\" is still %s".formatted(name, held));
     }
-    session.conclude(report, verb.word(), name);
+    session.finish(report, verb.commandName(), name);
     return 0;
   }
 
-  private void change(String name, Report report) {
+  private void change(String name, ChangeReport report) {
     report.changed(name);
     if (session.dryRun()) {
       session
-          .telling()
+          .resultPrinter()
           .result(
               "nodewright \"%s\": %s annotation %s"
                   .formatted(
@@ -137,7 +137,7 @@ abstract class LifecycleCommand implements Callable<Integer> {
       return;
     }
     List<String> preview = new ArrayList<>();
-    preview.add("This will %s NodeWright \"%s\":".formatted(verb.word(), name));
+    preview.add("This will %s NodeWright \"%s\":".formatted(verb.commandName(), name));
     verb.effects().forEach(effect -> preview.add("  " + effect));
     session.preview(preview);
     session.confirm(confirm.given());
@@ -146,6 +146,6 @@ abstract class LifecycleCommand implements Callable<Integer> {
     } else {
       session.nodeWrights().unannotate(name, verb.key());
     }
-    session.telling().result("NodeWright \"%s\" %s".formatted(name, verb.done()));
+    session.resultPrinter().result("NodeWright \"%s\" %s".formatted(name, verb.pastTense()));
   }
 }

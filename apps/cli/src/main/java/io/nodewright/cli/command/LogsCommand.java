@@ -1,6 +1,6 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.LogStream;
+import io.nodewright.cli.cluster.LogPrinter;
 import io.nodewright.cli.cluster.PackagePods;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
@@ -68,28 +68,28 @@ final class LogsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String packageName = Session.exactly(arguments, 1).getFirst();
+    String packageName = Session.requireArguments(arguments, 1).getFirst();
     String name = nodeWright.required(session.console());
-    if (session.format().document()) {
+    if (session.format().machineReadable()) {
       throw new Failure(
           "invalid output format \"%s\": expected table, json, yaml or wide; logs are text: use table"
-              .formatted(session.format().word()));
+              .formatted(session.format().flagValue()));
     }
     if (tail < -1) {
       throw new UsageFailure("invalid --tail \"" + tail + "\": expected -1 or more");
     }
-    PackagePods.Wanted wanted =
-        new PackagePods.Wanted(
+    PackagePods.Query wanted =
+        new PackagePods.Query(
             name,
             packageName,
             ResourceKind.NODE.strip(node),
-            stageText == null ? "" : Words.stage(stageText, Words.STAGES).word(),
+            stageText == null ? "" : StageArguments.stage(stageText, StageArguments.STAGES).word(),
             attempts());
     PackagePods pods =
         new PackagePods(
             session.api(), session.operators().namespace(), session.console().verbose());
-    LogStream streams = new LogStream(session.api(), session.console(), tail);
-    List<PackagePods.PodOfPackage> found = pods.find(wanted);
+    LogPrinter streams = new LogPrinter(session.api(), session.console(), tail);
+    List<PackagePods.PackagePod> found = pods.find(wanted);
     if (found.isEmpty() && !(follow && pods.running(wanted))) {
       throw new Failure(missing(packageName, name));
     }
@@ -101,11 +101,11 @@ final class LogsCommand implements Callable<Integer> {
     return streams.incomplete() ? 1 : 0;
   }
 
-  private PackagePods.Attempts attempts() {
+  private PackagePods.AttemptFilter attempts() {
     return switch (failed) {
-      case null -> PackagePods.Attempts.ALL;
-      case "first" -> PackagePods.Attempts.FIRST_FAILED;
-      case "last" -> PackagePods.Attempts.LAST_FAILED;
+      case null -> PackagePods.AttemptFilter.ALL;
+      case "first" -> PackagePods.AttemptFilter.FIRST_FAILED;
+      case "last" -> PackagePods.AttemptFilter.LAST_FAILED;
       default ->
           throw new UsageFailure("invalid --failed \"" + failed + "\": expected first or last");
     };

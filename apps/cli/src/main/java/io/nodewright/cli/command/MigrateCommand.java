@@ -2,7 +2,7 @@ package io.nodewright.cli.command;
 
 import io.nodewright.api.Keys;
 import io.nodewright.cli.console.Console;
-import io.nodewright.cli.console.Format;
+import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.migrate.ManifestConverter;
 import io.nodewright.cli.migrate.ManifestFile;
@@ -70,16 +70,16 @@ final class MigrateCommand implements Callable<Integer> {
     if (names.contains("")) {
       throw new UsageFailure("the value of -f is empty");
     }
-    if (!check && session.format() != Format.TABLE) {
+    if (!check && session.format() != OutputFormat.TABLE) {
       throw new UsageFailure("--output applies to --check only; -f keeps the format of its input");
     }
     return check ? checkCluster() : convertFiles();
   }
 
   private int checkCluster() {
-    MigrationReport report = MigrationCheck.of(session.unchecked(REQUEST_TIMEOUT));
-    if (session.format().document()) {
-      session.document(report.document());
+    MigrationReport report = MigrationCheck.of(session.apiWithoutPreflight(REQUEST_TIMEOUT));
+    if (session.format().machineReadable()) {
+      session.printDocument(report.document());
     } else {
       report.print(session.console());
     }
@@ -106,7 +106,7 @@ final class MigrateCommand implements Callable<Integer> {
       file.write(result.text());
     }
     Console console = session.console();
-    console.say(
+    console.info(
         "%s: converted %d object(s)%s"
             .formatted(file.displayName(), result.objects(), session.dryRun() ? " (dry run)" : ""));
     List<String> lines = result.legacyLines();

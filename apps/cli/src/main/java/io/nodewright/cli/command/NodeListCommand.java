@@ -1,6 +1,6 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.Nodes;
+import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.nodes.NodeRows;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl nodewright node list --nodewright kernel-tune",
       "  kubectl nodewright node list --nodewright kernel-tune -o wide --watch"
     })
-final class NodeListCommand implements NodeListing {
+final class NodeListCommand implements SupportsNameOutput {
 
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
@@ -36,24 +36,24 @@ final class NodeListCommand implements NodeListing {
 
   @Override
   public Integer call() {
-    Session.exactly(arguments, 0);
+    Session.requireArguments(arguments, 0);
     String name = nodeWright.required(session.console());
     watch.check(session);
     NodeWrightView view = session.nodeWrights().get(name);
-    Nodes.Listed nodes = selector.list(session);
+    NodeClient.ListResult nodes = selector.list(session);
     NodeRows rows = NodeRows.ofMembers(view, nodes.byName().values());
     rows.warnings().forEach(session.console()::warning);
     switch (session.format()) {
       case TABLE, WIDE -> {
-        boolean wide = session.format() == io.nodewright.cli.console.Format.WIDE;
+        boolean wide = session.format() == io.nodewright.cli.console.OutputFormat.WIDE;
         watch.show(
             session,
             rows.list(wide),
             nodes,
             now -> NodeRows.ofMembers(session.nodeWrights().get(name), now).list(wide));
       }
-      case JSON, YAML -> session.document(rows.listDocument(name));
-      case NAME -> NodeListing.printNames(session, rows.listDocument(name));
+      case JSON, YAML -> session.printDocument(rows.listDocument(name));
+      case NAME -> SupportsNameOutput.printNames(session, rows.listDocument(name));
     }
     return 0;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 /// Formats a list of node names for messages.
 final class NodeNames {
 
-  private static final int SHOWN = 20;
+  private static final int MAX_LISTED = 20;
 
   private NodeNames() {}
 
@@ -14,8 +14,8 @@ final class NodeNames {
     if (names.isEmpty()) {
       return "0 nodes";
     }
-    String listed = String.join(", ", names.subList(0, Math.min(SHOWN, names.size())));
-    String more = names.size() > SHOWN ? " and %d more".formatted(names.size() - SHOWN) : "";
+    String listed = String.join(", ", names.subList(0, Math.min(MAX_LISTED, names.size())));
+    String more = names.size() > MAX_LISTED ? " and %d more".formatted(names.size() - MAX_LISTED) : "";
     return "%d node%s: %s%s".formatted(names.size(), names.size() == 1 ? "" : "s", listed, more);
   }
 }

@@ -1,11 +1,11 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.cli.cluster.NodeWrights.Look;
-import io.nodewright.cli.cluster.SeenNode;
-import io.nodewright.cli.edit.OrderEdit;
-import io.nodewright.cli.edit.Report;
-import io.nodewright.cli.edit.Reset;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.edit.NodeOrderEdit;
+import io.nodewright.cli.edit.ChangeReport;
+import io.nodewright.cli.edit.NodeReset;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class NodeResetCommand implements Callable<Integer> {
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
-  @Mixin private AbandonFlag abandon = new AbandonFlag();
+  @Mixin private AbandonUninstallFlag abandon = new AbandonUninstallFlag();
 
   @Mixin private SelectorFlag selector = new SelectorFlag();
 
@@ -47,13 +47,13 @@ final class NodeResetCommand implements Callable<Integer> {
   public Integer call() {
     NodePatterns chosen = selector.patterns(patterns);
     String name = nodeWright.required(session.console());
-    List<SeenNode> targets = selector.targets(session, chosen);
-    Look look = session.nodeWrights().look(name);
-    NodeResets resets = new NodeResets(session, name, look, abandon.given());
-    Reset reset = new Reset(name, look);
-    List<SeenNode> changing = targets.stream().filter(reset::concerns).toList();
-    if (changing.isEmpty() && look instanceof Look.Gone) {
-      throw NodeWrights.missing(name);
+    List<NodeSummary> targets = selector.targets(session, chosen);
+    Lookup lookup = session.nodeWrights().lookUp(name);
+    NodeResetRunner resets = new NodeResetRunner(session, name, lookup, abandon.given());
+    NodeReset reset = new NodeReset(name, lookup);
+    List<NodeSummary> changing = targets.stream().filter(reset::appliesTo).toList();
+    if (changing.isEmpty() && lookup instanceof Lookup.NotFound) {
+      throw NodeWrightClient.missing(name);
     }
     resets.check(changing).forEach(session.console()::warning);
     if (!session.dryRun() && !changing.isEmpty()) {
@@ -61,12 +61,12 @@ final class NodeResetCommand implements Callable<Integer> {
           List.of(
               "This will reset NodeWright \"%s\" on %s"
                   .formatted(
-                      name, NodeNames.counted(changing.stream().map(SeenNode::name).toList()))));
+                      name, NodeNames.counted(changing.stream().map(NodeSummary::name).toList()))));
       session.confirm(confirm.given());
     }
-    Report report = new Report();
-    resets.run(targets, OrderEdit.keeping(name, reset), report);
-    session.conclude(report, "node reset", name);
+    ChangeReport report = new ChangeReport();
+    resets.run(targets, NodeOrderEdit.keeping(name, reset), report);
+    session.finish(report, "node reset", name);
     return 0;
   }
 }

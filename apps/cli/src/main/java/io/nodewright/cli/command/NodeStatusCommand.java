@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.NodeRows;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl nodewright node status",
       "  kubectl nodewright node status 'gpu[12]' -o wide"
     })
-final class NodeStatusCommand implements NodeListing {
+final class NodeStatusCommand implements SupportsNameOutput {
 
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
@@ -51,14 +51,14 @@ final class NodeStatusCommand implements NodeListing {
     String only = nodeWright.value(session.console());
     watch.check(session);
     session.api(); // connect before a second thread uses the session
-    Meanwhile<SortedMap<String, NodeWrightView>> known = new Meanwhile<>(() -> known(only));
-    Nodes.Listed nodes = selector.list(session);
+    BackgroundTask<SortedMap<String, NodeWrightView>> known = new BackgroundTask<>(() -> known(only));
+    NodeClient.ListResult nodes = selector.list(session);
     if (!only.isEmpty()
         && known.get().isEmpty()
-        && nodes.byName().values().stream().noneMatch(node -> node.remembers(only))) {
-      throw NodeWrights.missing(only);
+        && nodes.byName().values().stream().noneMatch(node -> node.hasStateOf(only))) {
+      throw NodeWrightClient.missing(only);
     }
-    session.chosen(chosen, nodes.byName().keySet());
+    session.matchNodes(chosen, nodes.byName().keySet());
     NodeRows rows = rows(chosen, nodes.byName().values(), known.get(), only);
     rows.warnings().forEach(session.console()::warning);
     switch (session.format()) {
@@ -71,24 +71,24 @@ final class NodeStatusCommand implements NodeListing {
               rows.packages(),
               nodes,
               now -> rows(chosen, now, known(only), only).packages());
-      case JSON, YAML -> session.document(rows.statusDocument());
-      case NAME -> NodeListing.printNames(session, rows.statusDocument());
+      case JSON, YAML -> session.printDocument(rows.statusDocument());
+      case NAME -> SupportsNameOutput.printNames(session, rows.statusDocument());
     }
     return 0;
   }
 
   private NodeRows rows(
       NodePatterns chosen,
-      Collection<SeenNode> nodes,
+      Collection<NodeSummary> nodes,
       Map<String, NodeWrightView> known,
       String only) {
-    SortedMap<String, SeenNode> byName = new TreeMap<>();
+    SortedMap<String, NodeSummary> byName = new TreeMap<>();
     nodes.forEach(node -> byName.put(node.name(), node));
     if (!patterns.isEmpty()) {
       Set<String> names = chosen.choose(byName.keySet()).names();
       byName.keySet().retainAll(names);
     }
-    return NodeRows.ofRemembered(byName.values(), known, only);
+    return NodeRows.ofNodesWithState(byName.values(), known, only);
   }
 
   private SortedMap<String, NodeWrightView> known(String only) {

@@ -21,7 +21,7 @@ final class NodeWrightFlag {
   /// The NodeWright's name; empty if the flag was not set.
   String value(Console console) {
     if (skyhook != null) {
-      console.say("Flag --skyhook is deprecated, use --nodewright instead");
+      console.info("Flag --skyhook is deprecated, use --nodewright instead");
       if (nodewright != null && !nodewright.equals(skyhook)) {
         throw new UsageFailure("--nodewright and --skyhook have different values");
       }

@@ -4,11 +4,11 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.maintenance.Overrides;
 import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
-import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.engine.maintenance.PolicyOverride;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
       "  kubectl nodewright maintenance-policy override gpu --clear"
     })
 final class OverrideCommand implements Callable<Integer> {
-  private static final Duration LONGEST = Duration.ofDays(7);
+  private static final Duration MAX_DURATION = Duration.ofDays(7);
 
   private final Session session;
 
@@ -67,11 +67,11 @@ final class OverrideCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String name =
-        Session.exactly(arguments, 1)
+        Session.requireArguments(arguments, 1)
             .getFirst()
             .replaceFirst("(?i)^maintenancepolic[^/]+/(?=.)", "");
     PolicyOverride override = requested();
-    String path = "/apis/" + Keys.GROUP_VERSION + "/maintenancepolicies/" + ApiServer.encoded(name);
+    String path = "/apis/" + Keys.GROUP_VERSION + "/maintenancepolicies/" + ApiClient.encoded(name);
     try {
       session.api().get(path);
     } catch (ApiFailure e) {
@@ -92,10 +92,10 @@ final class OverrideCommand implements Callable<Integer> {
       Overrides.annotations(override).forEach(annotations::put);
       session.api().merge(path, patch);
     }
-    session.telling().result("MaintenancePolicy \"%s\": %s".formatted(name, effect));
-    Report report = new Report();
+    session.resultPrinter().result("MaintenancePolicy \"%s\": %s".formatted(name, effect));
+    ChangeReport report = new ChangeReport();
     report.changed(name);
-    session.conclude(report, "maintenance-policy override", "");
+    session.finish(report, "maintenance-policy override", "");
     return 0;
   }
 
@@ -109,7 +109,7 @@ final class OverrideCommand implements Callable<Integer> {
     }
     Duration length =
         Durations.parse(duration)
-            .filter(each -> each.toSeconds() >= 1 && each.compareTo(LONGEST) <= 0)
+            .filter(each -> each.toSeconds() >= 1 && each.compareTo(MAX_DURATION) <= 0)
             .orElseThrow(
                 () -> new UsageFailure("--for needs a duration from 1s to 168h, such as 2h"));
     if (reason.isBlank() || reason.length() > Overrides.MAX_REASON) {

@@ -23,7 +23,7 @@ record PackageArgument(String name, String version) {
   }
 
   /// Whether the node state has any version of the package, or is unreadable.
-  boolean concerns(NodeState state) {
+  boolean mayBeIn(NodeState state) {
     return switch (state) {
       case NodeState.Known known ->
           known.entries().keySet().stream().anyMatch(ref -> ref.name().equals(name));
@@ -32,7 +32,7 @@ record PackageArgument(String name, String version) {
   }
 
   /// Whether the node state has an entry that matches the name and version.
-  boolean goesFrom(NodeState state) {
+  boolean matchesEntryIn(NodeState state) {
     return switch (state) {
       case NodeState.Known known ->
           known.entries().keySet().stream()

@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.SeenNode;
-import io.nodewright.cli.console.Format;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.PackageRows;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "  kubectl nodewright package status grub --nodewright kernel-tune -o wide",
       "  kubectl nodewright package status grub --nodewright kernel-tune --node 'gpu.*'"
     })
-final class PackageStatusCommand implements NodeListing {
+final class PackageStatusCommand implements SupportsNameOutput {
 
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
@@ -52,13 +52,13 @@ final class PackageStatusCommand implements NodeListing {
 
   @Override
   public Integer call() {
-    String packageName = Session.exactly(arguments, 1).getFirst();
+    String packageName = Session.requireArguments(arguments, 1).getFirst();
     NodePatterns chosen = new NodePatterns(patterns);
     String name = nodeWright.required(session.console());
     watch.check(session);
     NodeWrightView view = session.nodeWrights().get(name);
-    Nodes.Listed nodes = selector.list(session);
-    session.chosen(chosen, nodes.byName().keySet());
+    NodeClient.ListResult nodes = selector.list(session);
+    session.matchNodes(chosen, nodes.byName().keySet());
     PackageRows rows = rows(chosen, nodes.byName().values(), name, packageName);
     rows.warnings().forEach(session.console()::warning);
     if (!view.spec().packages().containsKey(packageName)) {
@@ -71,29 +71,29 @@ final class PackageStatusCommand implements NodeListing {
     }
     switch (session.format()) {
       case TABLE, WIDE -> {
-        boolean wide = session.format() == Format.WIDE;
+        boolean wide = session.format() == OutputFormat.WIDE;
         watch.show(
             session,
             rows.table(wide),
             nodes,
             now -> rows(chosen, now, name, packageName).table(wide));
       }
-      case JSON, YAML -> session.document(rows.document());
-      case NAME -> NodeListing.printNames(session, rows.document());
+      case JSON, YAML -> session.printDocument(rows.document());
+      case NAME -> SupportsNameOutput.printNames(session, rows.document());
     }
-    if (!patterns.isEmpty() && !rows.without().isEmpty()) {
+    if (!patterns.isEmpty() && !rows.nodesWithoutEntry().isEmpty()) {
       session
           .console()
-          .say(
+          .info(
               "no entry for package \"%s\" on: %s"
-                  .formatted(packageName, String.join(", ", rows.without())));
+                  .formatted(packageName, String.join(", ", rows.nodesWithoutEntry())));
     }
     return 0;
   }
 
   private PackageRows rows(
-      NodePatterns chosen, Collection<SeenNode> nodes, String nodeWright, String packageName) {
-    SortedMap<String, SeenNode> byName = new TreeMap<>();
+      NodePatterns chosen, Collection<NodeSummary> nodes, String nodeWright, String packageName) {
+    SortedMap<String, NodeSummary> byName = new TreeMap<>();
     nodes.forEach(node -> byName.put(node.name(), node));
     if (!patterns.isEmpty()) {
       Set<String> names = chosen.choose(byName.keySet()).names();

@@ -68,8 +68,8 @@ final class PlanCommand implements Callable<Integer> {
     PlanInput input =
         PlanInput.read(files, deletions.stream().map(ResourceKind::stripAny).toList());
     Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());
-    if (session.format().document()) {
-      session.document(JsonMapper.shared().valueToTree(plan));
+    if (session.format().machineReadable()) {
+      session.printDocument(JsonMapper.shared().valueToTree(plan));
     } else {
       PlanText.lines(plan, session.format()).forEach(session.console()::result);
     }

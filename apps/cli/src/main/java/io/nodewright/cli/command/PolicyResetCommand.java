@@ -1,7 +1,7 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.edit.BatchReset;
-import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
@@ -38,33 +38,33 @@ final class PolicyResetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
+    String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().get(name);
-    session.gate("deployment-policy reset", Session.ANNOTATIONS, nodeWright.operatorVersion());
+    session.requireOperatorVersion("deployment-policy reset", Session.MIN_VERSION_FOR_ROLLOUT_CONTROL, nodeWright.operatorVersion());
     BatchReset batches = new BatchReset(session.nodeWrights().status(name), false);
-    Report report = new Report();
+    ChangeReport report = new ChangeReport();
     if (batches.needed()) {
       reset(name, batches, report);
     } else {
-      session.telling().result("nodewright \"%s\" has no batch state".formatted(name));
+      session.resultPrinter().result("nodewright \"%s\" has no batch state".formatted(name));
     }
-    session.conclude(report, "deployment-policy reset", name);
+    session.finish(report, "deployment-policy reset", name);
     return 0;
   }
 
-  private void reset(String name, BatchReset batches, Report report) {
+  private void reset(String name, BatchReset batches, ChangeReport report) {
     if (session.dryRun()) {
-      session.telling().result(BatchWrites.plan(name, batches));
+      session.resultPrinter().result(BatchStateWriter.plan(name, batches));
     } else {
       List<String> compartments = batches.compartments();
       session.preview(
           List.of(
               "This will reset the batch state of NodeWright \"%s\" in %s: %s"
                   .formatted(
-                      name, BatchWrites.counted(compartments), String.join(", ", compartments))));
+                      name, BatchStateWriter.counted(compartments), String.join(", ", compartments))));
       session.confirm(confirm.given());
-      BatchWrites.write(session.nodeWrights(), name, false);
-      session.telling().result("batch state reset");
+      BatchStateWriter.write(session.nodeWrights(), name, false);
+      session.resultPrinter().result("batch state reset");
     }
     report.batchReset();
   }

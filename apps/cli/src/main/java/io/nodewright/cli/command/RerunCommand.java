@@ -1,17 +1,17 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.cli.cluster.NodeWrights.Look;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.EntryRemoval;
 import io.nodewright.cli.edit.EntryRerun;
 import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.OrderEdit;
-import io.nodewright.cli.edit.Report;
-import io.nodewright.cli.edit.Step;
+import io.nodewright.cli.edit.NodeOrderEdit;
+import io.nodewright.cli.edit.ChangeReport;
+import io.nodewright.cli.edit.PlannedEdit;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -48,7 +48,7 @@ final class RerunCommand implements Callable<Integer> {
   private final Session session;
   @Mixin private NodeWrightFlag nodeWright = new NodeWrightFlag();
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
-  @Mixin private AbandonFlag abandon = new AbandonFlag();
+  @Mixin private AbandonUninstallFlag abandon = new AbandonUninstallFlag();
 
   @Option(
       names = "--node",
@@ -74,20 +74,20 @@ final class RerunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String packageName = Session.exactly(arguments, 1).getFirst();
+    String packageName = Session.requireArguments(arguments, 1).getFirst();
     String name = nodeWright.required(session.console());
     if (patterns.isEmpty() && !selector.given()) {
       throw new UsageFailure("required flag \"--node\" not set");
     }
     NodePatterns chosen = selector.patterns(patterns);
-    Stage stage = stageText == null ? null : Words.stage(stageText, STAGES);
-    Look look = session.nodeWrights().look(name);
-    NodeChange change = change(name, packageName, stage, look);
-    List<SeenNode> targets = selector.targets(session, chosen);
+    Stage stage = stageText == null ? null : StageArguments.stage(stageText, STAGES);
+    Lookup lookup = session.nodeWrights().lookUp(name);
+    NodeChange change = change(name, packageName, stage, lookup);
+    List<NodeSummary> targets = selector.targets(session, chosen);
     if (stage == null) {
-      UninstallGuard guard = new UninstallGuard(name, look, packageName, "", abandon.given());
+      UninstallGuard guard = new UninstallGuard(name, lookup, packageName, "", abandon.given());
       guard.check(targets).forEach(session.console()::warning);
-      change = guard.around(change);
+      change = guard.wrap(change);
     } else {
       refuseUninstalls(targets, change);
       if (stage == Stage.INTERRUPT) {
@@ -96,12 +96,12 @@ final class RerunCommand implements Callable<Integer> {
             .note("--stage interrupt does not affect an interrupt that is still running");
       }
     }
-    Report report = write(targets, change);
-    session.conclude(report, "package rerun", name);
+    ChangeReport report = write(targets, change);
+    session.finish(report, "package rerun", name);
     return 0;
   }
 
-  private Report write(List<SeenNode> targets, NodeChange change) {
+  private ChangeReport write(List<NodeSummary> targets, NodeChange change) {
     if (!session.dryRun() && !confirm.given()) {
       List<String> plans = plans(targets, change);
       if (!plans.isEmpty()) {
@@ -109,37 +109,37 @@ final class RerunCommand implements Callable<Integer> {
         session.confirm(false);
       }
     }
-    Report report = new Report();
-    NodeWriter.Told telling = session.telling();
-    new NodeWriter(session.nodes(), telling, true).run(targets, change, report);
+    ChangeReport report = new ChangeReport();
+    NodeWriter.ResultPrinter printer = session.resultPrinter();
+    new NodeWriter(session.nodes(), printer, true).run(targets, change, report);
     if (!session.dryRun()) {
-      telling.result(report.summary());
+      printer.result(report.summary());
     }
     return report;
   }
 
   /// The preview lines for the confirmation prompt.
-  static List<String> plans(List<SeenNode> targets, NodeChange change) {
+  static List<String> plans(List<NodeSummary> targets, NodeChange change) {
     List<String> lines = new ArrayList<>();
-    for (SeenNode node : targets) {
-      if (change.step(node) instanceof Step.Change wanted) {
+    for (NodeSummary node : targets) {
+      if (change.plan(node) instanceof PlannedEdit.Change wanted) {
         lines.add(wanted.plan());
       }
     }
     return lines;
   }
 
-  private NodeChange change(String name, String packageName, @Nullable Stage stage, Look look) {
-    return switch (look) {
-      case Look.Gone _ -> throw NodeWrights.missing(name);
-      case Look.Unreadable(String why) -> throw new Failure(why);
-      case Look.Found(var view) -> {
+  private NodeChange change(String name, String packageName, @Nullable Stage stage, Lookup lookup) {
+    return switch (lookup) {
+      case Lookup.NotFound _ -> throw NodeWrightClient.missing(name);
+      case Lookup.Unreadable(String why) -> throw new Failure(why);
+      case Lookup.Found(var view) -> {
         PackageSpec spec = view.spec().packages().get(packageName);
         if (stage == null) {
-          yield OrderEdit.keeping(name, new EntryRemoval(name, packageName, ""));
+          yield NodeOrderEdit.keeping(name, new EntryRemoval(name, packageName, ""));
         }
         if (spec == null) {
-          throw Words.notInSpec(packageName, "", name);
+          throw StageArguments.notInSpec(packageName, "", name);
         }
         yield new EntryRerun(name, spec, stage);
       }
@@ -147,9 +147,9 @@ final class RerunCommand implements Callable<Integer> {
   }
 
   /// Fails before the first write if the package is being uninstalled on any target.
-  private static void refuseUninstalls(List<SeenNode> targets, NodeChange change) {
-    for (SeenNode node : targets) {
-      if (change.step(node) instanceof Step.Refuse refuse) {
+  private static void refuseUninstalls(List<NodeSummary> targets, NodeChange change) {
+    for (NodeSummary node : targets) {
+      if (change.plan(node) instanceof PlannedEdit.Refuse refuse) {
         throw new Failure(refuse.error());
       }
     }

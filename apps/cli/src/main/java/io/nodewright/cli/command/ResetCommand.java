@@ -1,17 +1,17 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.cli.cluster.NodeWrights.Look;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
-import io.nodewright.cli.console.Told;
+import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.edit.BatchReset;
 import io.nodewright.cli.edit.EntryRemoval;
 import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.OrderEdit;
-import io.nodewright.cli.edit.Report;
-import io.nodewright.cli.edit.Reset;
+import io.nodewright.cli.edit.NodeOrderEdit;
+import io.nodewright.cli.edit.ChangeReport;
+import io.nodewright.cli.edit.NodeReset;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -45,7 +45,7 @@ final class ResetCommand implements Callable<Integer> {
 
   private final Session session;
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
-  @Mixin private AbandonFlag abandon = new AbandonFlag();
+  @Mixin private AbandonUninstallFlag abandon = new AbandonUninstallFlag();
 
   @Option(names = "--skip-batch-reset", description = "Keep the batch state and node order.")
   private boolean skipBatchReset;
@@ -65,50 +65,50 @@ final class ResetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
-    Report report = new Report();
+    String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
+    ChangeReport report = new ChangeReport();
     if (packageText != null) {
       resetPackage(name, PackageArgument.parse(packageText), report);
     } else {
       resetAll(name, report);
     }
-    session.conclude(report, "reset", name);
+    session.finish(report, "reset", name);
     return 0;
   }
 
-  private void resetPackage(String name, PackageArgument wanted, Report report) {
-    Look look = session.nodeWrights().look(name);
-    session.gate("reset --package", Session.STATE_MAP, stamped(look));
-    Collection<SeenNode> nodes = session.nodes().list().byName().values();
-    List<SeenNode> holders =
+  private void resetPackage(String name, PackageArgument wanted, ChangeReport report) {
+    Lookup lookup = session.nodeWrights().lookUp(name);
+    session.requireOperatorVersion("reset --package", Session.MIN_VERSION_FOR_NODE_STATE, recordedVersion(lookup));
+    Collection<NodeSummary> nodes = session.nodes().list().byName().values();
+    List<NodeSummary> holders =
         nodes.stream()
-            .filter(node -> node.remembers(name))
-            .filter(node -> wanted.concerns(node.state(name)))
+            .filter(node -> node.hasStateOf(name))
+            .filter(node -> wanted.mayBeIn(node.state(name)))
             .toList();
-    if (holders.isEmpty() && look instanceof Look.Gone) {
-      throw NodeWrights.missing(name);
+    if (holders.isEmpty() && lookup instanceof Lookup.NotFound) {
+      throw NodeWrightClient.missing(name);
     }
     UninstallGuard guard =
-        new UninstallGuard(name, look, wanted.name(), wanted.version(), abandon.given());
+        new UninstallGuard(name, lookup, wanted.name(), wanted.version(), abandon.given());
     List<String> warnings = guard.check(holders);
-    List<String> going =
+    List<String> affected =
         holders.stream()
-            .filter(node -> wanted.goesFrom(node.state(name)))
-            .map(SeenNode::name)
+            .filter(node -> wanted.matchesEntryIn(node.state(name)))
+            .map(NodeSummary::name)
             .toList();
     warnings.forEach(session.console()::warning);
-    if (!session.dryRun() && !going.isEmpty()) {
+    if (!session.dryRun() && !affected.isEmpty()) {
       session.preview(
           List.of(
               "This will remove %s of NodeWright \"%s\" on %s"
-                  .formatted(wanted.shown(), name, NodeNames.counted(going))));
+                  .formatted(wanted.shown(), name, NodeNames.counted(affected))));
       session.confirm(confirm.given());
     }
-    NodeWriter.Told telling = session.telling();
-    new NodeWriter(session.nodes(), telling, true)
+    NodeWriter.ResultPrinter printer = session.resultPrinter();
+    new NodeWriter(session.nodes(), printer, true)
         .run(
             holders,
-            guard.around(
+            guard.wrap(
                 withOrder(
                     name,
                     new EntryRemoval(name, wanted.name(), wanted.version()),
@@ -116,23 +116,23 @@ final class ResetCommand implements Callable<Integer> {
                     wanted.name()::equals)),
             report);
     if (!session.dryRun()) {
-      telling.result(report.summary());
+      printer.result(report.summary());
     }
   }
 
-  private void resetAll(String name, Report report) {
-    Look look = session.nodeWrights().look(name);
-    NodeResets resets = new NodeResets(session, name, look, abandon.given());
-    Reset reset = new Reset(name, look);
-    Collection<SeenNode> nodes = session.nodes().list().byName().values();
-    List<SeenNode> targets = nodes.stream().filter(reset::concerns).toList();
+  private void resetAll(String name, ChangeReport report) {
+    Lookup lookup = session.nodeWrights().lookUp(name);
+    NodeResetRunner resets = new NodeResetRunner(session, name, lookup, abandon.given());
+    NodeReset reset = new NodeReset(name, lookup);
+    Collection<NodeSummary> nodes = session.nodes().list().byName().values();
+    List<NodeSummary> targets = nodes.stream().filter(reset::appliesTo).toList();
     List<String> warnings = resets.check(targets);
-    Optional<BatchReset> batches = batches(name, look);
+    Optional<BatchReset> batches = batches(name, lookup);
     if (targets.isEmpty() && batches.isEmpty()) {
-      if (look instanceof Look.Gone) {
-        throw NodeWrights.missing(name);
+      if (lookup instanceof Lookup.NotFound) {
+        throw NodeWrightClient.missing(name);
       }
-      session.telling().result("nothing to reset for NodeWright \"" + name + "\"");
+      session.resultPrinter().result("nothing to reset for NodeWright \"" + name + "\"");
       return;
     }
     warnings.forEach(session.console()::warning);
@@ -147,75 +147,75 @@ final class ResetCommand implements Callable<Integer> {
   }
 
   private NodeChange withOrder(
-      String name, NodeChange reset, Collection<SeenNode> nodes, Predicate<String> packages) {
+      String name, NodeChange reset, Collection<NodeSummary> nodes, Predicate<String> packages) {
     return skipBatchReset
-        ? OrderEdit.keeping(name, reset)
-        : OrderEdit.restarting(name, reset, nodes, packages);
+        ? NodeOrderEdit.keeping(name, reset)
+        : NodeOrderEdit.restarting(name, reset, nodes, packages);
   }
 
-  private static List<String> preview(String name, List<SeenNode> targets, boolean batches) {
+  private static List<String> preview(String name, List<NodeSummary> targets, boolean batches) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "This will reset NodeWright \"%s\" on %s"
-            .formatted(name, NodeNames.counted(targets.stream().map(SeenNode::name).toList())));
+            .formatted(name, NodeNames.counted(targets.stream().map(NodeSummary::name).toList())));
     if (batches) {
       lines.add("batch state and node order will be reset");
     }
     return lines;
   }
 
-  private Optional<BatchReset> batches(String name, Look look) {
+  private Optional<BatchReset> batches(String name, Lookup lookup) {
     if (skipBatchReset) {
       return Optional.empty();
     }
-    return switch (look) {
-      case Look.Found _ ->
+    return switch (lookup) {
+      case Lookup.Found _ ->
           Optional.of(new BatchReset(session.nodeWrights().status(name), true))
               .filter(BatchReset::needed);
-      case Look.Gone _ -> {
+      case Lookup.NotFound _ -> {
         session.console().note("nodewright \"" + name + "\" is gone; there is no batch state");
         yield Optional.empty();
       }
-      case Look.Unreadable _ -> Optional.empty();
+      case Lookup.Unreadable _ -> Optional.empty();
     };
   }
 
-  private void resetBatches(String name, BatchReset batches, Report report) {
+  private void resetBatches(String name, BatchReset batches, ChangeReport report) {
     if (report.anyFailed()) {
-      session.console().say("batch state not reset, because some nodes could not be reset");
-      throw new Told(finish(report, name));
+      session.console().info("batch state not reset, because some nodes could not be reset");
+      throw new ExitException(finish(report, name));
     }
     if (session.dryRun()) {
-      session.telling().result(BatchWrites.plan(name, batches));
+      session.resultPrinter().result(BatchStateWriter.plan(name, batches));
     } else {
       write(name, report);
-      session.telling().result("batch state reset");
+      session.resultPrinter().result("batch state reset");
     }
     report.batchReset();
   }
 
   /// Resets the batch state. If that fails, the report is still printed, because the nodes have
   /// already been changed.
-  private void write(String name, Report report) {
+  private void write(String name, ChangeReport report) {
     try {
-      BatchWrites.write(session.nodeWrights(), name, true);
+      BatchStateWriter.write(session.nodeWrights(), name, true);
     } catch (Failure e) {
-      session.conclude(report, "reset", name);
+      session.finish(report, "reset", name);
       throw e;
     }
   }
 
-  private int finish(Report report, String name) {
-    session.conclude(report, "reset", name);
+  private int finish(ChangeReport report, String name) {
+    session.finish(report, "reset", name);
     return 1;
   }
 
   /// The operator version recorded on the NodeWright. Empty if the NodeWright is missing or
   /// unreadable, so that the version check falls back to the Deployment.
-  private static String stamped(Look look) {
-    return switch (look) {
-      case Look.Found(NodeWrightView view) -> view.operatorVersion();
-      case Look.Gone _, Look.Unreadable _ -> "";
+  private static String recordedVersion(Lookup lookup) {
+    return switch (lookup) {
+      case Lookup.Found(NodeWrightView view) -> view.operatorVersion();
+      case Lookup.NotFound _, Lookup.Unreadable _ -> "";
     };
   }
 }

@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.Keys;
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.List;
@@ -23,15 +23,15 @@ final class SelectorFlag {
   }
 
   /// Lists the matching nodes, warning about `ignore` labels that have no effect.
-  Nodes.Listed list(Session session) {
-    Nodes.Listed nodes = session.nodes().list(selector);
+  NodeClient.ListResult list(Session session) {
+    NodeClient.ListResult nodes = session.nodes().list(selector);
     List<String> mislabeled =
         nodes.byName().values().stream()
             .filter(
                 node ->
                     !List.of("true", "false")
                         .contains(node.labels().getOrDefault(Keys.IGNORE, "false")))
-            .map(SeenNode::name)
+            .map(NodeSummary::name)
             .toList();
     if (!mislabeled.isEmpty()) {
       session
@@ -46,14 +46,14 @@ final class SelectorFlag {
   /// The node arguments of a command that writes. They are optional only with a selector.
   NodePatterns patterns(List<String> arguments) {
     return new NodePatterns(
-        given() && arguments.isEmpty() ? List.of(".*") : Session.atLeastOne(arguments));
+        given() && arguments.isEmpty() ? List.of(".*") : Session.requireAtLeastOne(arguments));
   }
 
   /// The nodes to modify.
   ///
   /// @throws Failure if the selector or a pattern matches nothing
-  List<SeenNode> targets(Session session, NodePatterns patterns) {
-    SortedMap<String, SeenNode> nodes = session.nodes().list(selector).byName();
+  List<NodeSummary> targets(Session session, NodePatterns patterns) {
+    SortedMap<String, NodeSummary> nodes = session.nodes().list(selector).byName();
     if (given() && nodes.isEmpty()) {
       throw new Failure("no node matches \"" + selector + "\"");
     }

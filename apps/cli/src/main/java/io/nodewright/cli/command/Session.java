@@ -1,19 +1,19 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.NodeWrights;
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.Operators;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.Preflight;
-import io.nodewright.cli.cluster.Target;
-import io.nodewright.cli.cluster.VersionGate;
+import io.nodewright.cli.cluster.KubeconfigOverrides;
+import io.nodewright.cli.cluster.OperatorVersionCheck;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.Documents;
-import io.nodewright.cli.console.Format;
-import io.nodewright.cli.console.Told;
+import io.nodewright.cli.console.OutputFormat;
+import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.time.Duration;
 import java.util.List;
@@ -27,21 +27,21 @@ import tools.jackson.databind.JsonNode;
 public final class Session implements AutoCloseable {
 
   /// The oldest operator version that reads the current format of the node state annotation.
-  static final String STATE_MAP = "v0.7.5";
+  static final String MIN_VERSION_FOR_NODE_STATE = "v0.7.5";
 
   /// The oldest operator version that supports the pause and disable annotations and batch state.
-  static final String ANNOTATIONS = "v0.8.0";
+  static final String MIN_VERSION_FOR_ROLLOUT_CONTROL = "v0.8.0";
 
-  private static final Duration BOUND = Duration.ofSeconds(30);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   private final Console console;
   private final Map<String, String> environment;
   private final BuildInfo build = BuildInfo.read();
   private final GlobalFlags flags = new GlobalFlags();
-  private @Nullable ApiServer api;
+  private @Nullable ApiClient api;
   private boolean checked;
   private boolean incomplete;
-  private @Nullable Operators operators;
+  private @Nullable OperatorDiscovery operators;
 
   public Session(Console console, Map<String, String> environment) {
     this.console = console;
@@ -64,8 +64,8 @@ public final class Session implements AutoCloseable {
     return build;
   }
 
-  Format format() {
-    return Format.of(flags.output());
+  OutputFormat format() {
+    return OutputFormat.of(flags.output());
   }
 
   boolean dryRun() {
@@ -73,16 +73,16 @@ public final class Session implements AutoCloseable {
   }
 
   /// Applies and validates the global flags, before any API request.
-  void begin() {
+  void applyGlobalFlags() {
     if (flags.verbose()) {
-      console.makeVerbose();
+      console.enableVerbose();
     }
     format();
   }
 
   /// The API client. The first call checks that the cluster serves the NodeWright API.
-  ApiServer api() {
-    ApiServer connected = unchecked(BOUND);
+  ApiClient api() {
+    ApiClient connected = apiWithoutPreflight(DEFAULT_TIMEOUT);
     if (!checked) {
       Preflight.check(connected);
       checked = true;
@@ -92,47 +92,47 @@ public final class Session implements AutoCloseable {
 
   /// The API client, without checking that the cluster serves the NodeWright API.
   ///
-  /// @param bound the default request timeout; ignored if the client already exists
-  ApiServer unchecked(Duration bound) {
-    return connect(flags.connection().target(), flags.connection().timeout(bound));
+  /// @param timeout the default request timeout; ignored if the client already exists
+  ApiClient apiWithoutPreflight(Duration timeout) {
+    return connect(flags.connection().target(), flags.connection().timeout(timeout));
   }
 
   /// Creates the API client with these settings, or returns the existing one.
-  ApiServer connect(Target target, Duration bound) {
-    ApiServer connected = api;
+  ApiClient connect(KubeconfigOverrides target, Duration timeout) {
+    ApiClient connected = api;
     if (connected == null) {
       connected =
-          ApiServer.connect(
-              target, "kubectl-nodewright/" + build.version(), bound, environment, console::detail);
+          ApiClient.connect(
+              target, "kubectl-nodewright/" + build.version(), timeout, environment, console::detail);
       api = connected;
     }
     return connected;
   }
 
-  Nodes nodes() {
-    return new Nodes(api());
+  NodeClient nodes() {
+    return new NodeClient(api());
   }
 
-  NodeWrights nodeWrights() {
-    return new NodeWrights(api());
+  NodeWrightClient nodeWrights() {
+    return new NodeWrightClient(api());
   }
 
-  Operators operators() {
-    Operators known = operators;
+  OperatorDiscovery operators() {
+    OperatorDiscovery known = operators;
     if (known == null) {
-      known = new Operators(unchecked(BOUND), console, flags.namespace());
+      known = new OperatorDiscovery(apiWithoutPreflight(DEFAULT_TIMEOUT), console, flags.namespace());
       operators = known;
     }
     return known;
   }
 
-  void gate(String command, String lowest, String stamped) {
-    VersionGate.check(command, lowest, stamped, operators(), console);
+  void requireOperatorVersion(String command, String minimum, String stamped) {
+    OperatorVersionCheck.check(command, minimum, stamped, operators(), console);
   }
 
   /// Prints a preview of the changes to stderr.
   void preview(List<String> lines) {
-    lines.forEach(console::say);
+    lines.forEach(console::info);
   }
 
   /// Prompts for confirmation, unless `--confirm` or `--dry-run` was given.
@@ -142,30 +142,30 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  NodeWriter.Told telling() {
-    return new NodeWriter.Told(console, !format().document(), dryRun());
+  NodeWriter.ResultPrinter resultPrinter() {
+    return new NodeWriter.ResultPrinter(console, !format().machineReadable(), dryRun());
   }
 
   /// Ends a command that changes the cluster: prints the report if the output is JSON or YAML, and
   /// exits with 1 if any write failed.
-  void conclude(Report report, String command, String nodeWright) {
-    if (format().document()) {
+  void finish(ChangeReport report, String command, String nodeWright) {
+    if (format().machineReadable()) {
       Documents.print(console, format(), report.document(command, dryRun(), nodeWright));
     }
     if (report.anyFailed()) {
-      throw new Told(1);
+      throw new ExitException(1);
     }
   }
 
   /// Prints JSON or YAML, as selected by `--output`.
-  void document(JsonNode document) {
+  void printDocument(JsonNode document) {
     Documents.print(console, format(), document);
   }
 
   /// The nodes that match the patterns, for a read-only command. Warns about each pattern that
   /// matches nothing.
-  Set<String> chosen(NodePatterns patterns, Set<String> nodes) {
-    NodePatterns.Chosen chosen = patterns.choose(nodes);
+  Set<String> matchNodes(NodePatterns patterns, Set<String> nodes) {
+    NodePatterns.Selection chosen = patterns.choose(nodes);
     chosen.unmatched().forEach(each -> console.warning("no node matches \"" + each + "\""));
     // A regular expression may legitimately match nothing, but an unknown plain name is an error.
     if (chosen.unmatched().stream().anyMatch(each -> each.matches("[\\w.-]+"))) {
@@ -184,25 +184,25 @@ public final class Session implements AutoCloseable {
   }
 
   /// Returns the arguments if there are exactly `count` and none is empty.
-  static List<String> exactly(List<String> arguments, int count) {
+  static List<String> requireArguments(List<String> arguments, int count) {
     if (arguments.size() != count) {
       throw new UsageFailure(
           "accepts %d argument(s), received %d".formatted(count, arguments.size()));
     }
-    return filled(arguments);
+    return requireNonEmpty(arguments);
   }
 
   /// Returns the arguments if there is at least one and none is empty.
-  static List<String> atLeastOne(List<String> arguments) {
+  static List<String> requireAtLeastOne(List<String> arguments) {
     if (arguments.isEmpty()) {
       throw new UsageFailure("accepts at least 1 argument(s), received 0");
     }
-    return filled(arguments);
+    return requireNonEmpty(arguments);
   }
 
   /// An empty argument is usually an unset shell variable, and the API server would take an empty
   /// name to mean all objects.
-  private static List<String> filled(List<String> arguments) {
+  private static List<String> requireNonEmpty(List<String> arguments) {
     int empty = arguments.indexOf("");
     if (empty >= 0) {
       throw new UsageFailure("argument %d is empty".formatted(empty + 1));
@@ -212,7 +212,7 @@ public final class Session implements AutoCloseable {
 
   @Override
   public void close() {
-    ApiServer connected = api;
+    ApiClient connected = api;
     if (connected != null) {
       connected.close();
     }

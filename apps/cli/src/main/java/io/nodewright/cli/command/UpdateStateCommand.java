@@ -1,10 +1,10 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.EntryUpdate;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.Report;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -72,11 +72,11 @@ final class UpdateStateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Session.exactly(arguments, ARGUMENTS);
+    Session.requireArguments(arguments, ARGUMENTS);
     String name = ResourceKind.NODEWRIGHT.strip(arguments.getFirst());
     names.replaceAll(ResourceKind.NODE::strip);
-    Stage stage = Words.stage(arguments.get(3), Words.STAGES);
-    StageState state = Words.state(arguments.get(4));
+    Stage stage = StageArguments.stage(arguments.get(3), StageArguments.STAGES);
+    StageState state = StageArguments.state(arguments.get(4));
     if (!names.isEmpty() && !selector.isEmpty()) {
       throw new Failure("--node and --selector cannot be combined");
     }
@@ -86,9 +86,9 @@ final class UpdateStateCommand implements Callable<Integer> {
     NodeWrightView nodeWright = session.nodeWrights().get(name);
     PackageSpec spec = nodeWright.spec().packages().get(arguments.get(1));
     if (spec == null || !spec.ref().version().equals(arguments.get(2))) {
-      throw Words.notInSpec(arguments.get(1), arguments.get(2), name);
+      throw StageArguments.notInSpec(arguments.get(1), arguments.get(2), name);
     }
-    session.gate("update-state", Session.STATE_MAP, nodeWright.operatorVersion());
+    session.requireOperatorVersion("update-state", Session.MIN_VERSION_FOR_NODE_STATE, nodeWright.operatorVersion());
     if (!nodeWright.paused()) {
       session
           .console()
@@ -98,13 +98,13 @@ final class UpdateStateCommand implements Callable<Integer> {
     }
     EntryUpdate change =
         new EntryUpdate(name, nodeWright.spec().nodeSelector(), spec, stage, state, add);
-    session.conclude(write(name, change), "update-state", name);
+    session.finish(write(name, change), "update-state", name);
     return 0;
   }
 
-  private Report write(String name, EntryUpdate change) {
-    Report report = new Report();
-    List<SeenNode> targets = targets(name, report);
+  private ChangeReport write(String name, EntryUpdate change) {
+    ChangeReport report = new ChangeReport();
+    List<NodeSummary> targets = targets(name, report);
     if (!session.dryRun() && !confirm.given()) {
       List<String> plans = RerunCommand.plans(targets, change);
       if (!plans.isEmpty()) {
@@ -112,16 +112,16 @@ final class UpdateStateCommand implements Callable<Integer> {
         session.confirm(false);
       }
     }
-    NodeWriter.Told telling = session.telling();
-    new NodeWriter(session.nodes(), telling, true).run(targets, change, report);
+    NodeWriter.ResultPrinter printer = session.resultPrinter();
+    new NodeWriter(session.nodes(), printer, true).run(targets, change, report);
     if (!session.dryRun()) {
-      telling.result(report.summary());
+      printer.result(report.summary());
     }
     return report;
   }
 
-  private List<SeenNode> targets(String name, Report report) {
-    SortedMap<String, SeenNode> nodes = new TreeMap<>(session.nodes().list(selector).byName());
+  private List<NodeSummary> targets(String name, ChangeReport report) {
+    SortedMap<String, NodeSummary> nodes = new TreeMap<>(session.nodes().list(selector).byName());
     if (!names.isEmpty()) {
       for (String each : new TreeSet<>(names)) {
         if (!nodes.containsKey(each)) {
@@ -132,7 +132,7 @@ final class UpdateStateCommand implements Callable<Integer> {
       }
       nodes.keySet().retainAll(new TreeSet<>(names));
     } else if (selector.isEmpty()) {
-      nodes.values().removeIf(node -> !node.remembers(name));
+      nodes.values().removeIf(node -> !node.hasStateOf(name));
     }
     return List.copyOf(nodes.values());
   }

@@ -1,7 +1,7 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.value.Durations;
-import io.nodewright.cli.cluster.Deployed;
+import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
@@ -56,17 +56,17 @@ final class VersionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Session.exactly(arguments, 0);
-    Duration bound =
+    Session.requireArguments(arguments, 0);
+    Duration limit =
         Durations.parse(timeout)
             .filter(Duration::isPositive)
             .orElseThrow(
                 () ->
                     new UsageFailure(
                         "invalid --timeout \"" + timeout + "\": expected a duration like 10s"));
-    Answer operator = clientOnly ? Answer.NOT_ASKED : ask(bound);
-    if (session.format().document()) {
-      session.document(document(operator));
+    OperatorInfo operator = clientOnly ? OperatorInfo.NOT_REQUESTED : findOperator(limit);
+    if (session.format().machineReadable()) {
+      session.printDocument(document(operator));
       return 0;
     }
     session.console().result(pluginLine(session.build()));
@@ -78,36 +78,36 @@ final class VersionCommand implements Callable<Integer> {
     return 0;
   }
 
-  private record Answer(String version, String namespace, String error) {
-    private static final Answer NOT_ASKED = new Answer("", "", "");
+  private record OperatorInfo(String version, String namespace, String error) {
+    private static final OperatorInfo NOT_REQUESTED = new OperatorInfo("", "", "");
   }
 
   /// Looks up the operator's version. An operator that is missing, forbidden or unreachable is
   /// reported in the result; only an unusable kubeconfig fails the command.
-  private Answer ask(Duration bound) {
-    session.unchecked(bound);
-    FutureTask<Deployed> asked = new FutureTask<>(() -> session.operators().required());
-    Thread.ofVirtual().start(asked);
+  private OperatorInfo findOperator(Duration limit) {
+    session.apiWithoutPreflight(limit);
+    FutureTask<OperatorDeployment> task = new FutureTask<>(() -> session.operators().required());
+    Thread.ofVirtual().start(task);
     try {
-      Deployed found = asked.get(bound.toMillis(), TimeUnit.MILLISECONDS);
+      OperatorDeployment found = task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       return found.version().isEmpty()
-          ? new Answer(
+          ? new OperatorInfo(
               "", "", "the operator's image in \"" + found.namespace() + "\" has no version")
-          : new Answer(found.version(), found.namespace(), "");
+          : new OperatorInfo(found.version(), found.namespace(), "");
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Failure failure) {
-        return new Answer("", "", failure.line());
+        return new OperatorInfo("", "", failure.line());
       }
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
-      return new Answer("", "", "no response from the cluster within " + timeout);
+      return new OperatorInfo("", "", "no response from the cluster within " + timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted");
     }
   }
 
-  private ObjectNode document(Answer operator) {
+  private ObjectNode document(OperatorInfo operator) {
     ObjectNode json = Documents.object();
     ObjectNode plugin = json.putObject("plugin");
     plugin.put("version", session.build().version());

@@ -3,7 +3,7 @@ package io.nodewright.cli.command;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     })
 final class WaitCommand implements Callable<Integer> {
 
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final Session session;
 
@@ -70,12 +70,12 @@ final class WaitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = ResourceKind.NODEWRIGHT.strip(Session.exactly(arguments, 1).getFirst());
+    String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     Status status =
         Status.of(wanted)
             .orElseThrow(
                 () -> new UsageFailure("invalid --for \"" + wanted + "\": no such status"));
-    Duration bound =
+    Duration limit =
         Durations.parse(timeout)
             .filter(each -> !each.isNegative())
             .orElseThrow(
@@ -83,25 +83,25 @@ final class WaitCommand implements Callable<Integer> {
                     new UsageFailure(
                         "invalid --timeout \"" + timeout + "\": expected a duration like 30m"));
     nodes.replaceAll(ResourceKind.NODE::strip);
-    long end = System.nanoTime() + bound.toNanos();
-    String said = "";
+    long end = System.nanoTime() + limit.toNanos();
+    String lastProgress = "";
     while (true) {
       NodeWrightView now = session.nodeWrights().get(name);
-      if (holds(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
+      if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
         session.console().result("NodeWright \"%s\": %s".formatted(name, status.word()));
         return 0;
       }
-      if (said.isEmpty()) {
+      if (lastProgress.isEmpty()) {
         requireNodes(now);
       }
       String progress =
           "%s: %s, %s nodes complete"
               .formatted(name, now.status().status().word(), now.status().completeNodes());
-      if (!progress.equals(said)) {
-        session.console().say(progress);
-        said = progress;
+      if (!progress.equals(lastProgress)) {
+        session.console().info(progress);
+        lastProgress = progress;
       }
-      if (!bound.isZero() && System.nanoTime() - end > 0) {
+      if (!limit.isZero() && System.nanoTime() - end > 0) {
         throw new Failure(
             "timed out after %s; for details, run kubectl nodewright explain %s"
                 .formatted(timeout, name));
@@ -123,7 +123,7 @@ final class WaitCommand implements Callable<Integer> {
     }
   }
 
-  private boolean holds(NodeWrightView nodeWright, Status status) {
+  private boolean reached(NodeWrightView nodeWright, Status status) {
     PublishedStatus published = nodeWright.status();
     for (Condition condition : published.conditions()) {
       boolean stale =
@@ -147,7 +147,7 @@ final class WaitCommand implements Callable<Integer> {
   /// generation, so the NodeWright's status may predate it.
   private boolean nodesAgree(NodeWrightView nodeWright) {
     try {
-      Stream<SeenNode> chosen =
+      Stream<NodeSummary> chosen =
           nodes.isEmpty()
               ? session.nodes().list().byName().values().stream()
               : nodes.stream().flatMap(name -> session.nodes().find(name).stream());
@@ -182,7 +182,7 @@ final class WaitCommand implements Callable<Integer> {
 
   private static void pause() {
     try {
-      Thread.sleep(LOOK_AGAIN);
+      Thread.sleep(POLL_INTERVAL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("interrupted");

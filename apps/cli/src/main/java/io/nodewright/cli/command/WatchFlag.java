@@ -1,10 +1,10 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.NodeWatch;
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Table;
-import io.nodewright.cli.console.Told;
+import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.UsageFailure;
 import java.util.Collection;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ final class WatchFlag {
 
   /// Rejects `--watch` with machine-readable output, which must be a single document.
   void check(Session session) {
-    if (watch && session.format().document()) {
+    if (watch && session.format().machineReadable()) {
       throw new UsageFailure("--watch needs -o table or -o wide");
     }
   }
@@ -35,8 +35,8 @@ final class WatchFlag {
   void show(
       Session session,
       Table first,
-      Nodes.Listed nodes,
-      Function<Collection<SeenNode>, Table> table) {
+      NodeClient.ListResult nodes,
+      Function<Collection<NodeSummary>, Table> table) {
     first.print(session.console());
     if (!watch) {
       return;
@@ -48,8 +48,8 @@ final class WatchFlag {
             now -> {
               Table next = table.apply(now);
               session.console().text(next.textOf(row -> !shown.contains(row)));
-              if (!session.console().heard()) {
-                throw new Told(0);
+              if (!session.console().stdoutOpen()) {
+                throw new ExitException(0);
               }
               shown.clear();
               shown.addAll(next.rows());

@@ -26,7 +26,7 @@ public final class Console {
   }
 
   /// Enables the output of [#detail].
-  public void makeVerbose() {
+  public void enableVerbose() {
     verbose = true;
   }
 
@@ -58,12 +58,12 @@ public final class Console {
   /// Flushes stdout.
   ///
   /// @return false if the pipe has been closed, as by `| head -1`
-  public synchronized boolean heard() {
+  public synchronized boolean stdoutOpen() {
     return !out.checkError();
   }
 
   /// Prints a line to stderr.
-  public synchronized void say(String line) {
+  public synchronized void info(String line) {
     out.flush();
     err.print(escape(line));
     err.print('\n');
@@ -71,21 +71,21 @@ public final class Console {
   }
 
   public void error(String line) {
-    say("Error: " + line);
+    info("Error: " + line);
   }
 
   public void warning(String line) {
-    say("Warning: " + line);
+    info("Warning: " + line);
   }
 
   public void note(String line) {
-    say("Note: " + line);
+    info("Note: " + line);
   }
 
   /// Prints a line to stderr, only with `--verbose`.
   public void detail(String line) {
     if (verbose) {
-      say(line);
+      info(line);
     }
   }
 
@@ -97,35 +97,35 @@ public final class Console {
     out.flush();
     err.print("Continue? [y/N]: ");
     err.flush();
-    String answer = answer();
+    String answer = readAnswer();
     if (!answer.equals("y") && !answer.equals("yes")) {
-      say("Aborted");
-      throw new Told(0);
+      info("Aborted");
+      throw new ExitException(0);
     }
   }
 
   /// Prompts for a line of input.
   ///
   /// @param question without trailing punctuation
-  /// @param proposal the default, returned for an empty line or a closed stdin
-  public String ask(String question, String proposal) {
+  /// @param defaultValue the default, returned for an empty line or a closed stdin
+  public String prompt(String question, String defaultValue) {
     out.flush();
-    err.print(question + " [" + proposal + "]: ");
+    err.print(question + " [" + defaultValue + "]: ");
     err.flush();
     try {
       String line = in.readLine();
       if (line == null) {
-        say(""); // ends the prompt's line
-        return proposal;
+        info(""); // ends the prompt's line
+        return defaultValue;
       }
-      return line.isBlank() ? proposal : line.strip();
+      return line.isBlank() ? defaultValue : line.strip();
     } catch (IOException e) {
       detail("stdin cannot be read: " + e.getMessage());
-      return proposal;
+      return defaultValue;
     }
   }
 
-  private String answer() {
+  private String readAnswer() {
     try {
       String line = in.readLine();
       if (line != null) {
@@ -134,7 +134,7 @@ public final class Console {
     } catch (IOException e) {
       detail("stdin cannot be read: " + e.getMessage());
     }
-    say(""); // ends the prompt's line
+    info(""); // ends the prompt's line
     throw new Failure("confirmation required: run again with --confirm");
   }
 

@@ -22,8 +22,8 @@ public final class Documents {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  public static void print(Console console, Format format, JsonNode document) {
-    console.text(format == Format.YAML ? yaml(document) : json(document));
+  public static void print(Console console, OutputFormat format, JsonNode document) {
+    console.text(format == OutputFormat.YAML ? yaml(document) : json(document));
   }
 
   /// JSON with two-space indentation and a final newline.

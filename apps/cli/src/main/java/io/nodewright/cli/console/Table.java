@@ -34,7 +34,7 @@ public final class Table {
   /// Prints the table, or `No resources found.` on stderr if it has no rows.
   public void print(Console console) {
     if (isEmpty()) {
-      console.say("No resources found.");
+      console.info("No resources found.");
       return;
     }
     console.text(text());

@@ -2,7 +2,7 @@ package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.explain.DiagnosticCommand;
 import io.nodewright.cli.explain.Remedy;
-import io.nodewright.cli.explain.Story;
+import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
@@ -31,7 +31,7 @@ record Cause(
         verdict.packageName(),
         quotesError ? rollout.redaction().apply(verdict.message()) : verdict.message(),
         verdict.since() instanceof Since.At(var time)
-            ? Story.shown(Duration.between(time, now))
+            ? ExplainRenderer.formatAge(Duration.between(time, now))
             : "",
         Remedy.of(rollout.name(), verdict, false),
         DiagnosticCommand.of(rollout.name(), verdict));

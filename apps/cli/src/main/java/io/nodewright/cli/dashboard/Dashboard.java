@@ -1,8 +1,8 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.Deployed;
-import io.nodewright.cli.cluster.Operators;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.OperatorDeployment;
+import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.WatchCache;
 import io.nodewright.cli.explain.Explanation;
 import java.time.Duration;
@@ -20,17 +20,17 @@ public final class Dashboard implements AutoCloseable {
   /// time.
   private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final String namespace;
-  private final @Nullable Deployed operator;
+  private final @Nullable OperatorDeployment operator;
   private final WatchCache cluster;
   private final WatchCache events;
   private final ReentrantLock refreshing = new ReentrantLock();
-  private volatile @Nullable Cached cached;
+  private volatile @Nullable CachedFleet cached;
 
-  private record Cached(Fleet fleet, long revision, Instant keepUntil) {}
+  private record CachedFleet(Fleet fleet, long revision, Instant keepUntil) {}
 
-  public Dashboard(ApiServer api, Operators operators) {
+  public Dashboard(ApiClient api, OperatorDiscovery operators) {
     this.api = api;
     this.namespace = operators.namespace();
     this.operator = operators.deployment().orElse(null);
@@ -47,7 +47,7 @@ public final class Dashboard implements AutoCloseable {
     if (!fleet.snapshot().nodes().containsKey(query.node())) {
       return "";
     }
-    try (WatchCache.Read read = events.read()) {
+    try (WatchCache.CachedLister read = events.read()) {
       return Templates.render(
           "activity", NodeActivity.read(api, namespace, read, fleet, query.node()));
     }
@@ -55,13 +55,13 @@ public final class Dashboard implements AutoCloseable {
 
   /// The current state. During a refresh, other requests get the previous one without waiting.
   Fleet fleet() {
-    Cached previous = cached;
+    CachedFleet previous = cached;
     if (previous != null && refreshing.isLocked()) {
       return previous.fleet();
     }
     refreshing.lock();
     try {
-      Cached current = cached;
+      CachedFleet current = cached;
       if (current == null || stale(current, Instant.now())) {
         current = refresh();
         cached = current;
@@ -72,17 +72,17 @@ public final class Dashboard implements AutoCloseable {
     }
   }
 
-  private boolean stale(Cached current, Instant now) {
+  private boolean stale(CachedFleet current, Instant now) {
     return now.isAfter(current.keepUntil())
         && (current.revision() != cluster.revision()
             || now.isAfter(current.keepUntil().plus(MAX_AGE)));
   }
 
-  private Cached refresh() {
+  private CachedFleet refresh() {
     long revision = cluster.revision();
-    try (WatchCache.Read read = cluster.read()) {
+    try (WatchCache.CachedLister read = cluster.read()) {
       Fleet fleet = Fleet.of(Explanation.read(read, namespace, operator), read, Instant.now());
-      return new Cached(fleet, revision, Instant.now().plus(MIN_AGE));
+      return new CachedFleet(fleet, revision, Instant.now().plus(MIN_AGE));
     }
   }
 

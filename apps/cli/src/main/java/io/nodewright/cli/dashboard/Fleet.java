@@ -23,7 +23,7 @@ record Fleet(
     boolean complete,
     Instant time) {
 
-  static Fleet of(Explanation explanation, WatchCache.Read read, Instant now) {
+  static Fleet of(Explanation explanation, WatchCache.CachedLister read, Instant now) {
     FleetSnapshot snapshot = explanation.snapshot();
     List<Rollout> rollouts = new ArrayList<>();
     for (NodeWrightView view : snapshot.nodeWrights().values()) {

@@ -1,13 +1,13 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.PackagePods;
-import io.nodewright.cli.cluster.PackagePods.PodOfPackage;
+import io.nodewright.cli.cluster.PackagePods.PackagePod;
 import io.nodewright.cli.cluster.PackagePods.StepContainer;
 import io.nodewright.cli.cluster.WatchCache;
-import io.nodewright.cli.explain.Story;
-import io.nodewright.cli.explain.ToldEvents;
+import io.nodewright.cli.explain.ExplainRenderer;
+import io.nodewright.cli.explain.OperatorEvents;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
@@ -36,7 +36,7 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
       String time, String age, boolean warning, String reason, int repeats, String message) {}
 
   static NodeActivity read(
-      ApiServer api, String namespace, WatchCache.Read read, Fleet fleet, String node) {
+      ApiClient api, String namespace, WatchCache.CachedLister read, Fleet fleet, String node) {
     List<Log> logs = new ArrayList<>();
     List<PackageSpec> packages = new ArrayList<>();
     for (Rollout rollout : fleet.rollouts()) {
@@ -50,7 +50,7 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
     }
     Redaction redaction = Redaction.of(packages);
     List<Event> events =
-        ToldEvents.read(read, node).reversed().stream()
+        OperatorEvents.read(read, node).reversed().stream()
             .filter(each -> each.object().equals("node/" + node))
             .limit(MAX_EVENTS)
             .map(each -> event(each, redaction))
@@ -58,12 +58,12 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
     return new NodeActivity(logs, events, read.failures().stream().map(ApiFailure::line).toList());
   }
 
-  private static Event event(ToldEvents.Told event, Redaction redaction) {
+  private static Event event(OperatorEvents.RecordedEvent event, Redaction redaction) {
     boolean warning = event.type().equals("Warning");
     String age =
         event.time().isEmpty()
             ? ""
-            : Story.shown(Duration.between(Instant.parse(event.time()), Instant.now()));
+            : ExplainRenderer.formatAge(Duration.between(Instant.parse(event.time()), Instant.now()));
     return new Event(
         event.time(),
         age,
@@ -74,25 +74,25 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
   }
 
   private static Log log(
-      ApiServer api, String namespace, Rollout rollout, String node, PackageRecord failed) {
+      ApiClient api, String namespace, Rollout rollout, String node, PackageRecord failed) {
     String title = failed.ref().name() + ", " + failed.stage().word();
     try {
-      List<PodOfPackage> pods =
+      List<PackagePod> pods =
           new PackagePods(api, namespace, true)
               .find(
-                  new PackagePods.Wanted(
+                  new PackagePods.Query(
                       rollout.name(),
                       failed.ref().name(),
                       node,
                       failed.stage().word(),
-                      PackagePods.Attempts.ALL));
+                      PackagePods.AttemptFilter.ALL));
       if (pods.isEmpty()) {
         return new Log(title, "The pod is gone. Its log is on the host, under agentLogRoot.", "");
       }
-      PodOfPackage pod =
-          pods.reversed().stream().filter(PodOfPackage::failed).findFirst().orElse(pods.getLast());
+      PackagePod pod =
+          pods.reversed().stream().filter(PackagePod::failed).findFirst().orElse(pods.getLast());
       // Steps run in order, so the last one that started is the one that failed.
-      List<StepContainer> started = pod.containers().stream().filter(StepContainer::begun).toList();
+      List<StepContainer> started = pod.containers().stream().filter(StepContainer::started).toList();
       if (started.isEmpty()) {
         return new Log(title, "No container of pod " + pod.name() + " has started.", "");
       }

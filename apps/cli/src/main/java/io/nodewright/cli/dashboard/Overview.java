@@ -19,7 +19,7 @@ record Overview(
     boolean blank,
     List<Card> cards,
     NodeMap map,
-    List<Attention> attention,
+    List<AttentionItem> attention,
     List<NodeDetail> detail) {
 
   record Banner(boolean forbidden, List<String> messages) {}
@@ -50,7 +50,7 @@ record Overview(
         fleet.rollouts().isEmpty(),
         fleet.rollouts().stream().map(each -> card(each, query)).toList(),
         NodeMap.of(selected, query),
-        Attention.of(selected, query, fleet.time()),
+        AttentionItem.of(selected, query, fleet.time()),
         query.node().isEmpty() ? List.of() : List.of(NodeDetail.of(fleet, query)));
   }
 

@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -55,7 +55,7 @@ record ViewQuery(SortedMap<String, String> parameters) {
   String href() {
     return parameters.entrySet().stream()
         .filter(each -> !each.getValue().isEmpty())
-        .map(each -> each.getKey() + "=" + ApiServer.encoded(each.getValue()))
+        .map(each -> each.getKey() + "=" + ApiClient.encoded(each.getValue()))
         .collect(Collectors.joining("&", "?", ""));
   }
 

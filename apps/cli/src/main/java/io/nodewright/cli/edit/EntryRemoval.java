@@ -1,6 +1,6 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -15,44 +15,44 @@ public record EntryRemoval(String nodeWright, String packageName, String version
     implements NodeChange {
 
   @Override
-  public Step step(SeenNode node) {
+  public PlannedEdit plan(NodeSummary node) {
     return switch (node.state(nodeWright)) {
       case NodeState.Unreadable _ -> unreadable(node, nodeWright);
-      case NodeState.Known known -> step(node, known);
+      case NodeState.Known known -> plan(node, known);
     };
   }
 
-  static Step unreadable(SeenNode node, String nodeWright) {
-    return new Step.Skip(
+  static PlannedEdit unreadable(NodeSummary node, String nodeWright) {
+    return new PlannedEdit.Skip(
         "malformed state",
         "node \"%s\": annotation %s is not valid JSON; skipped"
             .formatted(node.name(), io.nodewright.api.Keys.nodeState(nodeWright)),
         true);
   }
 
-  private Step step(SeenNode node, NodeState.Known known) {
+  private PlannedEdit plan(NodeSummary node, NodeState.Known known) {
     SortedMap<PackageRef, PackageRecord> all = of(known.entries(), packageName);
-    SortedMap<PackageRef, PackageRecord> going = new TreeMap<>(all);
+    SortedMap<PackageRef, PackageRecord> removed = new TreeMap<>(all);
     if (!version.isEmpty()) {
-      going.keySet().removeIf(ref -> !ref.version().equals(version));
+      removed.keySet().removeIf(ref -> !ref.version().equals(version));
     }
-    if (going.isEmpty()) {
+    if (removed.isEmpty()) {
       if (all.isEmpty()) {
-        return Step.skipped(node.name(), "no entry for package \"" + packageName + "\"");
+        return PlannedEdit.skipped(node.name(), "no entry for package \"" + packageName + "\"");
       }
       String other =
           all.keySet().stream().map(PackageRef::version).collect(Collectors.joining(", "));
-      return new Step.Skip(
+      return new PlannedEdit.Skip(
           "has version " + other,
           "node \"%s\": has %s %s; skipped".formatted(node.name(), packageName, other),
           false);
     }
     SortedMap<PackageRef, PackageRecord> left = new TreeMap<>(known.entries());
-    left.keySet().removeAll(going.keySet());
-    String keys = going.keySet().stream().map(PackageRef::key).collect(Collectors.joining(", "));
-    String noun = going.size() == 1 ? "entry " : "entries ";
-    return new Step.Change(
-        RecordPatches.store(nodeWright, left),
+    left.keySet().removeAll(removed.keySet());
+    String keys = removed.keySet().stream().map(PackageRef::key).collect(Collectors.joining(", "));
+    String noun = removed.size() == 1 ? "entry " : "entries ";
+    return new PlannedEdit.Change(
+        NodeStatePatches.store(nodeWright, left),
         "node \"%s\": remove %s%s".formatted(node.name(), noun, keys),
         "node \"%s\": %s%s removed".formatted(node.name(), noun, keys),
         java.util.List.of());

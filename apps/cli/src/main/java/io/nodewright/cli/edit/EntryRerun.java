@@ -1,6 +1,6 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -20,19 +20,19 @@ import java.util.stream.Collectors;
 public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) implements NodeChange {
 
   @Override
-  public Step step(SeenNode node) {
+  public PlannedEdit plan(NodeSummary node) {
     return switch (node.state(nodeWright)) {
       case NodeState.Unreadable _ -> EntryRemoval.unreadable(node, nodeWright);
-      case NodeState.Known known -> step(node, known);
+      case NodeState.Known known -> plan(node, known);
     };
   }
 
-  private Step step(SeenNode node, NodeState.Known known) {
+  private PlannedEdit plan(NodeSummary node, NodeState.Known known) {
     SortedMap<PackageRef, PackageRecord> all =
         CurrentRecords.of(EntryRemoval.of(known.entries(), spec.name()), Map.of(spec.name(), spec));
     for (PackageRecord entry : all.values()) {
       if (entry.inUninstallCycle()) {
-        return new Step.Refuse(
+        return new PlannedEdit.Refuse(
             "node \"%s\": package \"%s\" is being uninstalled (stage %s); --stage cannot be used"
                 .formatted(node.name(), spec.name(), entry.stage().word()));
       }
@@ -40,7 +40,7 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
 
     PackageRecord old = all.get(spec.ref());
     if (old == null) {
-      return Step.skipped(
+      return PlannedEdit.skipped(
           node.name(),
           all.isEmpty()
               ? "no entry for package \"" + spec.name() + "\""
@@ -49,27 +49,27 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
                       .map(PackageRef::version)
                       .collect(Collectors.joining(", ")));
     }
-    Stage due = due(old);
+    Stage due = latestAllowedStage(old);
     if (stage.after(due)) {
-      return new Step.Skip(
+      return new PlannedEdit.Skip(
           "has not finished stage " + due.word(),
           "node \"%s\": %s has not finished stage %s; skipped. To skip a stage, use update-state"
               .formatted(node.name(), spec.name(), due.word()),
           true);
     }
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
-    entries.put(spec.ref(), again(old));
+    entries.put(spec.ref(), rewind(old));
     String to = stage.word() + "/" + StageState.IN_PROGRESS.word();
     String at = spec.name() + "@" + spec.ref().version();
-    return new Step.Change(
-        RecordPatches.store(nodeWright, entries),
+    return new PlannedEdit.Change(
+        NodeStatePatches.store(nodeWright, entries),
         "node \"%s\": set %s to %s".formatted(node.name(), at, to),
         "node \"%s\": %s set to %s".formatted(node.name(), at, to),
         List.of());
   }
 
   /// The latest stage at which a rerun can start without skipping unfinished work.
-  private Stage due(PackageRecord entry) {
+  private Stage latestAllowedStage(PackageRecord entry) {
     if (entry.state() != StageState.COMPLETE) {
       return entry.stage();
     }
@@ -81,7 +81,7 @@ public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) imple
         : Stage.POST_INTERRUPT;
   }
 
-  private PackageRecord again(PackageRecord old) {
+  private PackageRecord rewind(PackageRecord old) {
     return old.movedTo(stage, spec)
         .withInterruptPending(
             spec.interrupt() instanceof Interrupt.Of && stage != Stage.POST_INTERRUPT);

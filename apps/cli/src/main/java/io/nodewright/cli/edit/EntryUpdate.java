@@ -1,6 +1,6 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -29,20 +29,20 @@ public record EntryUpdate(
     implements NodeChange {
 
   @Override
-  public Step step(SeenNode node) {
+  public PlannedEdit plan(NodeSummary node) {
     return switch (node.state(nodeWright)) {
       case NodeState.Unreadable _ -> EntryRemoval.unreadable(node, nodeWright);
       case NodeState.Known known -> add ? insert(node, known) : replace(node, known);
     };
   }
 
-  private Step replace(SeenNode node, NodeState.Known known) {
-    if (!node.remembers(nodeWright)) {
-      return Step.skipped(node.name(), "no state of nodewright \"" + nodeWright + "\"");
+  private PlannedEdit replace(NodeSummary node, NodeState.Known known) {
+    if (!node.hasStateOf(nodeWright)) {
+      return PlannedEdit.skipped(node.name(), "no state of nodewright \"" + nodeWright + "\"");
     }
     PackageRecord old = known.entries().get(spec.ref());
     if (old == null) {
-      return Step.skipped(node.name(), "no entry for " + shown());
+      return PlannedEdit.skipped(node.name(), "no entry for " + shown());
     }
     PackageRecord next =
         new PackageRecord(
@@ -60,12 +60,12 @@ public record EntryUpdate(
     return change(node, known, next, at(old.stage(), old.state()) + " -> " + at(stage, state));
   }
 
-  private Step insert(SeenNode node, NodeState.Known known) {
+  private PlannedEdit insert(NodeSummary node, NodeState.Known known) {
     if (!selector.matches(node.labels())) {
-      return Step.skipped(node.name(), "not selected by nodewright \"" + nodeWright + "\"");
+      return PlannedEdit.skipped(node.name(), "not selected by nodewright \"" + nodeWright + "\"");
     }
     if (known.entries().containsKey(spec.ref())) {
-      return new Step.Skip(
+      return new PlannedEdit.Skip(
           "already has an entry",
           "node \"%s\" already has an entry for %s; skipped".formatted(node.name(), shown()),
           true);
@@ -85,7 +85,7 @@ public record EntryUpdate(
     return change(node, known, next, "added at " + at(stage, state));
   }
 
-  private Step change(SeenNode node, NodeState.Known known, PackageRecord next, String how) {
+  private PlannedEdit change(NodeSummary node, NodeState.Known known, PackageRecord next, String how) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
     // The highest sequence number makes this the package's current entry, whichever version ran
     // last.
@@ -97,7 +97,7 @@ public record EntryUpdate(
             .orElse(-1);
     entries.put(spec.ref(), next.inSequence(Math.max(next.sequence(), latest + 1)));
     String line = "node \"%s\": %s %s".formatted(node.name(), shown(), how);
-    return new Step.Change(RecordPatches.store(nodeWright, entries), line, line, List.of());
+    return new PlannedEdit.Change(NodeStatePatches.store(nodeWright, entries), line, line, List.of());
   }
 
   private String shown() {

@@ -1,7 +1,7 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Documents;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,13 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
 public record IgnoreLabel(boolean ignored) implements NodeChange {
 
   @Override
-  public Step step(SeenNode node) {
+  public PlannedEdit plan(NodeSummary node) {
     String name = node.name();
     List<String> present =
         Stream.of(Keys.IGNORE, Keys.LEGACY_IGNORE).filter(node.labels()::containsKey).toList();
     if (ignored ? node.ignored() : present.isEmpty()) {
       String reason = ignored ? "already ignored" : "not ignored";
-      return new Step.Skip(reason, "node \"%s\": %s".formatted(name, reason), false);
+      return new PlannedEdit.Skip(reason, "node \"%s\": %s".formatted(name, reason), false);
     }
     ObjectNode patch = Documents.object();
     ObjectNode labels = patch.putObject("metadata").putObject("labels");
@@ -32,7 +32,7 @@ public record IgnoreLabel(boolean ignored) implements NodeChange {
         ignored && node.unschedulable()
             ? List.of("node \"%s\" is cordoned; ignoring it does not uncordon it".formatted(name))
             : List.of();
-    return new Step.Change(
+    return new PlannedEdit.Change(
         patch,
         "node \"%s\": %s label %s"
             .formatted(

@@ -1,11 +1,11 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 
 /// Computes an edit from a node's current state. After a conflict it is called again with the
 /// reread node, so that concurrent changes are not overwritten.
 @FunctionalInterface
 public interface NodeChange {
 
-  Step step(SeenNode node);
+  PlannedEdit plan(NodeSummary node);
 }

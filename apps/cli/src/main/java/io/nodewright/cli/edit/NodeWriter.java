@@ -1,8 +1,8 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.Nodes;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Console;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,53 +18,53 @@ import tools.jackson.databind.node.ObjectNode;
 /// targets. After a resourceVersion conflict, it rereads the node and recomputes the patch.
 public final class NodeWriter {
 
-  private static final int AT_ONCE = 10;
-  private static final int TRIES = 5;
+  private static final int MAX_CONCURRENT_WRITES = 10;
+  private static final int MAX_ATTEMPTS = 5;
 
-  private final Nodes nodes;
-  private final Told told;
+  private final NodeClient nodes;
+  private final ResultPrinter printer;
   private final boolean conditional;
 
   /// @param conditional whether patches include the resourceVersion; unnecessary when only one key
   ///   is set
-  public NodeWriter(Nodes nodes, Told told, boolean conditional) {
+  public NodeWriter(NodeClient nodes, ResultPrinter printer, boolean conditional) {
     this.nodes = nodes;
-    this.told = told;
+    this.printer = printer;
     this.conditional = conditional;
   }
 
   /// Prints the results of a change.
   ///
-  /// @param sentences false to print no result lines, because the output is JSON or YAML
-  public record Told(Console console, boolean sentences, boolean dryRun) {
+  /// @param textOutput false to print no result lines, because the output is JSON or YAML
+  public record ResultPrinter(Console console, boolean textOutput, boolean dryRun) {
 
     /// Prints one result line, with a prefix in a dry run.
     public void result(String line) {
-      if (sentences) {
+      if (textOutput) {
         console.result(dryRun ? "[dry-run] " + line : line);
       }
     }
   }
 
   private sealed interface Outcome {
-    record Changed(Step.Change change) implements Outcome {}
+    record Changed(PlannedEdit.Change change) implements Outcome {}
 
-    record Left(Step.Skip skip) implements Outcome {}
+    record Skipped(PlannedEdit.Skip skip) implements Outcome {}
 
     record Failed(String error) implements Outcome {}
   }
 
   /// Applies the change and records each node's outcome in `report`.
-  public void run(Collection<SeenNode> targets, NodeChange change, Report report) {
+  public void run(Collection<NodeSummary> targets, NodeChange change, ChangeReport report) {
     try (ExecutorService threads =
-        Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
-      List<SeenNode> order = List.copyOf(targets);
+        Executors.newFixedThreadPool(MAX_CONCURRENT_WRITES, Thread.ofVirtual().factory())) {
+      List<NodeSummary> order = List.copyOf(targets);
       List<Future<Outcome>> running = new ArrayList<>();
-      for (SeenNode node : order) {
+      for (NodeSummary node : order) {
         running.add(threads.submit(() -> write(node, change)));
       }
       for (int i = 0; i < order.size(); i++) {
-        tell(order.get(i).name(), outcome(running.get(i)), report);
+        reportOutcome(order.get(i).name(), outcome(running.get(i)), report);
       }
     }
   }
@@ -80,35 +80,35 @@ public final class NodeWriter {
     }
   }
 
-  private Outcome write(SeenNode seen, NodeChange change) {
-    SeenNode node = seen;
+  private Outcome write(NodeSummary seen, NodeChange change) {
+    NodeSummary node = seen;
     for (int attempt = 1; ; attempt++) {
-      switch (change.step(node)) {
-        case Step.Skip skip -> {
-          return new Outcome.Left(skip);
+      switch (change.plan(node)) {
+        case PlannedEdit.Skip skip -> {
+          return new Outcome.Skipped(skip);
         }
-        case Step.Refuse refuse -> {
+        case PlannedEdit.Refuse refuse -> {
           return new Outcome.Failed(refuse.error());
         }
-        case Step.Change wanted -> {
-          if (told.dryRun()) {
+        case PlannedEdit.Change wanted -> {
+          if (printer.dryRun()) {
             return new Outcome.Changed(wanted);
           }
           try {
             nodes.merge(node.name(), patch(wanted, node));
             return new Outcome.Changed(wanted);
           } catch (ApiFailure e) {
-            if (!e.conflict() || attempt == TRIES) {
+            if (!e.conflict() || attempt == MAX_ATTEMPTS) {
               return new Outcome.Failed(
                   e.conflict()
-                      ? "still changing after " + TRIES + " tries: " + e.line()
+                      ? "still changing after " + MAX_ATTEMPTS + " tries: " + e.line()
                       : e.line());
             }
           }
         }
       }
       try {
-        Optional<SeenNode> again = nodes.find(node.name());
+        Optional<NodeSummary> again = nodes.find(node.name());
         if (again.isEmpty()) {
           return new Outcome.Failed("the node is gone");
         }
@@ -119,7 +119,7 @@ public final class NodeWriter {
     }
   }
 
-  private ObjectNode patch(Step.Change wanted, SeenNode node) {
+  private ObjectNode patch(PlannedEdit.Change wanted, NodeSummary node) {
     ObjectNode patch = wanted.patch();
     if (conditional) {
       ((ObjectNode) patch.path("metadata")).put("resourceVersion", node.resourceVersion());
@@ -127,27 +127,27 @@ public final class NodeWriter {
     return patch;
   }
 
-  private void tell(String node, Outcome outcome, Report report) {
+  private void reportOutcome(String node, Outcome outcome, ChangeReport report) {
     switch (outcome) {
       case Outcome.Changed(var change) -> {
         report.changed(node);
-        told.result(told.dryRun() ? change.plan() : change.done());
-        if (!told.dryRun()) {
-          change.notes().forEach(told.console()::note);
+        printer.result(printer.dryRun() ? change.plan() : change.done());
+        if (!printer.dryRun()) {
+          change.notes().forEach(printer.console()::note);
         }
       }
-      case Outcome.Left(var skip) -> {
+      case Outcome.Skipped(var skip) -> {
         report.skipped(node, skip.reason());
         if (skip.warning()) {
-          told.console().warning(skip.said());
+          printer.console().warning(skip.message());
         } else {
-          told.result(skip.said());
+          printer.result(skip.message());
         }
       }
       case Outcome.Failed(var error) -> {
         report.failed(node, error);
         String line = error.startsWith("node \"") ? error : "node \"" + node + "\": " + error;
-        told.console().error(line);
+        printer.console().error(line);
       }
     }
   }

@@ -2,8 +2,8 @@ package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.cli.cluster.NodeWrights.Look;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public final class UninstallGuard {
 
   private final String nodeWright;
-  private final Look look;
+  private final Lookup lookup;
   private final String packageName;
   private final String version;
   private final boolean abandon;
@@ -35,9 +35,9 @@ public final class UninstallGuard {
   /// @param version the only version to check; empty for all
   /// @param abandon whether `--abandon-uninstall` was given
   public UninstallGuard(
-      String nodeWright, Look look, String packageName, String version, boolean abandon) {
+      String nodeWright, Lookup lookup, String packageName, String version, boolean abandon) {
     this.nodeWright = nodeWright;
-    this.look = look;
+    this.lookup = lookup;
     this.packageName = packageName;
     this.version = version;
     this.abandon = abandon;
@@ -47,11 +47,11 @@ public final class UninstallGuard {
   ///
   /// @return a warning for each uninstall that will be abandoned
   /// @throws Failure if a package is being uninstalled and `--abandon-uninstall` was not given
-  public List<String> check(Collection<SeenNode> nodes) {
+  public List<String> check(Collection<NodeSummary> nodes) {
     TreeMap<String, SortedMap<String, SortedSet<String>>> found = new TreeMap<>();
     List<String> warnings = new ArrayList<>();
-    for (SeenNode node : nodes) {
-      for (PackageRecord entry : underWay(node)) {
+    for (NodeSummary node : nodes) {
+      for (PackageRecord entry : uninstallsInProgress(node)) {
         found
             .computeIfAbsent(entry.ref().name(), _ -> new TreeMap<>())
             .computeIfAbsent(entry.stage().word(), _ -> new TreeSet<>())
@@ -70,14 +70,14 @@ public final class UninstallGuard {
   }
 
   /// Wraps a change so that the check is repeated whenever a node is reread after a conflict.
-  public NodeChange around(NodeChange change) {
+  public NodeChange wrap(NodeChange change) {
     return node -> {
-      List<PackageRecord> entries = abandon ? List.of() : underWay(node);
+      List<PackageRecord> entries = abandon ? List.of() : uninstallsInProgress(node);
       if (entries.isEmpty()) {
-        return abandon ? forgetInstalled(node, change.step(node)) : change.step(node);
+        return abandon ? forgetInstalled(node, change.plan(node)) : change.plan(node);
       }
       PackageRecord first = entries.getFirst();
-      return new Step.Refuse(
+      return new PlannedEdit.Refuse(
           refusal(
               first.ref().name(),
               new TreeMap<>(Map.of(first.stage().word(), new TreeSet<>(List.of(node.name()))))));
@@ -86,15 +86,15 @@ public final class UninstallGuard {
 
   /// Removes the package from the `managed_<nodewright>` annotation too. Otherwise a requested
   /// uninstall that has not started would still run.
-  private Step forgetInstalled(SeenNode node, Step step) {
-    if (step instanceof Step.Change change && look instanceof Look.Found(var view)) {
+  private PlannedEdit forgetInstalled(NodeSummary node, PlannedEdit step) {
+    if (step instanceof PlannedEdit.Change change && lookup instanceof Lookup.Found(var view)) {
       SortedMap<PackageRef, PackageRecord> managed =
           new TreeMap<>(
               NodeState.entriesOf(
                   NodeStates.read(
                       node.annotations().getOrDefault(Keys.managed(nodeWright), "{}"))));
       if (managed.keySet().removeIf(ref -> concerns(ref) && requested(view, ref))) {
-        RecordPatches.annotations(change.patch())
+        NodeStatePatches.annotations(change.patch())
             .put(Keys.managed(nodeWright), NodeStates.write(new NodeState.Known(managed)));
       }
     }
@@ -111,8 +111,8 @@ public final class UninstallGuard {
         && (version.isEmpty() || ref.version().equals(version));
   }
 
-  private List<PackageRecord> underWay(SeenNode node) {
-    if (look instanceof Look.Gone) {
+  private List<PackageRecord> uninstallsInProgress(NodeSummary node) {
+    if (lookup instanceof Lookup.NotFound) {
       return List.of(); // the NodeWright is deleted, so no uninstall can continue
     }
     return switch (node.state(nodeWright)) {

@@ -1,7 +1,7 @@
 package io.nodewright.cli.explain;
 
 import io.nodewright.api.legacy.MigrationHold;
-import io.nodewright.cli.cluster.Deployed;
+import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.cluster.Lister;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.Decision;
@@ -28,22 +28,22 @@ import java.util.TreeSet;
 public final class Explanation {
 
   private final FleetSnapshot seen;
-  private final FleetReading reading;
+  private final SnapshotReader reader;
   private final Engine engine = new Engine();
 
-  private Explanation(FleetReading reading) {
-    this.reading = reading;
-    this.seen = reading.read();
+  private Explanation(SnapshotReader reader) {
+    this.reader = reader;
+    this.seen = reader.read();
   }
 
   /// Reads the cluster.
   ///
   /// @param deployed the source of the operator's settings; null to use the defaults
   public static Explanation read(
-      Lister api, String namespace, @org.jspecify.annotations.Nullable Deployed deployed) {
+      Lister api, String namespace, @org.jspecify.annotations.Nullable OperatorDeployment deployed) {
 
     return new Explanation(
-        new FleetReading(
+        new SnapshotReader(
             api,
             namespace,
             agentImage ->
@@ -61,7 +61,7 @@ public final class Explanation {
     return seen;
   }
 
-  public boolean knowsNodeWright(String name) {
+  public boolean hasNodeWright(String name) {
     return seen.nodeWrights().containsKey(name);
   }
 
@@ -70,7 +70,7 @@ public final class Explanation {
   }
 
   /// The NodeWrights that select the node or have state on it.
-  public List<NodeWrightView> concerning(String node) {
+  public List<NodeWrightView> nodeWrightsOf(String node) {
     NodeView view = seen.nodes().get(node);
     List<NodeWrightView> concerning = new ArrayList<>();
     for (NodeWrightView each : seen.nodeWrights().values()) {
@@ -105,12 +105,12 @@ public final class Explanation {
     Decision first = decide(seen, nodeWright, now);
     SortedSet<String> wanted = new TreeSet<>(first.podsWanted());
     Decision decision =
-        wanted.isEmpty() ? first : decide(reading.withPods(seen, wanted, now), nodeWright, now);
+        wanted.isEmpty() ? first : decide(reader.withPods(seen, wanted, now), nodeWright, now);
     HeldNodes stored =
         HeldNodes.of(
             nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
     return decision.verdicts().stream()
-        .map(each -> new Finding(nodeWright, completed(nodeWright, each, stored)))
+        .map(each -> new Finding(nodeWright, withStoredDetails(nodeWright, each, stored)))
         .toList();
   }
 
@@ -121,7 +121,7 @@ public final class Explanation {
   }
 
   /// Adds what only the operator can know: start times, and requests that the API server rejected.
-  private Verdict completed(String nodeWright, Verdict wait, HeldNodes stored) {
+  private Verdict withStoredDetails(String nodeWright, Verdict wait, HeldNodes stored) {
     Verdict dated = stored.dated(wait, WaitStart.of(wait, nodeWright, seen));
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
     if (!configMap && wait.reason() != Reason.STARTING) {

@@ -33,11 +33,11 @@ import tools.jackson.databind.node.MissingNode;
 /// Finds what this operator will do differently with a cluster's Skyhooks and NodeWrights.
 final class BehaviorChanges {
 
-  private final List<Subject> subjects = new ArrayList<>();
+  private final List<ReviewedResource> subjects = new ArrayList<>();
   private final SortedMap<String, SortedSet<String>> nodesByFinding = new TreeMap<>();
   private final List<String> findings = new ArrayList<>();
 
-  private record Subject(String title, NodeWrightView view) {}
+  private record ReviewedResource(String title, NodeWrightView view) {}
 
   /// Reviews a Skyhook. `target` is the NodeWright that it migrates to, or a `MissingNode`.
   void skyhook(JsonNode skyhook, JsonNode target) {
@@ -76,7 +76,7 @@ final class BehaviorChanges {
     String name = node.getMetadata().getName();
     Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
-    for (Subject each : subjects) {
+    for (ReviewedResource each : subjects) {
       NodeWrightSpec spec = each.view().spec();
       if (spec.nodeSelector().matches(labels)
           && !annotations.containsKey(Keys.managed(each.view().name()))) {
@@ -105,7 +105,7 @@ final class BehaviorChanges {
     try {
       NodeWrightView view =
           NodeWrightViews.of(JsonMapper.shared().treeToValue(object, NodeWright.class));
-      subjects.add(new Subject(title, view));
+      subjects.add(new ReviewedResource(title, view));
       if (view.spec().budget().equals(new Budget.Count(0))) {
         findings.add(
             title

@@ -14,7 +14,7 @@ import io.nodewright.api.legacy.LegacyRules;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -32,18 +32,18 @@ import tools.jackson.databind.node.MissingNode;
 /// served.
 public final class MigrationCheck {
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final List<MigrationReport.Row> rows = new ArrayList<>();
   private final Set<String> blockers = new LinkedHashSet<>();
   private final Map<String, Integer> legacyNodes = new HashMap<>();
   private final Map<String, Integer> adoptedNodes = new HashMap<>();
   private final Map<String, String> mirrorFailuresByUid = new HashMap<>();
 
-  private MigrationCheck(ApiServer api) {
+  private MigrationCheck(ApiClient api) {
     this.api = api;
   }
 
-  public static MigrationReport of(ApiServer api) {
+  public static MigrationReport of(ApiClient api) {
     return new MigrationCheck(api).report();
   }
 
@@ -171,7 +171,7 @@ public final class MigrationCheck {
   private List<String> unfinishedPods() {
     List<String> warnings = new ArrayList<>();
     api.items(
-        "/api/v1/pods?labelSelector=" + ApiServer.encoded(Keys.LEGACY_NAME),
+        "/api/v1/pods?labelSelector=" + ApiClient.encoded(Keys.LEGACY_NAME),
         PodList.class,
         pod -> {
           if (LegacyPods.unfinished(pod)) {

@@ -32,15 +32,15 @@ public final class NodePatterns {
   ///
   /// @param names the matching node names, sorted
   /// @param unmatched the patterns that matched no node, in the order given
-  public record Chosen(Set<String> names, List<String> unmatched) {
-    public Chosen {
+  public record Selection(Set<String> names, List<String> unmatched) {
+    public Selection {
       names = java.util.Collections.unmodifiableSet(new TreeSet<>(names));
       unmatched = List.copyOf(unmatched);
     }
   }
 
   /// Matches the patterns against these node names.
-  public Chosen choose(Set<String> nodes) {
+  public Selection choose(Set<String> nodes) {
     Set<String> names = new TreeSet<>();
     List<String> unmatched = new ArrayList<>();
     for (int i = 0; i < patterns.size(); i++) {
@@ -50,12 +50,12 @@ public final class NodePatterns {
       }
       names.addAll(hits);
     }
-    return new Chosen(names, unmatched);
+    return new Selection(names, unmatched);
   }
 
   /// Like [#choose], but fails if any pattern matches no node. Used by commands that modify nodes.
   public Set<String> chooseAll(Set<String> nodes) {
-    Chosen chosen = choose(nodes);
+    Selection chosen = choose(nodes);
     if (!chosen.unmatched().isEmpty()) {
       throw new Failure("no node matches \"" + chosen.unmatched().getFirst() + "\"");
     }

@@ -1,6 +1,6 @@
 package io.nodewright.cli.nodes;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Table;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -20,20 +20,20 @@ import tools.jackson.databind.node.ObjectNode;
 /// The rows of `node list` and `node status`, sorted by node and then by NodeWright.
 public final class NodeRows {
 
-  private final List<NodeOfNodeWright> rows;
+  private final List<NodeRow> rows;
 
-  private NodeRows(List<NodeOfNodeWright> rows) {
+  private NodeRows(List<NodeRow> rows) {
     this.rows = List.copyOf(rows);
   }
 
   /// One row for each node that the NodeWright selects or has state on.
-  public static NodeRows ofMembers(NodeWrightView nodeWright, Collection<SeenNode> nodes) {
-    List<NodeOfNodeWright> rows = new ArrayList<>();
-    States states = new States();
-    for (SeenNode node : nodes) {
-      if (node.remembers(nodeWright.name())
+  public static NodeRows ofMembers(NodeWrightView nodeWright, Collection<NodeSummary> nodes) {
+    List<NodeRow> rows = new ArrayList<>();
+    NodeStateCache states = new NodeStateCache();
+    for (NodeSummary node : nodes) {
+      if (node.hasStateOf(nodeWright.name())
           || nodeWright.spec().nodeSelector().matches(node.labels())) {
-        rows.add(NodeOfNodeWright.of(node, nodeWright.name(), nodeWright, states));
+        rows.add(NodeRow.of(node, nodeWright.name(), nodeWright, states));
       }
     }
     return new NodeRows(rows);
@@ -42,14 +42,14 @@ public final class NodeRows {
   /// One row for each node and each NodeWright that has state on it.
   ///
   /// @param only the only NodeWright to include; empty for all
-  public static NodeRows ofRemembered(
-      Collection<SeenNode> nodes, Map<String, NodeWrightView> nodeWrights, String only) {
-    List<NodeOfNodeWright> rows = new ArrayList<>();
-    States states = new States();
-    for (SeenNode node : nodes) {
-      for (String name : node.remembered()) {
+  public static NodeRows ofNodesWithState(
+      Collection<NodeSummary> nodes, Map<String, NodeWrightView> nodeWrights, String only) {
+    List<NodeRow> rows = new ArrayList<>();
+    NodeStateCache states = new NodeStateCache();
+    for (NodeSummary node : nodes) {
+      for (String name : node.nodeWrightsWithState()) {
         if (only.isEmpty() || only.equals(name)) {
-          rows.add(NodeOfNodeWright.of(node, name, nodeWrights.get(name), states));
+          rows.add(NodeRow.of(node, name, nodeWrights.get(name), states));
         }
       }
     }
@@ -58,7 +58,7 @@ public final class NodeRows {
 
   /// A warning for each malformed state annotation.
   public List<String> warnings() {
-    return rows.stream().map(NodeOfNodeWright::warning).filter(each -> !each.isEmpty()).toList();
+    return rows.stream().map(NodeRow::warning).filter(each -> !each.isEmpty()).toList();
   }
 
   /// The table of `node list`.
@@ -68,7 +68,7 @@ public final class NodeRows {
       headings.addAll(List.of("RESTARTS", "SELECTED", "IGNORED", "ORDER"));
     }
     Table table = new Table(headings);
-    for (NodeOfNodeWright row : rows) {
+    for (NodeRow row : rows) {
       List<String> cells =
           new ArrayList<>(List.of(row.node().name(), row.status(), row.progress()));
       if (wide) {
@@ -86,7 +86,7 @@ public final class NodeRows {
   public ObjectNode listDocument(String nodeWright) {
     ObjectNode document = names(Documents.object(), nodeWright);
     ArrayNode nodes = document.putArray("nodes");
-    for (NodeOfNodeWright row : rows) {
+    for (NodeRow row : rows) {
       ObjectNode json = nodes.addObject();
       json.put("nodeName", row.node().name());
       json.put("status", row.status());
@@ -105,7 +105,7 @@ public final class NodeRows {
         new Table(
             List.of(
                 "NODE", "NODEWRIGHT", "STATUS", "PACKAGES", "CORDONED", "RUNTIME-REQUIRED-CORDON"));
-    for (NodeOfNodeWright row : rows) {
+    for (NodeRow row : rows) {
       table.add(
           List.of(
               row.node().name(),
@@ -133,7 +133,7 @@ public final class NodeRows {
                 "IMAGE",
                 "CORDONED",
                 "RUNTIME-REQUIRED-CORDON"));
-    for (NodeOfNodeWright row : rows) {
+    for (NodeRow row : rows) {
       List<List<String>> middles =
           row.entries().isEmpty()
               ? List.of(List.of("", "", "", "", "", ""))
@@ -152,7 +152,7 @@ public final class NodeRows {
   /// The JSON or YAML output of `node status`.
   public ArrayNode statusDocument() {
     ArrayNode document = JsonNodeFactory.instance.arrayNode();
-    for (NodeOfNodeWright row : rows) {
+    for (NodeRow row : rows) {
       ObjectNode json = document.addObject();
       json.put("nodeName", row.node().name());
       names(json, row.name());
@@ -182,7 +182,7 @@ public final class NodeRows {
     return json;
   }
 
-  private static void progress(ObjectNode json, NodeOfNodeWright row) {
+  private static void progress(ObjectNode json, NodeRow row) {
     switch (row.state()) {
       case NodeState.Known known -> {
         Progress progress = Progress.of(known, row.nodeWright());
@@ -197,7 +197,7 @@ public final class NodeRows {
     }
   }
 
-  private static @org.jspecify.annotations.Nullable Integer order(NodeOfNodeWright row) {
+  private static @org.jspecify.annotations.Nullable Integer order(NodeRow row) {
     NodeWrightView nodeWright = row.nodeWright();
     return row.node().rollout(row.name()).orders().values().stream()
         .filter(NodeOrder::assigned)

@@ -1,6 +1,6 @@
 package io.nodewright.cli.nodes;
 
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Table;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -20,16 +20,16 @@ public final class PackageRows {
 
   private final List<Row> rows = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
-  private final SortedSet<String> without = new TreeSet<>();
+  private final SortedSet<String> nodesWithoutEntry = new TreeSet<>();
 
   /// Collects the package's entries from these nodes.
-  public PackageRows(Collection<SeenNode> nodes, String nodeWright, String packageName) {
-    for (SeenNode node : nodes) {
+  public PackageRows(Collection<NodeSummary> nodes, String nodeWright, String packageName) {
+    for (NodeSummary node : nodes) {
       switch (node.state(nodeWright)) {
         case NodeState.Known known -> add(node, known, packageName);
         case NodeState.Unreadable _ -> {
-          warnings.add(NodeOfNodeWright.unreadable(node.name(), nodeWright));
-          without.add(node.name());
+          warnings.add(NodeRow.unreadable(node.name(), nodeWright));
+          nodesWithoutEntry.add(node.name());
         }
       }
     }
@@ -41,8 +41,8 @@ public final class PackageRows {
   }
 
   /// The nodes that have no readable entry for the package.
-  public SortedSet<String> without() {
-    return java.util.Collections.unmodifiableSortedSet(without);
+  public SortedSet<String> nodesWithoutEntry() {
+    return java.util.Collections.unmodifiableSortedSet(nodesWithoutEntry);
   }
 
   public Table table(boolean wide) {
@@ -72,7 +72,7 @@ public final class PackageRows {
     return document;
   }
 
-  private void add(SeenNode node, NodeState.Known known, String packageName) {
+  private void add(NodeSummary node, NodeState.Known known, String packageName) {
     boolean any = false;
     for (PackageRecord entry : known.entries().values()) {
       if (entry.ref().name().equals(packageName)) {
@@ -81,7 +81,7 @@ public final class PackageRows {
       }
     }
     if (!any) {
-      without.add(node.name());
+      nodesWithoutEntry.add(node.name());
     }
   }
 

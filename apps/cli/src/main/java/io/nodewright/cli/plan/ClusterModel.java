@@ -25,10 +25,10 @@ record ClusterModel(
     EngineSettings settings,
     NodeModel nodes,
     NodeWrightModel nodeWrights,
-    Store<PolicyView> policies,
+    ViewStore<PolicyView> policies,
     MaintenanceModel maintenance,
     JobModel jobs,
-    Store<ConfigMapView> configMaps,
+    ViewStore<ConfigMapView> configMaps,
     PodModel pods) {
 
   ClusterModel(EngineSettings settings, NodeModel nodes, PodModel pods) {
@@ -36,10 +36,10 @@ record ClusterModel(
         settings,
         nodes,
         new NodeWrightModel(),
-        new Store<>(),
+        new ViewStore<>(),
         new MaintenanceModel(),
         new JobModel(),
-        new Store<>(),
+        new ViewStore<>(),
         pods);
   }
 

@@ -3,10 +3,10 @@ package io.nodewright.cli.plan;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeList;
 import io.nodewright.api.Keys;
-import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.Deployed;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.cluster.Lister;
-import io.nodewright.cli.cluster.Operators;
+import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -21,18 +21,18 @@ import tools.jackson.databind.json.JsonMapper;
 /// Builds the model from the snapshot that `explain` reads. Nodes and NodeWrights are required; any
 /// other list that is forbidden counts as empty and is reported as unchecked.
 final class ClusterReader implements Lister {
-  private final ApiServer api;
+  private final ApiClient api;
   private final StoredResources stored;
   private final Notices notices;
   private final NodeModel nodes = new NodeModel();
 
-  ClusterReader(ApiServer api, StoredResources stored, Notices notices) {
+  ClusterReader(ApiClient api, StoredResources stored, Notices notices) {
     this.api = api;
     this.stored = stored;
     this.notices = notices;
   }
 
-  ClusterModel read(Operators operators) {
+  ClusterModel read(OperatorDiscovery operators) {
     FleetSnapshot seen =
         Explanation.read(this, operators.namespace(), operator(operators)).snapshot();
     PodReader pods = new PodReader(api, operators.namespace(), notices);
@@ -56,7 +56,7 @@ final class ClusterReader implements Lister {
       api.items(path, NodeList.class, nodes::add);
       return List.of();
     }
-    if (path.startsWith("/api/v1/pods") || path.endsWith(ApiServer.encoded(Keys.NODE_METADATA))) {
+    if (path.startsWith("/api/v1/pods") || path.endsWith(ApiClient.encoded(Keys.NODE_METADATA))) {
       return List.of(); // workload pods are read on demand, and node metadata affects no rollout
     }
     for (PlanKind each : PlanKind.values()) {
@@ -73,7 +73,7 @@ final class ClusterReader implements Lister {
     return views;
   }
 
-  private @Nullable Deployed operator(Operators operators) {
+  private @Nullable OperatorDeployment operator(OperatorDiscovery operators) {
     try {
       return operators.required();
     } catch (Failure e) {

@@ -3,7 +3,7 @@ package io.nodewright.cli.plan;
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import java.util.regex.Pattern;
@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Finds out what the API server would store for a manifest.
-record DryRun(ApiServer api, Notices notices) {
+record DryRun(ApiClient api, Notices notices) {
   /// Distinguishes a missing RBAC permission from an admission denial, which can also be a 403.
   private static final Pattern UNAUTHORIZED = Pattern.compile("cannot (create|patch) resource");
 
@@ -24,7 +24,7 @@ record DryRun(ApiServer api, Notices notices) {
     ObjectNode patch = ApplyPatch.of(manifest, stored);
     ObjectNode merged = ApplyPatch.merge(stored, patch);
     try {
-      ApiServer.Admitted admitted =
+      ApiClient.DryRunResult admitted =
           stored.isMissingNode()
               ? api.dryRunCreate(kind.path(), merged)
               : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);

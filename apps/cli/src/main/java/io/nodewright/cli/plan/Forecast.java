@@ -52,15 +52,15 @@ final class Forecast {
           Reason.MAINTENANCE_CONTROL_PLANE);
 
   private final Engine engine = new Engine();
-  private final DecisionCache memory = new DecisionCache();
+  private final DecisionCache decisionCache = new DecisionCache();
   private final ClusterModel cluster;
   private final Map<String, RolloutLog> logs = new LinkedHashMap<>();
   private final Map<String, Decision> latest = new HashMap<>();
   private final Map<JobKey, Integer> runs = new HashMap<>();
   private final Set<String> idle = new HashSet<>();
   private final Map<String, Set<Reason>> reportedWaits = new HashMap<>();
-  private final HoldLog blockers = new HoldLog();
-  private final HoldLog waits = new HoldLog();
+  private final WaitReasonLog blockers = new WaitReasonLog();
+  private final WaitReasonLog waits = new WaitReasonLog();
   private final WindowLog windows;
   private Instant now;
   private boolean midBatch;
@@ -73,8 +73,8 @@ final class Forecast {
   record Result(
       List<RolloutLog> rollouts,
       Set<String> unfinished,
-      HoldLog blockers,
-      HoldLog waits,
+      WaitReasonLog blockers,
+      WaitReasonLog waits,
       WindowLog windows,
       int maxNodesDown) {}
 
@@ -186,7 +186,7 @@ final class Forecast {
   }
 
   private boolean reconcile(NodeWrightView view, RolloutLog log) {
-    Decision decision = engine.decide(cluster.snapshot(), view.name(), now, memory);
+    Decision decision = engine.decide(cluster.snapshot(), view.name(), now, decisionCache);
     latest.put(view.name(), decision);
     midBatch &= FastForward.mayFollow(view, decision);
     boolean changed = cluster.perform(decision.own(), now);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// The MaintenancePolicies of a forecast. Their health checks are assumed to pass.
 final class MaintenanceModel {
-  private final Store<MaintenancePolicyView> policies = new Store<>();
+  private final ViewStore<MaintenancePolicyView> policies = new ViewStore<>();
   private Instant deadline = Instant.MAX;
 
   SortedMap<String, MaintenancePolicyView> all() {

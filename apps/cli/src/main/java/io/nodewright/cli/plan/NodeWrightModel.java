@@ -1,6 +1,6 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.cli.cluster.NodeWrights;
+import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.NodeWrightViewBuilder;
 import io.nodewright.engine.status.PublishedStatus;
@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 
 /// The NodeWrights of a forecast.
 final class NodeWrightModel {
-  private final Store<NodeWrightView> views = new Store<>();
+  private final ViewStore<NodeWrightView> views = new ViewStore<>();
 
   void add(NodeWrightView view) {
     views.put(view.name(), view);
@@ -34,7 +34,7 @@ final class NodeWrightModel {
   }
 
   void delete(String name) {
-    NodeWrightView view = views.find(name).orElseThrow(() -> NodeWrights.missing(name));
+    NodeWrightView view = views.find(name).orElseThrow(() -> NodeWrightClient.missing(name));
     if (view.finalizer()) {
       edit(view, builder -> builder.deleting(true));
     } else {

@@ -14,8 +14,8 @@ public record Plan(
     Summary summary,
     List<Resource> resources,
     List<Rollout> rollouts,
-    List<Hold> blockers,
-    List<Hold> waits,
+    List<WaitCause> blockers,
+    List<WaitCause> waits,
     List<NextWindows> windows,
     List<String> warnings,
     List<String> unchecked) {
@@ -87,6 +87,6 @@ public record Plan(
 
   /// A wait reason and the nodes that it affects. `nodes` is empty if it affects the whole
   /// NodeWright.
-  public record Hold(
+  public record WaitCause(
       String nodeWright, String reason, String message, String remedy, List<String> nodes) {}
 }

@@ -1,6 +1,6 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.cli.console.Format;
+import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,12 +16,12 @@ public final class PlanText {
   private final List<String> lines = new ArrayList<>();
   private final boolean wide;
 
-  private PlanText(Format format) {
-    this.wide = format == Format.WIDE;
+  private PlanText(OutputFormat format) {
+    this.wide = format == OutputFormat.WIDE;
   }
 
   /// Renders the summary, then blockers, waits and warnings, then each rollout.
-  public static List<String> lines(Plan plan, Format format) {
+  public static List<String> lines(Plan plan, OutputFormat format) {
     PlanText text = new PlanText(format);
     text.summary(plan);
     text.holds("Blockers", plan.blockers());
@@ -75,17 +75,17 @@ public final class PlanText {
     }
   }
 
-  private void holds(String title, List<Plan.Hold> holds) {
-    Map<List<String>, List<Plan.Hold>> alike = new LinkedHashMap<>();
-    for (Plan.Hold hold : holds) {
+  private void holds(String title, List<Plan.WaitCause> holds) {
+    Map<List<String>, List<Plan.WaitCause>> alike = new LinkedHashMap<>();
+    for (Plan.WaitCause hold : holds) {
       alike
           .computeIfAbsent(
               List.of(hold.nodeWright(), hold.reason(), hold.remedy()), _ -> new ArrayList<>())
           .add(hold);
     }
     List<String> rows = new ArrayList<>();
-    for (List<Plan.Hold> group : alike.values()) {
-      Plan.Hold first = group.getFirst();
+    for (List<Plan.WaitCause> group : alike.values()) {
+      Plan.WaitCause first = group.getFirst();
       rows.add(first.nodeWright() + ": " + first.reason());
       shortened(group.stream().map(this::cause).toList()).forEach(row -> rows.add("  " + row));
       if (!first.remedy().isEmpty()) {
@@ -95,7 +95,7 @@ public final class PlanText {
     section(title, rows);
   }
 
-  private String cause(Plan.Hold hold) {
+  private String cause(Plan.WaitCause hold) {
     return hold.nodes().isEmpty() ? hold.message() : names(hold.nodes()) + ": " + hold.message();
   }
 

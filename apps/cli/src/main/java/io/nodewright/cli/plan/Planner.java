@@ -3,8 +3,8 @@ package io.nodewright.cli.plan;
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.ApiServer;
-import io.nodewright.cli.cluster.Operators;
+import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Planner {
   private static final String ENFORCE = "pod-security.kubernetes.io/enforce";
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final String namespace;
   private final Notices notices = new Notices();
   private final StoredResources stored;
@@ -34,13 +34,13 @@ public final class Planner {
   private final Map<String, Set<String>> selected = new HashMap<>();
   private final Map<String, Set<String>> selectedBefore = new HashMap<>();
 
-  private Planner(ApiServer api, Operators operators, PlanInput input) {
+  private Planner(ApiClient api, OperatorDiscovery operators, PlanInput input) {
     this.api = api;
     this.namespace = operators.namespace();
     this.stored = new StoredResources(api, notices);
     this.cluster = new ClusterReader(api, stored, notices).read(operators);
     this.before = cluster.nodeWrights().all();
-    this.resources = new Changes(stored, cluster, new DryRun(api, notices), notices).apply(input);
+    this.resources = new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input);
     if (!input.skippedKinds().isEmpty()) {
       notices.skip("Other kinds in the input", String.join(", ", input.skippedKinds()));
     }
@@ -49,7 +49,7 @@ public final class Planner {
   /// Computes the plan, sending only reads and dry runs.
   ///
   /// @throws Failure if the input is rejected, or Nodes or NodeWrights cannot be read
-  public static Plan plan(ApiServer api, Operators operators, PlanInput input, Instant now) {
+  public static Plan plan(ApiClient api, OperatorDiscovery operators, PlanInput input, Instant now) {
     return new Planner(api, operators, input).plan(now);
   }
 
@@ -59,8 +59,8 @@ public final class Planner {
     cluster.maintenance().reportHealthChecks(notices);
     Forecast.Result forecast = new Forecast(cluster, now).run();
     List<Plan.Rollout> rollouts = new ArrayList<>();
-    List<Plan.Hold> blockers = new ArrayList<>();
-    List<Plan.Hold> waits = new ArrayList<>();
+    List<Plan.WaitCause> blockers = new ArrayList<>();
+    List<Plan.WaitCause> waits = new ArrayList<>();
     boolean changes = resources.stream().anyMatch(each -> each.change() != Plan.Change.UNCHANGED);
     Optional<String> level = restrictivePodSecurity();
     for (RolloutLog log : forecast.rollouts()) {
@@ -81,7 +81,7 @@ public final class Planner {
       blockers.addAll(forecast.blockers().of(view.name()));
       waits.addAll(forecast.waits().of(view.name()));
     }
-    for (Plan.Hold blocker : blockers) {
+    for (Plan.WaitCause blocker : blockers) {
       waits.removeIf(
           wait ->
               wait.nodeWright().equals(blocker.nodeWright())
@@ -112,10 +112,10 @@ public final class Planner {
       Set<String> nodes = cluster.nodes().selectedBy(view).keySet();
       selected.put(view.name(), nodes);
       if (concerns(view)) {
-        Risks.of(view, nodes.size()).forEach(risk -> notices.warn(view.name() + ": " + risk));
+        RiskWarnings.of(view, nodes.size()).forEach(risk -> notices.warn(view.name() + ": " + risk));
         controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
-          Risks.barrier(view, other).or(() -> Risks.barrier(other, view)).ifPresent(notices::warn);
+          RiskWarnings.barrier(view, other).or(() -> RiskWarnings.barrier(other, view)).ifPresent(notices::warn);
         }
       }
     }
@@ -172,7 +172,7 @@ public final class Planner {
 
   private Optional<String> restrictivePodSecurity() {
     try {
-      return api.json("/api/v1/namespaces/" + ApiServer.encoded(namespace))
+      return api.json("/api/v1/namespaces/" + ApiClient.encoded(namespace))
           .at("/metadata/labels")
           .path(ENFORCE)
           .stringValueOpt()
@@ -183,8 +183,8 @@ public final class Planner {
     }
   }
 
-  private Plan.Hold podSecurity(NodeWrightView view, String level) {
-    return new Plan.Hold(
+  private Plan.WaitCause podSecurity(NodeWrightView view, String level) {
+    return new Plan.WaitCause(
         view.name(),
         Verdict.Reason.POD_REJECTED.word(),
         "namespace %s enforces Pod Security level %s, but package pods are privileged"

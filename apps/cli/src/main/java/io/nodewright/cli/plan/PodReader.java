@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetList;
 import io.nodewright.api.pod.PodViews;
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class PodReader {
   private static final String PODS = "/api/v1/pods?fieldSelector=";
   private static final String UNFINISHED = "status.phase!=Succeeded,status.phase!=Failed";
 
-  private final ApiServer api;
+  private final ApiClient api;
   private final PodViews views;
   private final Notices notices;
   private final DisruptionBudgets budgets = new DisruptionBudgets();
@@ -31,7 +31,7 @@ final class PodReader {
   private int requests;
   private boolean exhausted;
 
-  PodReader(ApiServer api, String operatorNamespace, Notices notices) {
+  PodReader(ApiClient api, String operatorNamespace, Notices notices) {
     this.api = api;
     this.views = new PodViews(operatorNamespace);
     this.notices = notices;
@@ -51,7 +51,7 @@ final class PodReader {
     if (!exhausted) {
       boolean all = requests > NODE_REQUESTS;
       String path =
-          PODS + ApiServer.encoded(all ? UNFINISHED : UNFINISHED + ",spec.nodeName=" + node);
+          PODS + ApiClient.encoded(all ? UNFINISHED : UNFINISHED + ",spec.nodeName=" + node);
       exhausted =
           !notices.tryRead(
                   "Evictions and pods that block drains",

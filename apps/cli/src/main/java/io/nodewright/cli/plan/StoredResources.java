@@ -3,7 +3,7 @@ package io.nodewright.cli.plan;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.ApiServer;
+import io.nodewright.cli.cluster.ApiClient;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,12 +15,12 @@ import tools.jackson.databind.node.MissingNode;
 
 /// The cluster's NodeWrights and policies as JSON, which manifests are merged into.
 final class StoredResources {
-  private final ApiServer api;
+  private final ApiClient api;
   private final Notices notices;
   private final Map<String, Map<String, JsonNode>> collections = new HashMap<>();
   private final Set<String> forbidden = new HashSet<>();
 
-  StoredResources(ApiServer api, Notices notices) {
+  StoredResources(ApiClient api, Notices notices) {
     this.api = api;
     this.notices = notices;
     collections.put(PlanKind.NODEWRIGHT.path(), list(PlanKind.NODEWRIGHT.path())); // must succeed

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class StrictJson {
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
-          .annotationIntrospector(new IgnoreNothing())
+          .annotationIntrospector(new StrictIntrospector())
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .build();
@@ -41,7 +41,7 @@ final class StrictJson {
     }
   }
 
-  private static final class IgnoreNothing extends JacksonAnnotationIntrospector {
+  private static final class StrictIntrospector extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
     @Override

@@ -1,7 +1,7 @@
 package io.nodewright.cli.docs;
 
 import io.nodewright.cli.command.Session;
-import io.nodewright.cli.command.Tree;
+import io.nodewright.cli.command.CommandTree;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
 import java.io.Reader;
@@ -20,7 +20,7 @@ final class CliReference {
   static CommandLine commands() {
     Console console = new Console(System.out, System.err, new BufferedReader(Reader.nullReader()));
     try (Session session = new Session(console, Map.of())) {
-      return Tree.of(session, "kubectl nodewright", List.of());
+      return CommandTree.of(session, "kubectl nodewright", List.of());
     }
   }
 

@@ -2,7 +2,7 @@ package io.nodewright.cli.docs;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.operator.settings.InvalidSettings;
+import io.nodewright.operator.settings.InvalidSettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class ReferencePagesTest {
   }
 
   @Test
-  void settings() throws IOException, InvalidSettings {
+  void settings() throws IOException, InvalidSettingsException {
     assertCurrent("settings.md", SettingsReference.render());
   }
 

@@ -3,7 +3,7 @@ package io.nodewright.cli.docs;
 import static io.nodewright.cli.docs.Markdown.code;
 import static java.util.Objects.requireNonNull;
 
-import io.nodewright.operator.settings.InvalidSettings;
+import io.nodewright.operator.settings.InvalidSettingsException;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.util.Map;
 
@@ -42,7 +42,7 @@ final class SettingsReference {
 
   private SettingsReference() {}
 
-  static String render() throws InvalidSettings {
+  static String render() throws InvalidSettingsException {
     Markdown page = new Markdown("Operator settings", "OperatorSettings and chart/values.yaml");
     page.block(
         "The operator reads these environment variables at startup, and exits if any is invalid.\nIn the [Helm values](helm-values.md) below, `env` is short for `controllerManager.manager.env`.");

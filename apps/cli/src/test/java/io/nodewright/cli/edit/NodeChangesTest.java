@@ -8,8 +8,8 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.cli.cluster.NodeWrights.Look;
-import io.nodewright.cli.cluster.SeenNode;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeOrder;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /// Checks which pending work and node order survive a reset or rerun.
 class NodeChangesTest {
 
-  private static final String OWED =
+  private static final String PENDING_INTERRUPT =
       """
       {"p|1.0.0":{"name":"p","version":"1.0.0","image":"r/p","stage":"config","state":"complete",\
       "configDigest":"00ff","changedKeys":"a"}}""";
@@ -49,9 +49,9 @@ class NodeChangesTest {
                 NodeWright.class));
   }
 
-  private static SeenNode node(int rollout) {
+  private static NodeSummary node(int rollout) {
     RolloutRecord order = RolloutRecord.NONE.withOrder("p", new NodeOrder("1.0.0", rollout, 3));
-    return new SeenNode(
+    return new NodeSummary(
         "n1",
         "7",
         false,
@@ -59,42 +59,42 @@ class NodeChangesTest {
         new TreeMap<>(
             Map.of(
                 Keys.nodeState("nw"),
-                OWED,
+                PENDING_INTERRUPT,
                 Keys.managed("nw"),
-                OWED,
+                PENDING_INTERRUPT,
                 Keys.rollout("nw"),
                 RolloutRecords.write(order))));
   }
 
-  private static JsonNode written(NodeChange change, SeenNode node, String key) {
-    return ((Step.Change) change.step(node)).patch().at("/metadata/annotations").path(key);
+  private static JsonNode written(NodeChange change, NodeSummary node, String key) {
+    return ((PlannedEdit.Change) change.plan(node)).patch().at("/metadata/annotations").path(key);
   }
 
   private static RolloutRecord rollout(NodeChange change) {
     return RolloutRecords.read(written(change, node(1), Keys.rollout("nw")).stringValue());
   }
 
-  private final Look found = new Look.Found(view(false));
+  private final Lookup found = new Lookup.Found(view(false));
 
   @Test
   void aResetKeepsWhatTheHostHas() {
-    assertTrue(written(new Reset("nw", found), node(1), Keys.managed("nw")).isMissingNode());
+    assertTrue(written(new NodeReset("nw", found), node(1), Keys.managed("nw")).isMissingNode());
   }
 
   @Test
   void aResetNeverLeavesANodeWithoutAnAnnotation() {
-    SeenNode earlier =
-        new SeenNode(
-            "n1", "7", false, new TreeMap<>(), new TreeMap<>(Map.of(Keys.nodeState("nw"), OWED)));
-    assertEquals("{}", written(new Reset("nw", found), earlier, Keys.managed("nw")).stringValue());
+    NodeSummary earlier =
+        new NodeSummary(
+            "n1", "7", false, new TreeMap<>(), new TreeMap<>(Map.of(Keys.nodeState("nw"), PENDING_INTERRUPT)));
+    assertEquals("{}", written(new NodeReset("nw", found), earlier, Keys.managed("nw")).stringValue());
     assertEquals(
-        "{}", written(new Reset("nw", new Look.Gone()), node(1), Keys.managed("nw")).stringValue());
+        "{}", written(new NodeReset("nw", new Lookup.NotFound()), node(1), Keys.managed("nw")).stringValue());
   }
 
   @Test
   void aResetEndsTheLatestRolloutOfAnyNode() {
     NodeChange reset =
-        OrderEdit.restarting("nw", new Reset("nw", found), List.of(node(1), node(5)), _ -> true);
+        NodeOrderEdit.restarting("nw", new NodeReset("nw", found), List.of(node(1), node(5)), _ -> true);
     assertEquals(Map.of("p", NodeOrder.reset(5)), rollout(reset).orders());
   }
 
@@ -102,19 +102,19 @@ class NodeChangesTest {
   void aRerunKeepsTheNodeOrder() {
     assertEquals(
         node(1).rollout("nw").withOrderKept(true),
-        rollout(OrderEdit.keeping("nw", new EntryRemoval("nw", "p", ""))));
+        rollout(NodeOrderEdit.keeping("nw", new EntryRemoval("nw", "p", ""))));
   }
 
   @Test
   void abandoningAnUninstallForgetsAPackageOnWhichItHasNotBegun() {
-    Look uninstalling = new Look.Found(view(true));
+    Lookup uninstalling = new Lookup.Found(view(true));
     NodeChange reset =
-        new UninstallGuard("nw", uninstalling, "", "", true).around(new Reset("nw", uninstalling));
+        new UninstallGuard("nw", uninstalling, "", "", true).wrap(new NodeReset("nw", uninstalling));
     assertEquals("{}", written(reset, node(1), Keys.managed("nw")).stringValue());
   }
 
   @Test
-  void aRerunFromAStageKeepsAnOwedInterruptAndCannotSkipIt() {
+  void aRerunFromAStageKeepsAPendingInterruptAndCannotSkipIt() {
     PackageSpec spec = view(false).spec().packages().firstEntry().getValue();
     assertTrue(
         written(new EntryRerun("nw", spec, Stage.APPLY), node(1), Keys.nodeState("nw"))
@@ -122,6 +122,6 @@ class NodeChangesTest {
             .contains("\"changedKeys\":\"a\""));
     assertEquals(
         "has not finished stage interrupt",
-        ((Step.Skip) new EntryRerun("nw", spec, Stage.POST_INTERRUPT).step(node(1))).reason());
+        ((PlannedEdit.Skip) new EntryRerun("nw", spec, Stage.POST_INTERRUPT).plan(node(1))).reason());
   }
 }

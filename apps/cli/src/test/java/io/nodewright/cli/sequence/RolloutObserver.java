@@ -34,7 +34,7 @@ final class RolloutObserver implements AutoCloseable {
   private final SharedIndexInformer<Node> nodes;
   private int callsBefore;
   private int mostCordoned;
-  private Moment reached = Moment.IMMEDIATELY;
+  private Milestone reached = Milestone.IMMEDIATELY;
   private volatile Instant lastChange = Instant.now();
 
   RolloutObserver(KubernetesClient client, String name, List<SandboxNode> hosts) {
@@ -55,19 +55,19 @@ final class RolloutObserver implements AutoCloseable {
   synchronized void restart() {
     hosts.forEach(host -> stepsBefore.put(host.name(), HostState.steps(host).size()));
     callsBefore = calls();
-    reached = Moment.IMMEDIATELY;
+    reached = Milestone.IMMEDIATELY;
     changed();
   }
 
-  /// The latest milestone that any node has reached since [#restart]. Never [Moment#SETTLED].
-  synchronized Moment reached() {
+  /// The latest milestone that any node has reached since [#restart]. Never [Milestone#SETTLED].
+  synchronized Milestone reached() {
     for (SandboxNode host : hosts) {
       HostState.steps(host).stream()
           .skip(stepsBefore.getOrDefault(host.name(), 0))
           .forEach(step -> stepRan(step.mode()));
     }
     if (calls() > callsBefore) {
-      reach(Moment.HOST_INTERRUPTED);
+      reach(Milestone.HOST_INTERRUPTED);
     }
     return reached;
   }
@@ -110,24 +110,24 @@ final class RolloutObserver implements AutoCloseable {
     if (NullDefaults.flag(node.getSpec().getUnschedulable(), false)) {
       if (cordoned.add(name)) {
         mostCordoned = Math.max(mostCordoned, cordoned.size());
-        reach(Moment.NODE_CORDONED);
+        reach(Milestone.NODE_CORDONED);
         changed();
       }
     } else if (cordoned.remove(name)) {
-      reach(Moment.NODE_UNCORDONED);
+      reach(Milestone.NODE_UNCORDONED);
       changed();
     }
   }
 
   private void stepRan(String mode) {
     switch (mode) {
-      case "apply", "apply-check", "upgrade", "uninstall" -> reach(Moment.INSTALL_STEP_RAN);
-      case "config" -> reach(Moment.CONFIG_STEP_RAN);
+      case "apply", "apply-check", "upgrade", "uninstall" -> reach(Milestone.INSTALL_STEP_RAN);
+      case "config" -> reach(Milestone.CONFIG_STEP_RAN);
       default -> {}
     }
   }
 
-  private void reach(Moment moment) {
+  private void reach(Milestone moment) {
     reached = Collections.max(List.of(reached, moment));
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
 public record Sequence(
     long seed, int nodes, Interrupt interrupt, boolean budgeted, Spec initial, List<Step> steps) {
 
-  record Step(Moment moment, UserAction action) {
+  record Step(Milestone moment, UserAction action) {
     @Override
     public String toString() {
       return moment + ": " + action;

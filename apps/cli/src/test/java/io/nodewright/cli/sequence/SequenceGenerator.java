@@ -77,16 +77,16 @@ final class SequenceGenerator {
     }
   }
 
-  private Moment moment() {
-    List<Moment> moments = new ArrayList<>();
-    moments.addAll(Collections.nCopies(steps.isEmpty() ? 0 : 2, Moment.IMMEDIATELY));
-    moments.addAll(Collections.nCopies(2, Moment.NODE_CORDONED));
-    moments.addAll(Collections.nCopies(2, Moment.INSTALL_STEP_RAN));
-    moments.addAll(Collections.nCopies(3, Moment.CONFIG_STEP_RAN));
-    moments.addAll(Collections.nCopies(2, Moment.HOST_INTERRUPTED));
-    moments.addAll(Collections.nCopies(1, Moment.NODE_UNCORDONED));
+  private Milestone moment() {
+    List<Milestone> moments = new ArrayList<>();
+    moments.addAll(Collections.nCopies(steps.isEmpty() ? 0 : 2, Milestone.IMMEDIATELY));
+    moments.addAll(Collections.nCopies(2, Milestone.NODE_CORDONED));
+    moments.addAll(Collections.nCopies(2, Milestone.INSTALL_STEP_RAN));
+    moments.addAll(Collections.nCopies(3, Milestone.CONFIG_STEP_RAN));
+    moments.addAll(Collections.nCopies(2, Milestone.HOST_INTERRUPTED));
+    moments.addAll(Collections.nCopies(1, Milestone.NODE_UNCORDONED));
     // Usually let the first install finish: most bugs need a host that already has the package.
-    moments.addAll(Collections.nCopies(steps.isEmpty() ? 15 : 2, Moment.SETTLED));
+    moments.addAll(Collections.nCopies(steps.isEmpty() ? 15 : 2, Milestone.SETTLED));
     return pick(moments);
   }
 

@@ -73,9 +73,9 @@ final class SequenceRun implements AutoCloseable {
       }
       // A rejected downgrade can leave the failing version in the spec.
       if (!user.spec().canComplete()) {
-        perform(new Step(Moment.IMMEDIATELY, new Upgrade()));
+        perform(new Step(Milestone.IMMEDIATELY, new Upgrade()));
       }
-      await(Moment.SETTLED);
+      await(Milestone.SETTLED);
       return summary();
     } catch (AssertionError | IOException | RuntimeException e) {
       throw new AssertionError(failure(e), e instanceof AssertionError ? null : e);
@@ -115,8 +115,8 @@ final class SequenceRun implements AutoCloseable {
     }
   }
 
-  private void await(Moment moment) throws IOException {
-    if (moment == Moment.IMMEDIATELY) {
+  private void await(Milestone moment) throws IOException {
+    if (moment == Milestone.IMMEDIATELY) {
       return;
     }
     AtomicReference<Progress> progress = new AtomicReference<>();
@@ -142,7 +142,7 @@ final class SequenceRun implements AutoCloseable {
     }
   }
 
-  private Progress progress(Moment moment) {
+  private Progress progress(Milestone moment) {
     if (ready()) {
       return Progress.READY;
     }

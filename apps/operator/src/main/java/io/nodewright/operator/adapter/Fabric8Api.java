@@ -93,7 +93,7 @@ public final class Fabric8Api implements KubeApi {
     informer.removeNamespaceIndex();
     informer.itemStore(store);
     informer.exceptionHandler((_, _) -> true); // retry through any outage
-    informer.addEventHandler(new ListEnd<>(listed));
+    informer.addEventHandler(new ListCompletionListener<>(listed));
     return new Watch(informer.start().toCompletableFuture(), informer::stop);
   }
 
@@ -107,7 +107,7 @@ public final class Fabric8Api implements KubeApi {
   }
 
   /// Reports complete lists. The informer applies changes to the store itself.
-  private record ListEnd<T>(Consumer<String> listed) implements ResourceEventHandler<T> {
+  private record ListCompletionListener<T>(Consumer<String> listed) implements ResourceEventHandler<T> {
     @Override
     public void onList(String resourceVersion, boolean remainedEmpty) {
       listed.accept(resourceVersion);

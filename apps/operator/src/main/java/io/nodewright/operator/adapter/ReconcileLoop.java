@@ -41,7 +41,7 @@ public final class ReconcileLoop {
     SimpleInboundEventSource<NodeWright> requests = new SimpleInboundEventSource<>("work-queue");
     controller.connect(name -> requests.propagateEvent(new ResourceID(name)), executor);
     framework.register(
-        new Delegate(controller, requests),
+        new ControllerReconciler(controller, requests),
         settings ->
             settings
                 .withName("nodewright")
@@ -59,7 +59,7 @@ public final class ReconcileLoop {
     framework.start();
   }
 
-  private record Delegate(Controller controller, SimpleInboundEventSource<NodeWright> requests)
+  private record ControllerReconciler(Controller controller, SimpleInboundEventSource<NodeWright> requests)
       implements Reconciler<NodeWright> {
     @Override
     public List<EventSource<?, NodeWright>> prepareEventSources(

@@ -3,7 +3,7 @@ package io.nodewright.operator.admission;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -20,9 +20,9 @@ final class AdmissionServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionServer.class);
 
   /// Fits an update's old and new object at etcd's size limit, plus the AdmissionReview envelope.
-  private static final int LONGEST = 8 << 20;
+  private static final int MAX_BODY_BYTES = 8 << 20;
 
-  private static final int LAST_ANSWERS_SECONDS = 2;
+  private static final int SHUTDOWN_GRACE_SECONDS = 2;
 
   private final HttpsServer server;
   private final AtomicBoolean draining = new AtomicBoolean();
@@ -41,13 +41,13 @@ final class AdmissionServer implements AutoCloseable {
   /// @param tls supplies the current certificate to each handshake
   /// @param answerers the webhooks, by URL path
   /// @throws IOException if the port cannot be bound
-  AdmissionServer(Listen.At at, SSLContext tls, Map<String, Answerer> answerers)
+  AdmissionServer(ListenAddress.HostPort at, SSLContext tls, Map<String, AdmissionWebhook> answerers)
       throws IOException {
     server = HttpsServer.create(at.address(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     // The JDK's default 404 does not read the request, which resets the connection.
-    server.createContext("/", AdmissionServer::serveNothing);
+    server.createContext("/", AdmissionServer::serveNotFound);
     answerers.forEach(
         (path, answerer) -> server.createContext(path, exchange -> serve(exchange, answerer)));
     server.start();
@@ -66,17 +66,17 @@ final class AdmissionServer implements AutoCloseable {
   /// Stops the server, giving requests in flight a short time to finish.
   @Override
   public void close() {
-    server.stop(LAST_ANSWERS_SECONDS);
+    server.stop(SHUTDOWN_GRACE_SECONDS);
   }
 
-  private static void serveNothing(HttpExchange exchange) throws IOException {
+  private static void serveNotFound(HttpExchange exchange) throws IOException {
     try (exchange) {
-      exchange.getRequestBody().readNBytes(LONGEST + 1);
+      exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
       send(exchange, 404, "no webhook at this path");
     }
   }
 
-  private void serve(HttpExchange exchange, Answerer answerer) throws IOException {
+  private void serve(HttpExchange exchange, AdmissionWebhook answerer) throws IOException {
     try (exchange) {
       if (draining.get()) {
         exchange.getResponseHeaders().set("Connection", "close");
@@ -85,8 +85,8 @@ final class AdmissionServer implements AutoCloseable {
         send(exchange, 405, "method not allowed; use POST");
         return;
       }
-      byte[] body = exchange.getRequestBody().readNBytes(LONGEST + 1);
-      if (body.length > LONGEST) {
+      byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+      if (body.length > MAX_BODY_BYTES) {
         send(exchange, 413, "request body too large");
         return;
       }
@@ -101,11 +101,11 @@ final class AdmissionServer implements AutoCloseable {
     }
   }
 
-  private static void answer(HttpExchange exchange, AdmissionRequest request, Answerer answerer)
+  private static void answer(HttpExchange exchange, AdmissionRequest request, AdmissionWebhook answerer)
       throws IOException {
     byte[] answer;
     try {
-      answer = answerer.answer(request).json(request.uid());
+      answer = answerer.admit(request).json(request.uid());
     } catch (RuntimeException e) {
       LOG.atError()
           .addKeyValue("path", exchange.getRequestURI().getPath())

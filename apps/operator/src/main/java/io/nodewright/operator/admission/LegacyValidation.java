@@ -12,27 +12,27 @@ import java.util.List;
 import java.util.Map;
 
 /// The validating webhook for a kind in the deprecated Skyhook API group.
-record LegacyValidation(LegacyKind kind, LookUps lookUps) implements Answerer {
+record LegacyValidation(LegacyKind kind, LiveLookups lookUps) implements AdmissionWebhook {
 
   private static final String PATH = "/%s-skyhook-nvidia-com-v1alpha1-%s";
 
   /// All webhooks for the Skyhook API group, by URL path.
-  static Map<String, Answerer> routes(LookUps lookUps) {
+  static Map<String, AdmissionWebhook> routes(LiveLookups lookUps) {
     return Map.of(
         PATH.formatted("mutate", "skyhook"),
-        _ -> AdmissionAnswer.adding(List.of()),
+        _ -> AdmissionResponse.adding(List.of()),
         PATH.formatted("validate", "skyhook"),
         new LegacyValidation(LegacyKind.SKYHOOK, lookUps),
         PATH.formatted("mutate", "deploymentpolicy"),
-        request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
+        request -> AdmissionResponse.adding(PolicyDefaults.missing(request.object())),
         PATH.formatted("validate", "deploymentpolicy"),
         new LegacyValidation(LegacyKind.POLICY, lookUps));
   }
 
   @Override
-  public AdmissionAnswer answer(AdmissionRequest request) {
+  public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
-      return AdmissionAnswer.of(onDelete(Conversion.name(request.oldObject())));
+      return AdmissionResponse.of(onDelete(Conversion.name(request.oldObject())));
     }
     LegacyRules rules =
         new LegacyRules(
@@ -42,7 +42,7 @@ record LegacyValidation(LegacyKind kind, LookUps lookUps) implements Answerer {
                 exists(LegacyKind.POLICY.path(), name)
                     ? PolicyPresence.PRESENT
                     : PolicyPresence.MISSING);
-    return AdmissionAnswer.of(
+    return AdmissionResponse.of(
         request.creates()
             ? rules.onCreate(request.object())
             : rules.onUpdate(request.oldObject(), request.object()));

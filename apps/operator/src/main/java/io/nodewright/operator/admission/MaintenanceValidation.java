@@ -19,23 +19,23 @@ import tools.jackson.databind.JsonNode;
 
 /// Validates MaintenancePolicies. Unchanged parts are not checked, so that an invalid stored policy
 /// can still be annotated or deleted.
-record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Answerer {
+record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements AdmissionWebhook {
 
   @Override
-  public AdmissionAnswer answer(AdmissionRequest request) {
+  public AdmissionResponse admit(AdmissionRequest request) {
     List<String> problems = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     Guardrails changed = null;
     if (!request.object().path("spec").equals(request.oldObject().path("spec"))) {
       try {
         MaintenancePolicyView view =
-            MaintenancePolicies.view(Decoding.read(request.object(), MaintenancePolicy.class));
+            MaintenancePolicies.view(ObjectDecoder.read(request.object(), MaintenancePolicy.class));
         problems.addAll(view.problems());
         ExpressionErrors errors = expressionErrors(view.spec(), request.oldObject());
         problems.addAll(errors.rejected());
         warnings.addAll(errors.tolerated());
         changed = view.spec();
-      } catch (Decoding.Undecodable e) {
+      } catch (ObjectDecoder.DecodingException e) {
         problems.add(String.valueOf(e.getMessage()));
       }
     }
@@ -48,15 +48,15 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements An
               .formatted(Keys.OVERRIDE_UNTIL, until));
     }
     if (!problems.isEmpty()) {
-      return AdmissionAnswer.refused(String.join("\n", problems));
+      return AdmissionResponse.refused(String.join("\n", problems));
     }
-    AdmissionAnswer accepted = AdmissionAnswer.of(Review.ACCEPTED);
+    AdmissionResponse accepted = AdmissionResponse.of(Review.ACCEPTED);
     return changed == null
         ? accepted
         : accepted
-            .warning(PolicyWarnings.ofSpec(changed, clock.instant()))
-            .warning(warnings)
-            .warning(cluster.ofPolicy(changed));
+            .withWarnings(PolicyWarnings.ofSpec(changed, clock.instant()))
+            .withWarnings(warnings)
+            .withWarnings(cluster.ofPolicy(changed));
   }
 
   private static String overrideUntil(JsonNode policy) {

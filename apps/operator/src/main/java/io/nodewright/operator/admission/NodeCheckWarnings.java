@@ -24,13 +24,13 @@ record NodeCheckWarnings(
   private static final int SAMPLE_SIZE = 5;
 
   /// @param failures by check name
-  private record Result(String node, Map<String, String> failures) {}
+  private record NodeResult(String node, Map<String, String> failures) {}
 
   /// One warning for each check that fails on every sampled node.
   ///
   /// @param nodes all nodes in the cluster
   List<String> of(Guardrails spec, Collection<NodeView> nodes) {
-    List<Result> results = results(spec, nodes);
+    List<NodeResult> results = results(spec, nodes);
     if (results.isEmpty()) {
       return List.of();
     }
@@ -42,29 +42,29 @@ record NodeCheckWarnings(
 
   /// The checks that pass on a sampled node.
   Set<String> passing(Guardrails spec, Collection<NodeView> nodes) {
-    List<Result> results = results(spec, nodes);
+    List<NodeResult> results = results(spec, nodes);
     return spec.nodeChecks().keySet().stream()
         .filter(check -> passesOnAny(check, results))
         .collect(Collectors.toSet());
   }
 
-  private static boolean passesOnAny(String check, List<Result> results) {
+  private static boolean passesOnAny(String check, List<NodeResult> results) {
     return results.stream().anyMatch(each -> !each.failures().containsKey(check));
   }
 
-  private List<Result> results(Guardrails spec, Collection<NodeView> nodes) {
+  private List<NodeResult> results(Guardrails spec, Collection<NodeView> nodes) {
     if (spec.nodeChecks().isEmpty()) {
       return List.of();
     }
-    List<Callable<Optional<Result>>> reads =
+    List<Callable<Optional<NodeResult>>> reads =
         TrialNodes.sample(spec, nodes, SAMPLE_SIZE).stream()
-            .<Callable<Optional<Result>>>map(
+            .<Callable<Optional<NodeResult>>>map(
                 name -> () -> liveNode.apply(name).map(node -> evaluate(spec, node)))
             .toList();
     return lookups.results(reads).stream().flatMap(Optional::stream).toList();
   }
 
-  private Result evaluate(Guardrails spec, Node node) {
+  private NodeResult evaluate(Guardrails spec, Node node) {
     Map<String, String> failures = new HashMap<>();
     spec.nodeChecks()
         .forEach(
@@ -72,11 +72,11 @@ record NodeCheckWarnings(
                 probe
                     .evaluate(expression, TrialNodes.asChecked(spec, node))
                     .ifPresent(why -> failures.put(check, why)));
-    return new Result(TrialNodes.shown(spec, node.getMetadata().getName()), failures);
+    return new NodeResult(TrialNodes.shown(spec, node.getMetadata().getName()), failures);
   }
 
-  private static String message(String check, List<Result> results) {
-    Result first = results.getFirst();
+  private static String message(String check, List<NodeResult> results) {
+    NodeResult first = results.getFirst();
     return "spec.healthChecks[name=%s].node: fails on %d of %d sampled nodes (%s: %s); a node is not complete until it passes, so correct the check unless the rollout makes it pass"
         .formatted(check, results.size(), results.size(), first.node(), first.failures().get(check))
         // The API server drops a warning that contains a control character.

@@ -18,18 +18,18 @@ record NodeWrightValidation(
     Function<NodeWright, RecordedPackages> recorded,
     Function<String, PolicyPresence> policies,
     Function<NodeWright, List<String>> clusterWarnings)
-    implements Answerer {
+    implements AdmissionWebhook {
 
   @Override
-  public AdmissionAnswer answer(AdmissionRequest request) {
+  public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
-      return AdmissionAnswer.adding(List.of()); // the finalizer handles deletes
+      return AdmissionResponse.adding(List.of()); // the finalizer handles deletes
     }
     NodeWright written;
     try {
-      written = Decoding.read(request.object(), NodeWright.class);
-    } catch (Decoding.Undecodable e) {
-      return AdmissionAnswer.refused(
+      written = ObjectDecoder.read(request.object(), NodeWright.class);
+    } catch (ObjectDecoder.DecodingException e) {
+      return AdmissionResponse.refused(
           "validating NodeWright \"%s\": %s".formatted(request.name(), e.getMessage()));
     }
     Review review = review(request, written);
@@ -37,8 +37,8 @@ record NodeWrightValidation(
         !review.refused()
             && written.getMetadata().getDeletionTimestamp() == null
             && !request.object().path("spec").equals(request.oldObject().path("spec"));
-    return AdmissionAnswer.of(review)
-        .warning(rollsOut ? clusterWarnings.apply(written) : List.of());
+    return AdmissionResponse.of(review)
+        .withWarnings(rollsOut ? clusterWarnings.apply(written) : List.of());
   }
 
   private Review review(AdmissionRequest request, NodeWright written) {
@@ -53,8 +53,8 @@ record NodeWrightValidation(
   /// An undecodable stored object bypassed the webhook. Treat it as empty, so that it can be fixed.
   private static NodeWright stored(AdmissionRequest request) {
     try {
-      return Decoding.read(request.oldObject(), NodeWright.class);
-    } catch (Decoding.Undecodable e) {
+      return ObjectDecoder.read(request.oldObject(), NodeWright.class);
+    } catch (ObjectDecoder.DecodingException e) {
       NodeWright unread = new NodeWright();
       unread.getMetadata().setName(request.name());
       return unread;

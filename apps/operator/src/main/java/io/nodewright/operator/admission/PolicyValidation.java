@@ -8,28 +8,28 @@ import java.util.function.Function;
 /// The validating webhook for DeploymentPolicies.
 ///
 /// @param users given a policy's name, lists the NodeWrights that reference it
-record PolicyValidation(Function<String, List<String>> users) implements Answerer {
+record PolicyValidation(Function<String, List<String>> users) implements AdmissionWebhook {
 
   @Override
-  public AdmissionAnswer answer(AdmissionRequest request) {
+  public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
-      return AdmissionAnswer.of(PolicyRules.onDelete(request.name(), users.apply(request.name())));
+      return AdmissionResponse.of(PolicyRules.onDelete(request.name(), users.apply(request.name())));
     }
     try {
-      DeploymentPolicy written = Decoding.read(request.object(), DeploymentPolicy.class);
-      return AdmissionAnswer.of(
+      DeploymentPolicy written = ObjectDecoder.read(request.object(), DeploymentPolicy.class);
+      return AdmissionResponse.of(
           request.creates()
               ? PolicyRules.onCreate(written)
               : PolicyRules.onUpdate(stored(request), written));
-    } catch (Decoding.Undecodable e) {
-      return AdmissionAnswer.refused(String.valueOf(e.getMessage()));
+    } catch (ObjectDecoder.DecodingException e) {
+      return AdmissionResponse.refused(String.valueOf(e.getMessage()));
     }
   }
 
   private static DeploymentPolicy stored(AdmissionRequest request) {
     try {
-      return Decoding.read(request.oldObject(), DeploymentPolicy.class);
-    } catch (Decoding.Undecodable e) {
+      return ObjectDecoder.read(request.oldObject(), DeploymentPolicy.class);
+    } catch (ObjectDecoder.DecodingException e) {
       return new DeploymentPolicy(); // it bypassed the webhook, and must remain fixable
     }
   }

@@ -6,8 +6,8 @@ import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateKeeper;
 import io.nodewright.operator.certificates.CertificateSource;
 import io.nodewright.operator.certificates.CertificateTimes;
-import io.nodewright.operator.certificates.ServedCertificate;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.certificates.ReloadableCertificate;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class Webhooks implements AutoCloseable {
   /// Format of a webhook's URL path. Takes `mutate` or `validate`, and the lower-case kind.
   private static final String PATH = "/%s-nodewright-nvidia-com-v1alpha1-%s";
 
-  private final ServedCertificate served = new ServedCertificate();
+  private final ReloadableCertificate served = new ReloadableCertificate();
   private final CertificateKeeper keeper;
   private final AdmissionServer server;
 
@@ -30,25 +30,25 @@ public final class Webhooks implements AutoCloseable {
   /// @param client for admission lookups, the certificate Secret and the webhook configurations
   /// @throws IOException if the port cannot be bound
   public Webhooks(
-      Listen.At at,
+      ListenAddress.HostPort at,
       KubernetesClient client,
       CertificateIdentity identity,
       CertificateTimes times,
       CertificateSource source,
       AdmissionContext context)
       throws IOException {
-    LookUps lookUps = new LookUps(client);
+    LiveLookups lookUps = new LiveLookups(client);
     ClusterWarnings warnings = new ClusterWarnings(context, lookUps, BestEffort.IN_ADMISSION);
-    Map<String, Answerer> routes = new TreeMap<>(LegacyValidation.routes(lookUps));
+    Map<String, AdmissionWebhook> routes = new TreeMap<>(LegacyValidation.routes(lookUps));
     routes.putAll(
-        Map.<String, Answerer>of(
+        Map.<String, AdmissionWebhook>of(
             PATH.formatted("mutate", "nodewright"),
-            _ -> AdmissionAnswer.adding(List.of()),
+            _ -> AdmissionResponse.adding(List.of()),
             PATH.formatted("validate", "nodewright"),
             new NodeWrightValidation(
-                new RecordedOnNodes(context.nodes()), lookUps::policy, warnings::ofNodeWright),
+                new RecordedPackagesLookup(context.nodes()), lookUps::policy, warnings::ofNodeWright),
             PATH.formatted("mutate", "deploymentpolicy"),
-            request -> AdmissionAnswer.adding(PolicyDefaults.missing(request.object())),
+            request -> AdmissionResponse.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),
             new PolicyValidation(lookUps::usersOf),
             PATH.formatted("validate", "maintenancepolicy"),
@@ -73,8 +73,8 @@ public final class Webhooks implements AutoCloseable {
   }
 
   /// The number of successful certificate reconciles.
-  public long looks() {
-    return keeper.looks();
+  public long certificateReconciles() {
+    return keeper.reconciles();
   }
 
   /// Makes clients reconnect to another replica. Requests are still served.

@@ -14,7 +14,7 @@ public record CertificateIdentity(
     String namespace, String secret, String service, SortedSet<String> names) {
 
   /// The Service name in upstream's chart, which serves the webhooks again after a rollback.
-  private static final String OLDER_SERVICE = "skyhook-operator-webhook-service";
+  private static final String LEGACY_SERVICE = "skyhook-operator-webhook-service";
 
   public CertificateIdentity {
     names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
@@ -32,7 +32,7 @@ public record CertificateIdentity(
     names.add(service + "." + namespace + ".svc");
     names.add(service + "." + namespace + ".svc." + domain);
     if (legacy) {
-      names.add(OLDER_SERVICE + "." + namespace + ".svc");
+      names.add(LEGACY_SERVICE + "." + namespace + ".svc");
     }
     return new CertificateIdentity(namespace, secret, service, names);
   }

@@ -23,29 +23,29 @@ import org.slf4j.LoggerFactory;
 public final class CertificateKeeper implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
-  private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(2);
-  private static final Duration AFTER_A_CONFLICT = Duration.ofMillis(100);
-  private static final Duration LAST_LOOK = Duration.ofSeconds(2);
+  private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(2);
+  private static final Duration CONFLICT_BACKOFF = Duration.ofMillis(100);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
   private static final int CONFLICT = 409;
 
   private final KubernetesClient client;
   private final CertificateIdentity identity;
   private final CertificateTimes times;
   private final CertificateSource source;
-  private final ServedCertificate served;
+  private final ReloadableCertificate served;
   private final Clock clock;
   private final WebhookTrust webhooks;
-  private final TrustedSince trusted = new TrustedSince();
-  private final Minting minting = new Minting();
+  private final TrustTimer trusted = new TrustTimer();
+  private final CertificateIssuer issuer = new CertificateIssuer();
   private final Semaphore wake = new Semaphore(0);
   private final CertificateWatches watches;
   private final Thread thread =
-      Thread.ofPlatform().daemon().name("certificates").unstarted(this::keep);
+      Thread.ofPlatform().daemon().name("certificates").unstarted(this::reconcileUntilClosed);
   private volatile boolean closed;
-  private boolean called;
+  private boolean webhooksExisted;
   private volatile boolean accepted;
-  private volatile Instant lastLook = Instant.MIN;
-  private final AtomicLong looks = new AtomicLong();
+  private volatile Instant lastReconcile = Instant.MIN;
+  private final AtomicLong reconciles = new AtomicLong();
   private String lastFailure = "";
 
   /// @param client for Secrets and webhook configurations; its writes do not require leadership
@@ -55,7 +55,7 @@ public final class CertificateKeeper implements AutoCloseable {
       CertificateIdentity identity,
       CertificateTimes times,
       CertificateSource source,
-      ServedCertificate served,
+      ReloadableCertificate served,
       Clock clock) {
     this.client = client;
     this.identity = identity;
@@ -82,12 +82,12 @@ public final class CertificateKeeper implements AutoCloseable {
     return now != null
         && now.validAt(time)
         && accepted
-        && lastLook.plus(times.overlap()).isAfter(time);
+        && lastReconcile.plus(times.overlap()).isAfter(time);
   }
 
   /// The number of successful reconciles. It stops growing if the loop is stuck.
-  public long looks() {
-    return looks.get();
+  public long reconciles() {
+    return reconciles.get();
   }
 
   @Override
@@ -96,25 +96,25 @@ public final class CertificateKeeper implements AutoCloseable {
     watches.close();
     wake.release();
     try {
-      thread.join(LAST_LOOK);
+      thread.join(STOP_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void keep() {
+  private void reconcileUntilClosed() {
     while (!closed) {
       Duration pause;
       try {
-        pause = look();
-        looks.incrementAndGet();
+        pause = reconcile();
+        reconciles.incrementAndGet();
         lastFailure = "";
       } catch (KubernetesClientException e) {
         pause = failed(e);
       } catch (RuntimeException e) {
         // Keep serving the current certificate and retry, even after an unexpected error.
         LOG.atError().setCause(e).log("failed to reconcile the webhook certificate");
-        pause = AFTER_A_FAILURE;
+        pause = FAILURE_BACKOFF;
       }
       try {
         if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
@@ -128,40 +128,40 @@ public final class CertificateKeeper implements AutoCloseable {
   }
 
   /// Reconciles once, and returns the delay until the next reconcile.
-  private Duration look() {
+  private Duration reconcile() {
     Instant began = clock.instant();
-    WebhookTrust.Seen seen = webhooks.look();
-    called |= !seen.bundles().isEmpty();
+    WebhookTrust.CaBundles seen = webhooks.read();
+    webhooksExisted |= !seen.bundles().isEmpty();
     Secret stored =
         client.secrets().inNamespace(identity.namespace()).withName(identity.secret()).get();
     if (source == CertificateSource.OPERATOR) {
-      stored = improved(stored, seen, began);
+      stored = rotateIfNeeded(stored, seen, began);
     }
-    ServingCertificate certificate = stored == null ? null : readable(stored);
+    ServingCertificate certificate = stored == null ? null : parseOrNull(stored);
     if (certificate == null) {
-      return times.lookAgain();
+      return times.resyncInterval();
     }
     String bundle = Pem.of(certificate.authorities());
     if (source == CertificateSource.OPERATOR
         && !seen.bundles().stream().allMatch(bundle::equals)
         && webhooks.inject(bundle)) {
-      seen = webhooks.look();
+      seen = webhooks.read();
     }
     Duration pause = serve(certificate, seen);
-    lastLook = began;
+    lastReconcile = began;
     return pause;
   }
 
   /// Issues a certificate or removes old CAs, if needed. Returns the resulting Secret, or null if
   /// there is none.
-  private @Nullable Secret improved(@Nullable Secret stored, WebhookTrust.Seen seen, Instant now) {
-    ServingCertificate readable = stored == null ? null : readable(stored);
-    NextStep step =
+  private @Nullable Secret rotateIfNeeded(@Nullable Secret stored, WebhookTrust.CaBundles seen, Instant now) {
+    ServingCertificate readable = stored == null ? null : parseOrNull(stored);
+    RotationStep step =
         stored == null
-            ? new NextStep.Mint("none exists yet")
+            ? new RotationStep.Issue("none exists yet")
             : readable == null
-                ? new NextStep.Mint("the stored one is invalid")
-                : NextStep.of(
+                ? new RotationStep.Issue("the stored one is invalid")
+                : RotationStep.of(
                     readable,
                     CertificateSecret.service(stored),
                     identity.service(),
@@ -169,27 +169,27 @@ public final class CertificateKeeper implements AutoCloseable {
                     times,
                     now);
     return switch (step) {
-      case NextStep.Keep _ -> stored;
-      case NextStep.Mint(String why) ->
-          seen.mayMint() && !abandoned(seen)
-              ? written(stored, minted(seen, now), "issued a new webhook certificate: " + why)
+      case RotationStep.Keep _ -> stored;
+      case RotationStep.Issue(String why) ->
+          seen.mayIssue() && !uninstalled(seen)
+              ? store(stored, issue(seen, now), "issued a new webhook certificate: " + why)
               : stored;
-      case NextStep.EndOverlap(ServingCertificate stays) ->
-          written(stored, stays, "removed the previous CA from the bundle");
+      case RotationStep.RemoveOldCas(ServingCertificate stays) ->
+          store(stored, stays, "removed the previous CA from the bundle");
     };
   }
 
   /// Whether our webhook configurations existed and are now all gone. That indicates an uninstall,
   /// so a deleted Secret must not be recreated.
-  private boolean abandoned(WebhookTrust.Seen seen) {
-    return called && seen.bundles().isEmpty();
+  private boolean uninstalled(WebhookTrust.CaBundles seen) {
+    return webhooksExisted && seen.bundles().isEmpty();
   }
 
   /// Issues a certificate. CAs that are currently trusted stay in the bundle for the overlap
   /// period, even if the Secret was lost, because replicas still serve certificates that they
   /// signed.
-  private ServingCertificate minted(WebhookTrust.Seen seen, Instant now) {
-    ServingCertificate made = minting.mint(identity.names(), now, times.life());
+  private ServingCertificate issue(WebhookTrust.CaBundles seen, Instant now) {
+    ServingCertificate made = issuer.issue(identity.names(), now, times.lifetime());
     SequencedSet<X509Certificate> authorities = new LinkedHashSet<>(made.authorities());
     authorities.addAll(seen.trusted(now));
     return new ServingCertificate(List.copyOf(authorities), made.chain(), made.key());
@@ -197,7 +197,7 @@ public final class CertificateKeeper implements AutoCloseable {
 
   /// Creates the Secret, or updates it at the resourceVersion that was read. If two replicas race,
   /// one gets a conflict and uses the other's certificate.
-  private Secret written(@Nullable Secret before, ServingCertificate certificate, String why) {
+  private Secret store(@Nullable Secret before, ServingCertificate certificate, String why) {
     Secret after;
     if (before == null) {
       Secret empty = CertificateSecret.empty(identity.namespace(), identity.secret());
@@ -214,7 +214,7 @@ public final class CertificateKeeper implements AutoCloseable {
     return after;
   }
 
-  private Duration serve(ServingCertificate certificate, WebhookTrust.Seen seen) {
+  private Duration serve(ServingCertificate certificate, WebhookTrust.CaBundles seen) {
     Instant now = clock.instant();
     boolean trustedNow = seen.accepts(certificate, now);
     Instant since = trusted.since(certificate, trustedNow, now);
@@ -231,28 +231,28 @@ public final class CertificateKeeper implements AutoCloseable {
     }
     accepted = old != null && seen.accepts(old, now);
     boolean pending = old == null || !old.leaf().equals(certificate.leaf());
-    return pending ? times.settle().dividedBy(4) : times.lookAgain();
+    return pending ? times.settle().dividedBy(4) : times.resyncInterval();
   }
 
-  private @Nullable ServingCertificate readable(Secret stored) {
+  private @Nullable ServingCertificate parseOrNull(Secret stored) {
     try {
       return CertificateSecret.read(stored);
-    } catch (UnusableCertificate e) {
-      tell("the Secret " + identity.secret() + " has no usable certificate: " + e.getMessage());
+    } catch (UnusableCertificateException e) {
+      warnOnce("the Secret " + identity.secret() + " has no usable certificate: " + e.getMessage());
       return null;
     }
   }
 
   private Duration failed(KubernetesClientException e) {
     if (e.getCode() == CONFLICT) {
-      return AFTER_A_CONFLICT; // another replica wrote first
+      return CONFLICT_BACKOFF; // another replica wrote first
     }
-    tell("failed to reconcile the webhook certificate: " + e.getMessage());
-    return times.lookAgain().compareTo(AFTER_A_FAILURE) < 0 ? times.lookAgain() : AFTER_A_FAILURE;
+    warnOnce("failed to reconcile the webhook certificate: " + e.getMessage());
+    return times.resyncInterval().compareTo(FAILURE_BACKOFF) < 0 ? times.resyncInterval() : FAILURE_BACKOFF;
   }
 
   /// Logs a warning, unless it repeats the previous one with no successful reconcile in between.
-  private void tell(String failure) {
+  private void warnOnce(String failure) {
     if (!failure.equals(lastFailure)) {
       LOG.warn(failure);
       lastFailure = failure;

@@ -22,17 +22,17 @@ final class CertificateSecret {
   private CertificateSecret() {}
 
   /// @throws UnusableCertificate if the certificate or key is missing, malformed or mismatched
-  static ServingCertificate read(Secret stored) throws UnusableCertificate {
+  static ServingCertificate read(Secret stored) throws UnusableCertificateException {
     Map<String, String> data = NullDefaults.map(stored.getData());
     List<X509Certificate> chain = new ArrayList<>(Pem.certificates(bytes(data, CHAIN)));
     if (chain.isEmpty()) {
-      throw new UnusableCertificate(CHAIN + " is missing");
+      throw new UnusableCertificateException(CHAIN + " is missing");
     }
     ServingCertificate read =
         new ServingCertificate(
             Pem.certificates(bytes(data, AUTHORITIES)), chain, Pem.key(bytes(data, KEY)));
-    if (!KeyPairs.belong(read.leaf().getPublicKey(), read.key())) {
-      throw new UnusableCertificate(KEY + " does not match " + CHAIN);
+    if (!KeyPairs.match(read.leaf().getPublicKey(), read.key())) {
+      throw new UnusableCertificateException(KEY + " does not match " + CHAIN);
     }
     return read;
   }
@@ -67,11 +67,11 @@ final class CertificateSecret {
         .build();
   }
 
-  private static byte[] bytes(Map<String, String> data, String key) throws UnusableCertificate {
+  private static byte[] bytes(Map<String, String> data, String key) throws UnusableCertificateException {
     try {
       return Base64.getDecoder().decode(NullDefaults.text(data.get(key)));
     } catch (IllegalArgumentException e) {
-      throw new UnusableCertificate(key + " is not base64");
+      throw new UnusableCertificateException(key + " is not base64");
     }
   }
 

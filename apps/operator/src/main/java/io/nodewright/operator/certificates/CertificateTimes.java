@@ -4,14 +4,14 @@ import java.time.Duration;
 
 /// The timing of certificate rotation. Tests scale it down to seconds.
 ///
-/// @param life a certificate's lifetime; it is renewed when less than a third remains
+/// @param lifetime a certificate's lifetime; it is renewed when less than a third remains
 /// @param overlap how long the old CA stays trusted after a renewal; less than a third of the
 ///   lifetime
 /// @param settle how long API servers get to load a new CA before its certificate is served; less
 ///   than the overlap
-/// @param lookAgain the longest interval between reconciles
+/// @param resyncInterval the longest interval between reconciles
 public record CertificateTimes(
-    Duration life, Duration overlap, Duration settle, Duration lookAgain) {
+    Duration lifetime, Duration overlap, Duration settle, Duration resyncInterval) {
 
   /// The production values.
   public static final CertificateTimes STANDARD =
@@ -23,15 +23,15 @@ public record CertificateTimes(
 
   /// Rejects timings that would leave a served certificate untrusted.
   public CertificateTimes {
-    if (settle.compareTo(overlap) >= 0 || overlap.multipliedBy(3).compareTo(life) >= 0) {
+    if (settle.compareTo(overlap) >= 0 || overlap.multipliedBy(3).compareTo(lifetime) >= 0) {
       throw new IllegalArgumentException(
           "expected settle time %s < overlap %s < a third of the lifetime %s"
-              .formatted(settle, overlap, life));
+              .formatted(settle, overlap, lifetime));
     }
   }
 
   /// The remaining lifetime at which a certificate is renewed.
   Duration renewal() {
-    return life.dividedBy(3);
+    return lifetime.dividedBy(3);
   }
 }

@@ -48,11 +48,11 @@ final class CertificateWatches implements AutoCloseable {
       Informable<T> selection, Runnable wake) {
     SharedIndexInformer<T> informer = selection.runnableInformer(0);
     informer.exceptionHandler((_, _) -> true); // retry through any outage
-    informer.addEventHandler(new Alarm<>(wake));
+    informer.addEventHandler(new ChangeListener<>(wake));
     return informer;
   }
 
-  private record Alarm<T>(Runnable wake) implements ResourceEventHandler<T> {
+  private record ChangeListener<T>(Runnable wake) implements ResourceEventHandler<T> {
     @Override
     public void onAdd(T object) {
       wake.run();

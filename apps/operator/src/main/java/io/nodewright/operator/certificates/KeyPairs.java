@@ -9,25 +9,25 @@ import java.security.Signature;
 /// Checks that a private key matches a public key.
 public final class KeyPairs {
 
-  private static final byte[] ANYTHING = "anything".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] TEST_MESSAGE = "anything".getBytes(StandardCharsets.UTF_8);
 
   private KeyPairs() {}
 
   /// Whether the public key verifies what the private key signs.
-  public static boolean belong(PublicKey open, PrivateKey secret) {
+  public static boolean match(PublicKey publicKey, PrivateKey privateKey) {
     String algorithm =
-        switch (open.getAlgorithm()) {
+        switch (publicKey.getAlgorithm()) {
           case "EC" -> "SHA256withECDSA";
           case "EdDSA", "Ed25519", "Ed448" -> "EdDSA";
           default -> "SHA256withRSA";
         };
     try {
       Signature signing = Signature.getInstance(algorithm);
-      signing.initSign(secret);
-      signing.update(ANYTHING);
+      signing.initSign(privateKey);
+      signing.update(TEST_MESSAGE);
       byte[] signature = signing.sign();
-      signing.initVerify(open);
-      signing.update(ANYTHING);
+      signing.initVerify(publicKey);
+      signing.update(TEST_MESSAGE);
       return signing.verify(signature);
     } catch (GeneralSecurityException e) {
       return false;

@@ -28,7 +28,7 @@ public final class Pem {
   /// Parses all certificates in the text. Blank text has none.
   ///
   /// @throws UnusableCertificate if the text is malformed
-  static List<X509Certificate> certificates(byte[] text) throws UnusableCertificate {
+  static List<X509Certificate> certificates(byte[] text) throws UnusableCertificateException {
     if (new String(text, StandardCharsets.UTF_8).isBlank()) {
       return List.of();
     }
@@ -39,14 +39,14 @@ public final class Pem {
           .map(X509Certificate.class::cast)
           .toList();
     } catch (GeneralSecurityException e) {
-      throw new UnusableCertificate("invalid certificate: " + e.getMessage());
+      throw new UnusableCertificateException("invalid certificate: " + e.getMessage());
     }
   }
 
   /// Parses a private key in PKCS#8, PKCS#1 or EC format.
   ///
   /// @throws UnusableCertificate if the text contains no valid key
-  public static PrivateKey key(byte[] text) throws UnusableCertificate {
+  public static PrivateKey key(byte[] text) throws UnusableCertificateException {
     try (PEMParser parser =
         new PEMParser(new StringReader(new String(text, StandardCharsets.UTF_8)))) {
       JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
@@ -58,9 +58,9 @@ public final class Pem {
           return converter.getPrivateKey(info);
         }
       }
-      throw new UnusableCertificate("no private key");
+      throw new UnusableCertificateException("no private key");
     } catch (IOException | DecoderException | IllegalArgumentException e) {
-      throw new UnusableCertificate("invalid private key: " + e.getMessage());
+      throw new UnusableCertificateException("invalid private key: " + e.getMessage());
     }
   }
 

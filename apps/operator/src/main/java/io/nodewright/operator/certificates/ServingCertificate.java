@@ -38,8 +38,8 @@ record ServingCertificate(
   }
 
   /// Whether the chain is signed by one of these CAs that has not expired.
-  boolean vouchedForBy(Collection<X509Certificate> trusted, Instant now) {
-    return trusted.stream().anyMatch(authority -> vouches(authority, chain.getLast(), now));
+  boolean signedByAny(Collection<X509Certificate> trusted, Instant now) {
+    return trusted.stream().anyMatch(authority -> isIssuer(authority, chain.getLast(), now));
   }
 
   /// The DNS subject alternative names.
@@ -58,7 +58,7 @@ record ServingCertificate(
     return names;
   }
 
-  static boolean vouches(X509Certificate authority, X509Certificate issued, Instant now) {
+  static boolean isIssuer(X509Certificate authority, X509Certificate issued, Instant now) {
     if (!authority.getSubjectX500Principal().equals(issued.getIssuerX500Principal())
         || now.isAfter(authority.getNotAfter().toInstant())) {
       return false;

@@ -33,21 +33,21 @@ final class WebhookTrust {
   /// A snapshot of the labeled webhook configurations.
   ///
   /// @param bundles the PEM `caBundle` of each of our webhooks; an empty string if it is unset
-  /// @param othersHere whether a labeled webhook calls another Service in our namespace
-  record Seen(List<String> bundles, boolean othersHere) {
-    Seen {
+  /// @param callsOtherService whether a labeled webhook calls another Service in our namespace
+  record CaBundles(List<String> bundles, boolean callsOtherService) {
+    CaBundles {
       bundles = List.copyOf(bundles);
     }
 
     /// False if the webhooks call only another Service in this namespace. Its pods and ours would
     /// keep replacing each other's certificate.
-    boolean mayMint() {
-      return !bundles.isEmpty() || !othersHere;
+    boolean mayIssue() {
+      return !bundles.isEmpty() || !callsOtherService;
     }
 
     /// Whether all of our webhooks trust the certificate.
     boolean accepts(ServingCertificate certificate, Instant now) {
-      return bundles.stream().allMatch(each -> certificate.vouchedForBy(authorities(each), now));
+      return bundles.stream().allMatch(each -> certificate.signedByAny(authorities(each), now));
     }
 
     /// Every unexpired CA in any of the bundles.
@@ -62,7 +62,7 @@ final class WebhookTrust {
     private static List<X509Certificate> authorities(String bundle) {
       try {
         return Pem.certificates(bundle.getBytes(StandardCharsets.UTF_8));
-      } catch (UnusableCertificate e) {
+      } catch (UnusableCertificateException e) {
         return List.of(); // the next injection repairs it
       }
     }
@@ -71,7 +71,7 @@ final class WebhookTrust {
   /// Reads all labeled webhook configurations.
   ///
   /// @throws io.fabric8.kubernetes.client.KubernetesClientException if a list fails
-  Seen look() {
+  CaBundles read() {
     List<String> ours = new ArrayList<>();
     boolean others = false;
     for (WebhookClientConfig each : entries()) {
@@ -82,7 +82,7 @@ final class WebhookTrust {
         others = true;
       }
     }
-    return new Seen(ours, others);
+    return new CaBundles(ours, others);
   }
 
   /// Sets the `caBundle` of each of our webhooks, where it differs.

@@ -2,7 +2,7 @@ package io.nodewright.operator.checks;
 
 import io.nodewright.operator.certificates.KeyPairs;
 import io.nodewright.operator.certificates.Pem;
-import io.nodewright.operator.certificates.UnusableCertificate;
+import io.nodewright.operator.certificates.UnusableCertificateException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +63,7 @@ final class ClientTls {
     Certificate[] certificates = certificates("tls.crt", chain);
     PrivateKey privateKey = privateKey();
     // The server would report a mismatch only as a failed handshake.
-    if (!KeyPairs.belong(certificates[0].getPublicKey(), privateKey)) {
+    if (!KeyPairs.match(certificates[0].getPublicKey(), privateKey)) {
       throw new IOException("tls.key does not belong to the first certificate in tls.crt");
     }
     char[] noPassword = {};
@@ -77,7 +77,7 @@ final class ClientTls {
   private PrivateKey privateKey() throws IOException {
     try {
       return Pem.key(key.getBytes(StandardCharsets.UTF_8));
-    } catch (UnusableCertificate e) {
+    } catch (UnusableCertificateException e) {
       throw new IOException(BAD_KEY, e);
     }
   }

@@ -30,7 +30,7 @@ final class ListFunctions {
 
   private ListFunctions() {}
 
-  static void define(Functions to) {
+  static void define(FunctionRegistry to) {
     for (CelType element : SUMMABLE) {
       to.declareMember("sum", element, ListType.create(element));
       declareOrdered(to, element);
@@ -77,7 +77,7 @@ final class ListFunctions {
     return tree.toParsedAst(true);
   }
 
-  private static void declareOrdered(Functions to, CelType element) {
+  private static void declareOrdered(FunctionRegistry to, CelType element) {
     to.declareMember("isSorted", SimpleType.BOOL, ListType.create(element));
     to.declareMember("min", element, ListType.create(element));
     to.declareMember("max", element, ListType.create(element));

@@ -22,7 +22,7 @@ public final class NodeExpressions {
 
   /// @param typeError the type check's error, if the expression runs untyped; otherwise empty
   private record Valid(
-      CelRuntime.Program program, Trace.Plan plan, String typeError, boolean misspelled)
+      CelRuntime.Program program, EvaluationTracer.InterceptionPoints plan, String typeError, boolean misspelled)
       implements Compilation {}
 
   private record Invalid(String problem) implements Compilation {}
@@ -67,7 +67,7 @@ public final class NodeExpressions {
 
   private static Compilation compile(String expression) {
     try {
-      CelAbstractSyntaxTree parsed = NodeEnvironment.CEL.parse(expression).getAst();
+      CelAbstractSyntaxTree parsed = NodeCelEnvironment.CEL.parse(expression).getAst();
       try {
         // The checked tree is not run: it was rewritten for the checker, and a Node is a map at run
         // time.
@@ -86,7 +86,7 @@ public final class NodeExpressions {
   private static Valid program(CelAbstractSyntaxTree tree, String typeError, boolean misspelled)
       throws CelException {
     return new Valid(
-        NodeEnvironment.CEL.createProgram(tree), Trace.Plan.of(tree), typeError, misspelled);
+        NodeCelEnvironment.CEL.createProgram(tree), EvaluationTracer.InterceptionPoints.of(tree), typeError, misspelled);
   }
 
   private static String problem(CelException e) {
@@ -94,8 +94,8 @@ public final class NodeExpressions {
   }
 
   private static Optional<String> run(Valid expression, Node node) {
-    Reads reads = new Reads();
-    Trace trace = new Trace(expression.plan(), reads);
+    ReadTracker reads = new ReadTracker();
+    EvaluationTracer trace = new EvaluationTracer(expression.plan(), reads);
     try {
       Object result = expression.program().trace(Map.of("node", reads.track(node)), trace);
       trace.throwIfStopped();
@@ -105,13 +105,13 @@ public final class NodeExpressions {
       return passed
           ? Optional.empty()
           : Optional.of(reads.describe().orElse("the expression is false"));
-    } catch (CelException | Trace.Stopped e) {
+    } catch (CelException | EvaluationTracer.EvaluationAbortedException e) {
       return Optional.of(
           trace.stopReason().map(why -> failure(why, reads)).orElseGet(() -> explain(e, reads)));
     }
   }
 
-  private static String explain(Exception error, Reads reads) {
+  private static String explain(Exception error, ReadTracker reads) {
     String text = firstLine(error).replaceFirst("^evaluation error( at \\d+)?: ", "");
     CelErrorCode code =
         error instanceof CelException cel ? cel.getErrorCode() : CelErrorCode.INTERNAL_ERROR;
@@ -128,7 +128,7 @@ public final class NodeExpressions {
         reads);
   }
 
-  private static String failure(String error, Reads reads) {
+  private static String failure(String error, ReadTracker reads) {
     return Utf8.shorten(error, MAX_ERROR) + reads.describe().map(read -> "; " + read).orElse("");
   }
 

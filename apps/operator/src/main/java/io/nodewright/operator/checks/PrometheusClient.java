@@ -34,7 +34,7 @@ record PrometheusClient(PrometheusSettings settings) {
     }
     try {
       PrometheusCredentials credentials = PrometheusCredentials.read(settings.credentials());
-      ServerText quoting = new ServerText(credentials.secrets(), settings.headers());
+      ResponseSanitizer quoting = new ResponseSanitizer(credentials.secrets(), settings.headers());
       try {
         return new PrometheusResponse(send(query, credentials), quoting).failure();
       } catch (ExecutionException e) {

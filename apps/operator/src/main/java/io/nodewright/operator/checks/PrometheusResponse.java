@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Interprets a response from Prometheus, a compatible server, or a proxy in front of one.
-record PrometheusResponse(HttpResponse<String> response, ServerText text) {
+record PrometheusResponse(HttpResponse<String> response, ResponseSanitizer text) {
 
   /// Why the check fails; empty only for a complete, empty result.
   Optional<String> failure() {

@@ -1,7 +1,7 @@
 package io.nodewright.operator.checks;
 
-import static io.nodewright.operator.checks.Functions.INT;
-import static io.nodewright.operator.checks.Functions.STRING;
+import static io.nodewright.operator.checks.FunctionRegistry.INT;
+import static io.nodewright.operator.checks.FunctionRegistry.STRING;
 
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.SimpleType;
@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /// Kubernetes' quantity library for CEL.
 final class QuantityFunctions {
-  static final Functions.Type<Amount> QUANTITY =
-      new Functions.Type<>(OpaqueType.create("Quantity"), Amount.class);
+  static final FunctionRegistry.Type<Amount> QUANTITY =
+      new FunctionRegistry.Type<>(OpaqueType.create("Quantity"), Amount.class);
 
   /// The length and the three-digit exponent bound the digits that arithmetic has to handle.
   private static final int MAX_LENGTH = 128;
@@ -59,7 +59,7 @@ final class QuantityFunctions {
 
   private QuantityFunctions() {}
 
-  static void define(Functions to) {
+  static void define(FunctionRegistry to) {
     to.global("quantity", STRING, QUANTITY.cel(), QuantityFunctions::quantity);
     to.global("isQuantity", STRING, SimpleType.BOOL, text -> parse(text).isPresent());
     to.member("isInteger", QUANTITY, SimpleType.BOOL, Amount::isInteger);
@@ -78,7 +78,7 @@ final class QuantityFunctions {
         .orElseThrow(
             () ->
                 new CelEvaluationException(
-                    Reads.quote(text) + " is not a quantity such as 8, 500m or 2Gi"));
+                    ReadTracker.quote(text) + " is not a quantity such as 8, 500m or 2Gi"));
   }
 
   static Optional<Amount> parse(String text) {

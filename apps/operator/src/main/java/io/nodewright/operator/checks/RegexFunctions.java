@@ -1,6 +1,6 @@
 package io.nodewright.operator.checks;
 
-import static io.nodewright.operator.checks.Functions.STRING;
+import static io.nodewright.operator.checks.FunctionRegistry.STRING;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
@@ -31,7 +31,7 @@ final class RegexFunctions {
 
   private RegexFunctions() {}
 
-  static void define(Functions to) {
+  static void define(FunctionRegistry to) {
     CelType strings = ListType.create(SimpleType.STRING);
     to.member(
         "find",
@@ -51,7 +51,7 @@ final class RegexFunctions {
     requireExpandable(regex);
     try {
       Pattern pattern = Pattern.compile(regex);
-      if (pattern.programSize() > NodeEnvironment.MAX_REGEX_PROGRAM) {
+      if (pattern.programSize() > NodeCelEnvironment.MAX_REGEX_PROGRAM) {
         throw new CelEvaluationException(TOO_LARGE);
       }
       return pattern;

@@ -1,7 +1,7 @@
 package io.nodewright.operator.checks;
 
-import static io.nodewright.operator.checks.Functions.BOOL;
-import static io.nodewright.operator.checks.Functions.STRING;
+import static io.nodewright.operator.checks.FunctionRegistry.BOOL;
+import static io.nodewright.operator.checks.FunctionRegistry.STRING;
 
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.SimpleType;
@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 
 /// Kubernetes' semantic version library for CEL.
 final class SemverFunctions {
-  static final Functions.Type<Semver> SEMVER =
-      new Functions.Type<>(OpaqueType.create("Semver"), Semver.class);
+  static final FunctionRegistry.Type<Semver> SEMVER =
+      new FunctionRegistry.Type<>(OpaqueType.create("Semver"), Semver.class);
 
   private static final int MAX_LENGTH = 256;
 
@@ -35,7 +35,7 @@ final class SemverFunctions {
 
   private SemverFunctions() {}
 
-  static void define(Functions to) {
+  static void define(FunctionRegistry to) {
     to.global("semver", STRING, SEMVER.cel(), SemverFunctions::semver);
     to.global(
         "semver", STRING, BOOL, SEMVER.cel(), (text, fix) -> semver(fix ? normalize(text) : text));
@@ -56,7 +56,7 @@ final class SemverFunctions {
     Optional<Semver> version = parse(text);
     if (version.isEmpty()) {
       throw new CelEvaluationException(
-          Reads.quote(text)
+          ReadTracker.quote(text)
               + " is not a semantic version"
               + (parse(normalize(text)).isPresent()
                   ? " (use semver(text, true) to normalize it)"

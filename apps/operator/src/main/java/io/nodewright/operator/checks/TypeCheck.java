@@ -33,15 +33,15 @@ final class TypeCheck {
   private static final Set<CelKind> MATCH_ANYTHING =
       EnumSet.of(CelKind.DYN, CelKind.TYPE_PARAM, CelKind.NULL_TYPE);
 
-  private static final class Mistake extends CelException {
+  private static final class TypeCheckException extends CelException {
     private static final long serialVersionUID = 1;
     private final boolean misspelling;
 
-    Mistake(String message) {
+    TypeCheckException(String message) {
       this(message, false);
     }
 
-    Mistake(String message, boolean misspelling) {
+    TypeCheckException(String message, boolean misspelling) {
       super(message);
       this.misspelling = misspelling;
     }
@@ -53,10 +53,10 @@ final class TypeCheck {
   ///
   /// @throws CelException with the position of the first problem and what to write instead
   static CelAbstractSyntaxTree run(CelAbstractSyntaxTree parsed) throws CelException {
-    CelValidationResult result = NodeEnvironment.CEL.check(CheckerTree.of(parsed));
+    CelValidationResult result = NodeCelEnvironment.CEL.check(TypeCheckRewriter.of(parsed));
     if (result.hasError()) {
       CelIssue issue = result.getErrors().getFirst();
-      throw new Mistake(
+      throw new TypeCheckException(
           position(parsed.getSource(), issue.getExprId()) + TypeHints.explain(issue.getMessage()),
           TypeHints.isMisspelling(issue.getMessage()));
     }
@@ -72,7 +72,7 @@ final class TypeCheck {
           checkCall(expr.call(), checked);
         }
       } catch (CelException e) {
-        throw new Mistake(
+        throw new TypeCheckException(
             position(parsed.getSource(), expr.id()) + e.getMessage(), isMisspelling(e));
       }
     }
@@ -81,11 +81,11 @@ final class TypeCheck {
 
   /// Whether the error is about a likely typo in a field name.
   static boolean isMisspelling(CelException error) {
-    return error instanceof Mistake mistake && mistake.misspelling;
+    return error instanceof TypeCheckException mistake && mistake.misspelling;
   }
 
   /// Whether the expression compiles with `node` as an untyped map, as in earlier releases. A
-  /// stored policy may contain it, so it still runs, and [Trace] catches its mismatched
+  /// stored policy may contain it, so it still runs, and [EvaluationTracer] catches its mismatched
   /// comparisons.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
@@ -113,11 +113,11 @@ final class TypeCheck {
     List<CelType> types =
         call.args().stream().map(arg -> checked.getType(arg.id()).orElse(SimpleType.DYN)).toList();
     Optional<String> literal = call.args().stream().findFirst().flatMap(TypeCheck::stringLiteral);
-    if (call.function().equals(CheckerTree.EQUALITY)) {
+    if (call.function().equals(TypeCheckRewriter.EQUALITY)) {
       requireComparable(types.get(0), types.get(1));
-    } else if (call.function().equals(CheckerTree.MEMBERSHIP)) {
+    } else if (call.function().equals(TypeCheckRewriter.MEMBERSHIP)) {
       requireComparable(types.get(0), memberType(types.get(1)));
-      CelType container = NodeEnvironment.TYPES.findType(types.get(1).name()).orElse(types.get(1));
+      CelType container = NodeCelEnvironment.TYPES.findType(types.get(1).name()).orElse(types.get(1));
       if (literal.isPresent() && container instanceof StructType object) {
         requireNoTypo(literal.get(), object);
       }
@@ -145,7 +145,7 @@ final class TypeCheck {
   private static void requireNoTypo(String name, StructType object) throws CelException {
     if (!object.fieldNames().contains(name)
         && object.fieldNames().stream().anyMatch(field -> TypeHints.isTypoOf(name, field))) {
-      throw new Mistake(TypeHints.undefinedField(name), true);
+      throw new TypeCheckException(TypeHints.undefinedField(name), true);
     }
   }
 
@@ -156,7 +156,7 @@ final class TypeCheck {
       case CelType other when other.kind() == CelKind.STRUCT -> SimpleType.STRING;
       case CelType other when other.kind() == CelKind.DYN -> other;
       default ->
-          throw new Mistake(
+          throw new TypeCheckException(
               "'in' needs a list or a map, not %s; for a substring, use contains()"
                   .formatted(CelTypes.format(container)));
     };
@@ -164,7 +164,7 @@ final class TypeCheck {
 
   private static void requireComparable(CelType left, CelType right) throws CelException {
     if (!canBeEqual(left, right)) {
-      throw new Mistake(TypeHints.mismatch(CelTypes.format(left), CelTypes.format(right)));
+      throw new TypeCheckException(TypeHints.mismatch(CelTypes.format(left), CelTypes.format(right)));
     }
   }
 

@@ -38,7 +38,7 @@ final class TypeHints {
 
   static String undefinedField(String name) {
     List<String> similar =
-        NodeEnvironment.TYPES.fieldsByPath().entrySet().stream()
+        NodeCelEnvironment.TYPES.fieldsByPath().entrySet().stream()
             .filter(field -> isTypoOf(name, field.getValue()))
             .sorted(
                 Comparator.comparingInt(
@@ -60,7 +60,7 @@ final class TypeHints {
   static boolean isMisspelling(String message) {
     Matcher field = UNDEFINED_FIELD.matcher(message);
     return field.matches()
-        && NodeEnvironment.TYPES.fieldsByPath().values().stream()
+        && NodeCelEnvironment.TYPES.fieldsByPath().values().stream()
             .anyMatch(known -> isTypoOf(field.group(1), known));
   }
 
@@ -74,7 +74,7 @@ final class TypeHints {
       return mismatch(pair.group(1), pair.group(2));
     }
     return switch (function) {
-      case CheckerTree.RANGE ->
+      case TypeCheckRewriter.RANGE ->
           "only a list or a map can be iterated, not " + operands + remedy(operands);
       case "_?_:_", "orValue" ->
           "the alternatives in %s have different types; quote a default for a string, as in '0'"

@@ -38,7 +38,7 @@ public final class Connection {
   public static KubernetesClientBuilder builder(Config config, Duration watchIdleTimeout) {
     return new KubernetesClientBuilder()
         .withConfig(config)
-        .withKubernetesSerialization(new LeanJson())
+        .withKubernetesSerialization(new LeanSerialization())
         .withHttpClientFactory(new Transport.ClientFactory(watchIdleTimeout));
   }
 

@@ -2,7 +2,7 @@ package io.nodewright.operator.health;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ public final class Probes implements AutoCloseable {
   /// @param ready the checks behind `/readyz`, by name
   /// @throws IOException if the port cannot be bound
   public Probes(
-      Listen.At at,
+      ListenAddress.HostPort at,
       SortedMap<String, BooleanSupplier> alive,
       SortedMap<String, BooleanSupplier> ready)
       throws IOException {

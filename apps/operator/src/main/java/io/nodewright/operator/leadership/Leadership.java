@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// Lease-based leader election. After losing the lease, the replica becomes a candidate again
 /// instead of exiting.
-public final class Leadership implements Leading {
+public final class Leadership implements LeaderElection {
 
   /// The name of the Lease object.
   public static final String LEASE = "3c22c1ae.nvidia.com";
@@ -119,9 +119,9 @@ public final class Leadership implements Leading {
         election.set(running);
         // The elector's future may never complete if stopping fails, so its callback also counts
         // down.
-        CompletableFuture<?> told = running.whenComplete((_, _) -> ended.countDown());
+        CompletableFuture<?> endSignal = running.whenComplete((_, _) -> ended.countDown());
         ended.await();
-        told.cancel(true);
+        endSignal.cancel(true);
         running.cancel(true);
         if (stopped.await(RETRY_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
           return;

@@ -47,7 +47,7 @@ final class HoldReporter {
                   PatchType.JSON_MERGE,
                   hold.statusPatch(stored, Instant.now()),
                   NodeWright.class);
-      context.caches().nodeWrights().answered(patched);
+      context.caches().nodeWrights().putResponse(patched);
       context.reconcileAll().run(); // in case the hold ended during the write
     } catch (RuntimeException e) {
       LOG.atDebug()

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// A legacy object as the informers cache it: metadata and overall status. The spec is not parsed,
 /// so an invalid one cannot break the watch for the others.
 @JsonIgnoreProperties(value = "spec", ignoreUnknown = true)
-public abstract class LegacyObject extends CustomResource<Void, LegacyObject.Rollout> {
+public abstract class LegacyObject extends CustomResource<Void, LegacyObject.RolloutStatus> {
 
   /// The only field of `status` that is cached.
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Rollout(@Nullable String status) {}
+  public record RolloutStatus(@Nullable String status) {}
 
   @Group(Keys.LEGACY_GROUP)
   @Version(Keys.API_VERSION)

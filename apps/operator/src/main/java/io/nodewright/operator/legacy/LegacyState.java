@@ -83,7 +83,7 @@ final class LegacyState {
                 context
                     .writes()
                     .patch(path + "/status", PatchType.JSON_MERGE, patch, NodeWright.class))
-        .ifPresent(context.caches().nodeWrights()::answered);
+        .ifPresent(context.caches().nodeWrights()::putResponse);
   }
 
   synchronized void prune(String name) {
@@ -132,7 +132,7 @@ final class LegacyState {
             .apply(node)
             .map(body -> context.writes().patch(path, PatchType.STRATEGIC_MERGE, body, Node.class))
             .orElse(node);
-    context.caches().nodes().answered(current);
+    context.caches().nodes().putResponse(current);
     return current;
   }
 
@@ -149,10 +149,10 @@ final class LegacyState {
     ConfigMap patched = context.writes().patch(path, PatchType.JSON_MERGE, patch, ConfigMap.class);
     Map<String, String> labels = NullDefaults.map(patched.getMetadata().getLabels());
     if (labels.containsKey(Keys.NAME)) {
-      context.caches().configMaps().answered(patched);
+      context.caches().configMaps().putResponse(patched);
     }
     if (labels.containsKey(Keys.NODE_METADATA)) {
-      context.caches().metadata().answered(patched);
+      context.caches().metadata().putResponse(patched);
     }
   }
 

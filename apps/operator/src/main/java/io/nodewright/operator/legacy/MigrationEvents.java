@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.publish.Utf8;
 import io.nodewright.engine.action.EventType;
 import java.time.Instant;
@@ -63,7 +63,7 @@ record MigrationEvents(MigrationContext context) {
                     .build());
     try {
       context.writes().forWrite().resource(event.build()).create();
-    } catch (FenceClosed | KubernetesClientException e) {
+    } catch (NotLeaderException | KubernetesClientException e) {
       LOG.atDebug().addKeyValue("error", e.getMessage()).log("Failed to record an event");
     }
   }

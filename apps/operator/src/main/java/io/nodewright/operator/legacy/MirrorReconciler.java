@@ -12,7 +12,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.controller.cache.TrimmedCache;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,7 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
       if (context.leading().getAsBoolean()) {
         mirror(source);
       }
-    } catch (FenceClosed | KubernetesClientException e) {
+    } catch (NotLeaderException | KubernetesClientException e) {
       next = failed(source, e);
     }
     return UpdateControl.<S>noUpdate().rescheduleAfter(next);

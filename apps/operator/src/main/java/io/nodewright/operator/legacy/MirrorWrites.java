@@ -91,9 +91,9 @@ record MirrorWrites(MigrationContext context) {
     KubernetesSerialization json = context.client().getKubernetesSerialization();
     switch (kind) {
       case SKYHOOK ->
-          context.caches().nodeWrights().answered(json.convertValue(target, NodeWright.class));
+          context.caches().nodeWrights().putResponse(json.convertValue(target, NodeWright.class));
       case POLICY ->
-          context.caches().policies().answered(json.convertValue(target, DeploymentPolicy.class));
+          context.caches().policies().putResponse(json.convertValue(target, DeploymentPolicy.class));
     }
     context.reconcileAll().run();
   }

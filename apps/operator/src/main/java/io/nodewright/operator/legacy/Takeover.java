@@ -234,7 +234,7 @@ final class Takeover implements Runnable {
                 PatchType.JSON_MERGE,
                 patch,
                 NodeWright.class);
-    context.caches().nodeWrights().answered(stamped);
+    context.caches().nodeWrights().putResponse(stamped);
     return stamped;
   }
 

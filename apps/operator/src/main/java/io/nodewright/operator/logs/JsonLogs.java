@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class JsonLogs {
 
   /// Minimum levels for library loggers whose frequent messages are not actionable.
-  private static final Map<String, Level> QUIETER =
+  private static final Map<String, Level> LIBRARY_LEVELS =
       Map.of(
           // Warns about alpha API versions, which includes our own v1alpha1.
           "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils",
@@ -39,24 +39,24 @@ public final class JsonLogs {
       throw new IllegalStateException("logback is not the logging backend on this class path");
     }
     context.reset();
-    JsonLines lines = new JsonLines(level == LogLevel.DEBUG);
+    JsonLineEncoder lines = new JsonLineEncoder(level == LogLevel.DEBUG);
     lines.setContext(context);
     lines.start();
     OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
     appender.setContext(context);
     appender.setEncoder(lines);
-    appender.setOutputStream(new LeftOpen(stream));
+    appender.setOutputStream(new NonClosingStream(stream));
     appender.start();
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.addAppender(appender);
     root.setLevel(level == LogLevel.ERROR ? Level.ERROR : Level.WARN);
     context.getLogger("io.nodewright").setLevel(Level.toLevel(level.name()));
-    QUIETER.forEach((name, least) -> context.getLogger(name).setLevel(least));
+    LIBRARY_LEVELS.forEach((name, least) -> context.getLogger(name).setLevel(least));
   }
 
   /// Ignores `close`, so that reconfiguring logging does not close stderr.
-  private static final class LeftOpen extends FilterOutputStream {
-    LeftOpen(OutputStream stream) {
+  private static final class NonClosingStream extends FilterOutputStream {
+    NonClosingStream(OutputStream stream) {
       super(stream);
     }
 

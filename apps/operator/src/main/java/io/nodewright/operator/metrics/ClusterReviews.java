@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
 
 /// Authenticates a token with a TokenReview, then checks with a SubjectAccessReview that its user
 /// may `get` the path.
-final class ClusterReviews implements Reviews {
+final class ClusterReviews implements AccessReviews {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterReviews.class);
 
   private final KubernetesClient client;
   private final String path;
-  private final AtomicBoolean told = new AtomicBoolean();
+  private final AtomicBoolean warned = new AtomicBoolean();
 
   /// @param client should have a short request timeout
   /// @param path the non-resource URL to authorize
@@ -29,30 +29,30 @@ final class ClusterReviews implements Reviews {
   }
 
   @Override
-  public Access review(String token) {
+  public AccessDecision review(String token) {
     try {
-      Access access = ask(token);
-      told.set(false);
+      AccessDecision access = ask(token);
+      warned.set(false);
       return access;
     } catch (KubernetesClientException e) {
       // Warn only once per outage, because scrapers retry every few seconds.
-      (told.getAndSet(true) ? LOG.atDebug() : LOG.atWarn())
+      (warned.getAndSet(true) ? LOG.atDebug() : LOG.atWarn())
           .addKeyValue("error", e.getMessage())
           .log("TokenReview or SubjectAccessReview failed; denying /metrics requests");
-      return Access.UNDECIDED;
+      return AccessDecision.UNDECIDED;
     }
   }
 
-  private Access ask(String token) {
-    TokenReview whose =
+  private AccessDecision ask(String token) {
+    TokenReview tokenReview =
         client
             .tokenReviews()
             .create(new TokenReviewBuilder().withNewSpec().withToken(token).endSpec().build());
-    if (!Boolean.TRUE.equals(whose.getStatus().getAuthenticated())) {
-      return Access.UNKNOWN_READER;
+    if (!Boolean.TRUE.equals(tokenReview.getStatus().getAuthenticated())) {
+      return AccessDecision.UNKNOWN_READER;
     }
-    UserInfo user = whose.getStatus().getUser();
-    SubjectAccessReview may =
+    UserInfo user = tokenReview.getStatus().getUser();
+    SubjectAccessReview accessReview =
         client
             .authorization()
             .v1()
@@ -67,6 +67,6 @@ final class ClusterReviews implements Reviews {
                     .withNewNonResourceAttributes(path, "get")
                     .endSpec()
                     .build());
-    return may.getStatus().getAllowed() ? Access.GRANTED : Access.DENIED;
+    return accessReview.getStatus().getAllowed() ? AccessDecision.GRANTED : AccessDecision.DENIED;
   }
 }

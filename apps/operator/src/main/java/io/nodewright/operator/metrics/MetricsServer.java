@@ -4,8 +4,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.nodewright.operator.certificates.ServedCertificate;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.certificates.ReloadableCertificate;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,26 +25,26 @@ public final class MetricsServer implements AutoCloseable {
   private static final String NAME = "nodewright-metrics";
 
   /// Long enough that the certificate never needs renewal.
-  private static final Duration LIFE = Duration.ofDays(3650);
+  private static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(3650);
 
   private final HttpsServer server;
   private final OperatorMetrics metrics;
-  private final Reviews reviews;
+  private final AccessReviews reviews;
 
   /// Starts the server.
   ///
   /// @param client for TokenReviews and SubjectAccessReviews; should have a short request timeout
   /// @throws IOException if the port cannot be bound
-  public MetricsServer(Listen.At at, OperatorMetrics metrics, KubernetesClient client)
+  public MetricsServer(ListenAddress.HostPort at, OperatorMetrics metrics, KubernetesClient client)
       throws IOException {
     this(
         at,
         metrics,
-        new RememberedReviews(new ClusterReviews(client, PATH), Clock.systemUTC()),
-        ServedCertificate.selfSigned(NAME, Clock.systemUTC().instant(), LIFE).context());
+        new CachedAccessReviews(new ClusterReviews(client, PATH), Clock.systemUTC()),
+        ReloadableCertificate.selfSigned(NAME, Clock.systemUTC().instant(), CERTIFICATE_LIFETIME).context());
   }
 
-  MetricsServer(Listen.At at, OperatorMetrics metrics, Reviews reviews, SSLContext tls)
+  MetricsServer(ListenAddress.HostPort at, OperatorMetrics metrics, AccessReviews reviews, SSLContext tls)
       throws IOException {
     this.metrics = metrics;
     this.reviews = reviews;
@@ -86,18 +86,18 @@ public final class MetricsServer implements AutoCloseable {
     }
   }
 
-  private Access access(HttpExchange exchange) {
+  private AccessDecision access(HttpExchange exchange) {
     String header = exchange.getRequestHeaders().getFirst("Authorization");
     if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-      return Access.UNKNOWN_READER;
+      return AccessDecision.UNKNOWN_READER;
     }
     String token = header.substring(SCHEME.length()).strip();
-    return token.isEmpty() ? Access.UNKNOWN_READER : reviews.review(token);
+    return token.isEmpty() ? AccessDecision.UNKNOWN_READER : reviews.review(token);
   }
 
   private void sendMetrics(HttpExchange exchange) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    if (takesGzip(exchange)) {
+    if (acceptsGzip(exchange)) {
       exchange.getResponseHeaders().set("Content-Encoding", "gzip");
       try (OutputStream packed = new GZIPOutputStream(body)) {
         metrics.write(packed);
@@ -108,7 +108,7 @@ public final class MetricsServer implements AutoCloseable {
     send(exchange, 200, OperatorMetrics.CONTENT_TYPE, body.toByteArray());
   }
 
-  private static boolean takesGzip(HttpExchange exchange) {
+  private static boolean acceptsGzip(HttpExchange exchange) {
     String accepted = exchange.getRequestHeaders().getFirst("Accept-Encoding");
     return accepted != null && accepted.contains("gzip");
   }

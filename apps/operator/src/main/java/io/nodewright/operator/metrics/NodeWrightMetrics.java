@@ -26,7 +26,7 @@ final class NodeWrightMetrics implements MultiCollector {
   private final boolean older;
   private final BooleanSupplier leads;
   private final Predicate<String> exists;
-  private final Map<String, Numbers> byName = new ConcurrentSkipListMap<>();
+  private final Map<String, MetricSamples> byName = new ConcurrentSkipListMap<>();
 
   /// @param older whether to also export the deprecated `skyhook_` aliases
   /// @param leads whether this replica is the leader
@@ -44,10 +44,10 @@ final class NodeWrightMetrics implements MultiCollector {
       return; // deleted in the meantime
     }
     PolicyView policy = seen.policies().get(subject.spec().deploymentPolicy());
-    Numbers before = byName.get(subject.name());
-    if (before == null || !before.of(subject, policy, decision.status())) {
+    MetricSamples before = byName.get(subject.name());
+    if (before == null || !before.computedFrom(subject, policy, decision.status())) {
       byName.put(
-          subject.name(), new Numbers(subject, policy, decision.status(), decision.verdicts()));
+          subject.name(), new MetricSamples(subject, policy, decision.status(), decision.verdicts()));
     }
   }
 
@@ -64,8 +64,8 @@ final class NodeWrightMetrics implements MultiCollector {
     }
     // Checked here, because a reconcile may report a NodeWright after its deletion event.
     byName.keySet().removeIf(exists.negate());
-    Map<Family, List<Sample>> byFamily = new EnumMap<>(Family.class);
-    for (Numbers each : byName.values()) {
+    Map<MetricFamily, List<Sample>> byFamily = new EnumMap<>(MetricFamily.class);
+    for (MetricSamples each : byName.values()) {
       for (Sample sample : each.samples()) {
         byFamily.computeIfAbsent(sample.family(), _ -> new ArrayList<>()).add(sample);
       }
@@ -74,8 +74,8 @@ final class NodeWrightMetrics implements MultiCollector {
     byFamily.forEach(
         (family, samples) -> {
           all.add(gauge(family.metric(), family.help(), family.labels(), samples));
-          if (older && family != Family.WAITING) {
-            all.add(gauge(family.olderMetric(), family.olderHelp(), family.olderLabels(), samples));
+          if (older && family != MetricFamily.WAITING) {
+            all.add(gauge(family.legacyMetric(), family.legacyHelp(), family.legacyLabels(), samples));
           }
         });
     return new MetricSnapshots(all);

@@ -27,18 +27,18 @@ public final class OperatorMetrics {
   static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
   private static final double NANOS = 1e9;
-  private static final double[] PASS_BOUNDS = {0.001, 0.005, 0.02, 0.1, 0.5, 2, 10};
+  private static final double[] RECONCILE_BUCKETS = {0.001, 0.005, 0.02, 0.1, 0.5, 2, 10};
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final PrometheusTextFormatWriter text = PrometheusTextFormatWriter.create();
   private final NodeWrightMetrics nodeWrights;
   private final Map<String, IntSupplier> queues = new ConcurrentSkipListMap<>();
-  private final Histogram passes =
+  private final Histogram reconcileDurations =
       Histogram.builder()
           .name("operator_pass_duration_seconds")
           .help("Duration of reconciles.")
           .classicOnly()
-          .classicUpperBounds(PASS_BOUNDS)
+          .classicUpperBounds(RECONCILE_BUCKETS)
           .build();
 
   /// @param legacy whether to also export the deprecated `skyhook_` aliases
@@ -53,7 +53,7 @@ public final class OperatorMetrics {
       RequestCounter requests) {
     nodeWrights = new NodeWrightMetrics(legacy, leads, exists);
     registry.register(nodeWrights);
-    registry.register(passes);
+    registry.register(reconcileDurations);
     registry.register(requests.requests());
     registry.register(
         GaugeWithCallback.builder()
@@ -94,13 +94,13 @@ public final class OperatorMetrics {
   }
 
   /// Drops the series left from an earlier term as leader, which are stale.
-  public void leadingBegins() {
+  public void startedLeading() {
     nodeWrights.forget();
   }
 
   /// Records the duration of a reconcile.
-  public void passTook(Duration duration) {
-    passes.observe(duration.toNanos() / NANOS);
+  public void recordReconcile(Duration duration) {
+    reconcileDurations.observe(duration.toNanos() / NANOS);
   }
 
   /// Writes all metrics in the Prometheus text format.

@@ -12,7 +12,7 @@ import java.util.List;
 /// client-go uses.
 public final class RequestCounter implements Interceptor {
 
-  private static final String NO_ANSWER = "<error>";
+  private static final String NO_RESPONSE = "<error>";
 
   private final Counter requests =
       Counter.builder()
@@ -36,6 +36,6 @@ public final class RequestCounter implements Interceptor {
 
   @Override
   public void afterConnectionFailure(HttpRequest request, Throwable failure) {
-    requests.labelValues(request.method(), NO_ANSWER).inc();
+    requests.labelValues(request.method(), NO_RESPONSE).inc();
   }
 }

@@ -4,8 +4,8 @@ import java.util.List;
 
 /// The value of one time series.
 ///
-/// @param labels label values in the order of [Family#labels]
-record Sample(Family family, List<String> labels, double value) {
+/// @param labels label values in the order of [MetricFamily#labels]
+record Sample(MetricFamily family, List<String> labels, double value) {
 
   Sample {
     labels = List.copyOf(labels);

@@ -16,25 +16,25 @@ import org.slf4j.LoggerFactory;
 /// running either way.
 public final class PermissionCheck {
 
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
   private static final Logger LOG = LoggerFactory.getLogger(PermissionCheck.class);
 
   private PermissionCheck() {}
 
   /// Starts the check in the background. It retries until the API server responds.
   public static void begin(KubernetesClient client, OperatorSettings settings) {
-    Thread.ofVirtual().name("permissions").start(() -> untilAnswered(client, settings));
+    Thread.ofVirtual().name("permissions").start(() -> checkWithRetries(client, settings));
   }
 
-  private static void untilAnswered(KubernetesClient client, OperatorSettings settings) {
+  private static void checkWithRetries(KubernetesClient client, OperatorSettings settings) {
     try {
       while (true) {
         try {
-          tell(missing(needed(new SelfReviews(client), settings), new SelfReviews(client)::allows));
+          report(missing(needed(new SelfAccessReviews(client), settings), new SelfAccessReviews(client)::allows));
           return;
         } catch (KubernetesClientException e) {
           LOG.atDebug().setCause(e).log("failed to check RBAC permissions; retrying");
-          Thread.sleep(PAUSE);
+          Thread.sleep(RETRY_DELAY);
         }
       }
     } catch (InterruptedException e) {
@@ -43,9 +43,9 @@ public final class PermissionCheck {
   }
 
   /// One message for each rule that is wholly or partly missing.
-  static List<String> missing(List<Grant> needed, Predicate<Right> allows) {
+  static List<String> missing(List<RbacRule> needed, Predicate<Permission> allows) {
     List<String> lines = new ArrayList<>();
-    for (Grant grant : needed) {
+    for (RbacRule grant : needed) {
       List<String> verbs =
           grant.verbs().stream().filter(verb -> !allowed(grant, verb, allows)).toList();
       if (!verbs.isEmpty()) {
@@ -55,29 +55,29 @@ public final class PermissionCheck {
     return lines;
   }
 
-  private static boolean allowed(Grant grant, String verb, Predicate<Right> allows) {
+  private static boolean allowed(RbacRule grant, String verb, Predicate<Permission> allows) {
     List<String> names = grant.names().isEmpty() ? List.of("") : grant.names();
     return names.stream()
         .allMatch(
             name ->
                 allows.test(
-                    new Right(grant.group(), grant.resource(), verb, grant.namespace(), name)));
+                    new Permission(grant.group(), grant.resource(), verb, grant.namespace(), name)));
   }
 
-  private static void tell(List<String> missing) {
+  private static void report(List<String> missing) {
     missing.forEach(line -> LOG.error("missing RBAC permission: {}", line));
     if (missing.isEmpty()) {
       LOG.info("all required RBAC permissions are granted");
     }
   }
 
-  private static List<Grant> needed(SelfReviews reviews, OperatorSettings settings) {
+  private static List<RbacRule> needed(SelfAccessReviews reviews, OperatorSettings settings) {
     if (!settings.webhooks()) {
-      return NeededGrants.of(settings, List.of(), List.of());
+      return RequiredPermissions.of(settings, List.of(), List.of());
     }
     String namespace = settings.namespace();
     String service = settings.webhookService();
-    return NeededGrants.of(
+    return RequiredPermissions.of(
         settings,
         unlessForbidden(() -> reviews.validating(namespace, service)),
         unlessForbidden(() -> reviews.mutating(namespace, service)));

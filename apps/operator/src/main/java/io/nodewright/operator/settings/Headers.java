@@ -27,18 +27,18 @@ final class Headers {
 
   private Headers() {}
 
-  static SortedMap<String, String> parse(String text) throws BadValue {
+  static SortedMap<String, String> parse(String text) throws InvalidValueException {
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (String line : lines(text)) {
       Matcher header = HEADER.matcher(line);
       if (!header.matches()) {
-        throw new BadValue(
+        throw new InvalidValueException(
             "not a list of HTTP headers", "one \"Name: value\" per line, e.g. X-Scope-OrgID: gpu");
       }
       String name = header.group(1);
       check(name, header.group(2));
       if (headers.put(name, header.group(2)) != null) {
-        throw new BadValue("invalid: " + name + " appears twice", "each header once");
+        throw new InvalidValueException("invalid: " + name + " appears twice", "each header once");
       }
     }
     return headers;
@@ -52,17 +52,17 @@ final class Headers {
         .collect(Collectors.joining(", "));
   }
 
-  private static void check(String name, String value) throws BadValue {
+  private static void check(String name, String value) throws InvalidValueException {
     if (name.equalsIgnoreCase("Authorization")) {
-      throw new BadValue(
+      throw new InvalidValueException(
           "invalid: Authorization is a credential",
           "token, or username and password, in the Secret that prometheusSecret names");
     }
     if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-      throw new BadValue("invalid: " + name + " belongs to the HTTP client", "other headers");
+      throw new InvalidValueException("invalid: " + name + " belongs to the HTTP client", "other headers");
     }
     if (!value.matches("\\p{Print}+")) {
-      throw new BadValue(
+      throw new InvalidValueException(
           "invalid: the value of " + name + " is empty or not printable ASCII",
           "a value such as gpu");
     }

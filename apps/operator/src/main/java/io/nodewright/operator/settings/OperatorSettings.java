@@ -42,12 +42,12 @@ public record OperatorSettings(
     String namespace,
     boolean leaderElection,
     LogLevel logLevel,
-    Listen metrics,
-    Listen.At probes,
+    ListenAddress metrics,
+    ListenAddress.HostPort probes,
     boolean webhooks,
     String webhookSecret,
     String webhookService,
-    Listen webhookListen,
+    ListenAddress webhookListen,
     CertificateSource certificateSource,
     String clusterDomain,
     String imagePullSecret,
@@ -80,11 +80,11 @@ public record OperatorSettings(
   /// Parses the environment.
   ///
   /// @throws InvalidSettings listing every invalid variable
-  public static OperatorSettings from(Map<String, String> environment) throws InvalidSettings {
-    Variables read = new Variables(environment);
+  public static OperatorSettings from(Map<String, String> environment) throws InvalidSettingsException {
+    EnvironmentReader read = new EnvironmentReader(environment);
     OperatorSettings settings = read(read, warnings(environment));
     if (!read.problems().isEmpty()) {
-      throw new InvalidSettings(read.problems());
+      throw new InvalidSettingsException(read.problems());
     }
     return settings;
   }
@@ -120,46 +120,46 @@ public record OperatorSettings(
   }
 
   // Problems are reported in this order.
-  private static OperatorSettings read(Variables from, List<String> warnings) {
+  private static OperatorSettings read(EnvironmentReader from, List<String> warnings) {
     return OperatorSettingsBuilder.builder()
-        .namespace(from.read("NAMESPACE", "nodewright", Rules::dnsLabel))
-        .leaderElection(from.read("LEADER_ELECTION", "true", Rules::bool))
-        .logLevel(from.read("LOG_LEVEL", "info", Rules::logLevel))
-        .metrics(from.read("METRICS_PORT", ":8443", Rules::listen))
-        .probes(from.read("PROBE_PORT", ":8081", Rules::listenAt))
-        .webhooks(from.read("ENABLE_WEBHOOKS", "true", Rules::bool))
-        .webhookSecret(from.read("WEBHOOK_SECRET_NAME", "webhook-cert", Rules::objectName))
+        .namespace(from.read("NAMESPACE", "nodewright", SettingParsers::dnsLabel))
+        .leaderElection(from.read("LEADER_ELECTION", "true", SettingParsers::bool))
+        .logLevel(from.read("LOG_LEVEL", "info", SettingParsers::logLevel))
+        .metrics(from.read("METRICS_PORT", ":8443", SettingParsers::listen))
+        .probes(from.read("PROBE_PORT", ":8081", SettingParsers::listenAt))
+        .webhooks(from.read("ENABLE_WEBHOOKS", "true", SettingParsers::bool))
+        .webhookSecret(from.read("WEBHOOK_SECRET_NAME", "webhook-cert", SettingParsers::objectName))
         .webhookService(
-            from.read("WEBHOOK_SERVICE_NAME", "nodewright-webhook-service", Rules::serviceName))
-        .webhookListen(from.read("WEBHOOK_PORT", ":9443", Rules::listen))
-        .certificateSource(from.read("WEBHOOK_CERTIFICATES", "operator", Rules::certificateSource))
-        .clusterDomain(from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", Rules::objectName))
-        .imagePullSecret(from.read("IMAGE_PULL_SECRET", "", Rules::objectNames))
-        .agentImage(from.required("AGENT_IMAGE", Rules::image))
-        .copyDirRoot(from.read("COPY_DIR_ROOT", "/var/lib/skyhook", Rules::hostDirectory))
-        .agentLogRoot(from.read("AGENT_LOG_ROOT", "/var/log/skyhook", Rules::hostDirectory))
-        .reapplyOnReboot(from.read("REAPPLY_ON_REBOOT", "false", Rules::bool))
+            from.read("WEBHOOK_SERVICE_NAME", "nodewright-webhook-service", SettingParsers::serviceName))
+        .webhookListen(from.read("WEBHOOK_PORT", ":9443", SettingParsers::listen))
+        .certificateSource(from.read("WEBHOOK_CERTIFICATES", "operator", SettingParsers::certificateSource))
+        .clusterDomain(from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", SettingParsers::objectName))
+        .imagePullSecret(from.read("IMAGE_PULL_SECRET", "", SettingParsers::objectNames))
+        .agentImage(from.required("AGENT_IMAGE", SettingParsers::image))
+        .copyDirRoot(from.read("COPY_DIR_ROOT", "/var/lib/skyhook", SettingParsers::hostDirectory))
+        .agentLogRoot(from.read("AGENT_LOG_ROOT", "/var/log/skyhook", SettingParsers::hostDirectory))
+        .reapplyOnReboot(from.read("REAPPLY_ON_REBOOT", "false", SettingParsers::bool))
         .legacyCleanupDelay(
-            from.read("LEGACY_CLEANUP_DELAY", "24h", text -> Rules.duration(text, "0", "24h")))
+            from.read("LEGACY_CLEANUP_DELAY", "24h", text -> SettingParsers.duration(text, "0", "24h")))
         .ttlSucceeded(
-            from.read("JOB_TTL_SUCCEEDED", "1h", text -> Rules.duration(text, "1m", "1h")))
-        .ttlFailed(from.read("JOB_TTL_FAILED", "24h", text -> Rules.duration(text, "1m", "24h")))
-        .stageTimeout(from.read("JOB_STAGE_TIMEOUT", "1h", text -> Rules.duration(text, "0", "1h")))
-        .backoffLimit(from.read("JOB_BACKOFF_LIMIT", "3", Rules::count))
-        .publishLegacyMetrics(from.read("PUBLISH_LEGACY_METRICS", "true", Rules::bool))
+            from.read("JOB_TTL_SUCCEEDED", "1h", text -> SettingParsers.duration(text, "1m", "1h")))
+        .ttlFailed(from.read("JOB_TTL_FAILED", "24h", text -> SettingParsers.duration(text, "1m", "24h")))
+        .stageTimeout(from.read("JOB_STAGE_TIMEOUT", "1h", text -> SettingParsers.duration(text, "0", "1h")))
+        .backoffLimit(from.read("JOB_BACKOFF_LIMIT", "3", SettingParsers::count))
+        .publishLegacyMetrics(from.read("PUBLISH_LEGACY_METRICS", "true", SettingParsers::bool))
         .idleInterval(
-            from.read("DEFAULT_INTERVAL", "10m", text -> Rules.duration(text, "1m", "10m")))
-        .interruptMemory(from.read("INTERRUPT_MEMORY", "256Mi", Rules::positiveQuantity))
-        .legacyEnabled(from.read("LEGACY_ENABLED", "true", Rules::bool))
+            from.read("DEFAULT_INTERVAL", "10m", text -> SettingParsers.duration(text, "1m", "10m")))
+        .interruptMemory(from.read("INTERRUPT_MEMORY", "256Mi", SettingParsers::positiveQuantity))
+        .legacyEnabled(from.read("LEGACY_ENABLED", "true", SettingParsers::bool))
         .runtimeRequiredTaint(
             from.read(
                 "RUNTIME_REQUIRED_TAINT",
                 "nodewright.nvidia.com=runtime-required:NoSchedule",
-                Rules::taint))
-        .packagePriorityClass(from.read("PACKAGE_PRIORITY_CLASS_NAME", "", Rules::objectNameOrNone))
-        .packagePullPolicy(from.read("PACKAGE_PULL_POLICY", "Always", Rules::pullPolicy))
+                SettingParsers::taint))
+        .packagePriorityClass(from.read("PACKAGE_PRIORITY_CLASS_NAME", "", SettingParsers::objectNameOrNone))
+        .packagePullPolicy(from.read("PACKAGE_PULL_POLICY", "Always", SettingParsers::pullPolicy))
         .stallTimeout(
-            from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> Rules.duration(text, "5s", "2m")))
+            from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> SettingParsers.duration(text, "5s", "2m")))
         .prometheus(PrometheusSettings.read(from))
         .effective(from.effective())
         .warnings(warnings)

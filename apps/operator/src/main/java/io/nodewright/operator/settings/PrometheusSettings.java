@@ -27,17 +27,17 @@ public record PrometheusSettings(
     this(url, credentials, timeout, new TreeMap<>());
   }
 
-  static PrometheusSettings read(Variables from) {
+  static PrometheusSettings read(EnvironmentReader from) {
     return new PrometheusSettings(
         from.read("PROMETHEUS_URL", "", PrometheusSettings::parseUrl),
         from.read("PROMETHEUS_CREDENTIALS_DIR", "/var/run/secrets/prometheus", Path::of),
-        from.read("PROMETHEUS_TIMEOUT", "5s", text -> Rules.duration(text, "1s", "5s")),
+        from.read("PROMETHEUS_TIMEOUT", "5s", text -> SettingParsers.duration(text, "1s", "5s")),
         from.read("PROMETHEUS_HEADERS", "", Headers::parse, Headers::redact));
   }
 
-  private static String parseUrl(String text) throws BadValue {
+  private static String parseUrl(String text) throws InvalidValueException {
     if (!text.isEmpty() && !isBaseUrl(text)) {
-      throw new BadValue(
+      throw new InvalidValueException(
           "not an HTTP(S) URL without credentials or a query",
           "a URL such as http://prometheus.monitoring:9090");
     }

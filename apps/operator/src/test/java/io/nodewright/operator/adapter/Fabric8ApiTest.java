@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobListBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.pod.Evictions;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
@@ -31,7 +31,7 @@ class Fabric8ApiTest {
   private static final String POD = "/api/v1/namespaces/work/pods/web";
 
   private final FakeApiServer server = new FakeApiServer();
-  private final KubeApi api = new Fabric8Api(server.client(), server.leading());
+  private final KubeApi api = new Fabric8Api(server.client(), server.leaderClient());
 
   @AfterEach
   void close() {
@@ -67,7 +67,7 @@ class Fabric8ApiTest {
   }
 
   @Test
-  void onlyADryRunEvictionSaysSoInTheQuery() {
+  void onlyADryRunEvictionSetsTheQueryParameter() {
     server.answers("POST " + POD + "/eviction", new StatusBuilder().withStatus("Success").build());
     api.evict(Evictions.dryRun(WEB));
     api.evict(Evictions.eviction(WEB, Duration.ZERO));
@@ -90,10 +90,10 @@ class Fabric8ApiTest {
         new Fabric8Api(
             server.client(),
             new FencedClient(server.client(), WriteFence.closed(() -> 0, Duration.ZERO)));
-    assertThrows(FenceClosed.class, () -> standby.create(new Job()));
-    assertThrows(FenceClosed.class, () -> standby.patch(Ref.node("n"), PatchType.JSON, "[]"));
-    assertThrows(FenceClosed.class, () -> standby.delete(Ref.node("n"), new DeleteOptions()));
-    assertThrows(FenceClosed.class, () -> standby.evict(Evictions.dryRun(WEB)));
+    assertThrows(NotLeaderException.class, () -> standby.create(new Job()));
+    assertThrows(NotLeaderException.class, () -> standby.patch(Ref.node("n"), PatchType.JSON, "[]"));
+    assertThrows(NotLeaderException.class, () -> standby.delete(Ref.node("n"), new DeleteOptions()));
+    assertThrows(NotLeaderException.class, () -> standby.evict(Evictions.dryRun(WEB)));
     assertEquals(List.of(), server.requests());
   }
 }

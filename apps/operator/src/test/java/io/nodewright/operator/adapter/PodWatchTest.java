@@ -32,8 +32,8 @@ class PodWatchTest {
 
   private final FakeApiServer server = new FakeApiServer();
   private final PodWatches watches =
-      new PodCaches(new Fabric8Api(server.client(), server.leading()), "nodewright");
-  private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+      new PodCaches(new Fabric8Api(server.client(), server.leaderClient()), "nodewright");
+  private final BlockingQueue<String> notifications = new LinkedBlockingQueue<>();
   private final AtomicInteger count = new AtomicInteger();
 
   @AfterEach
@@ -43,14 +43,14 @@ class PodWatchTest {
 
   @Test
   @DisplayName("a watch is synced only after its initial list")
-  void knownWithTheList() throws InterruptedException {
-    PodWatch unanswered = watches.ofNode("n1", this::news);
-    server.awaited(request -> request.line().equals(PODS));
+  void syncedAfterTheInitialList() throws InterruptedException {
+    PodWatch unanswered = watches.ofNode("n1", this::onChange);
+    server.awaitRequest(request -> request.line().equals(PODS));
     assertFalse(unanswered.known());
     unanswered.close();
 
     list(pod("web", "1"), pod("db", "2"));
-    PodWatch watch = watches.ofNode("n1", this::news);
+    PodWatch watch = watches.ofNode("n1", this::onChange);
     until(watch::known);
     until(() -> names(watch).equals(List.of("db", "web")));
     watch.close();
@@ -60,9 +60,9 @@ class PodWatchTest {
   @DisplayName("a node's pods are listed across all namespaces, in pages")
   void ofANode() throws InterruptedException {
     list();
-    watches.ofNode("n1", this::news).close();
+    watches.ofNode("n1", this::onChange).close();
 
-    String query = server.awaited(request -> request.line().equals(PODS)).query();
+    String query = server.awaitRequest(request -> request.line().equals(PODS)).query();
     assertTrue(query.contains("fieldSelector=spec.nodeName=n1"), query);
     assertTrue(query.contains("limit=" + KubeApi.PAGE_SIZE), query);
   }
@@ -73,9 +73,9 @@ class PodWatchTest {
     list();
     TreeMap<String, String> labels = new TreeMap<>();
     labels.put("kind", "training");
-    watches.ofSelector(new LabelSelector(labels, List.of()), this::news).close();
+    watches.ofSelector(new LabelSelector(labels, List.of()), this::onChange).close();
 
-    String query = server.awaited(request -> request.line().equals(PODS)).query();
+    String query = server.awaitRequest(request -> request.line().equals(PODS)).query();
     assertTrue(query.contains("labelSelector=kind=training"), query);
   }
 
@@ -83,17 +83,17 @@ class PodWatchTest {
   @DisplayName("only relevant changes notify the listener; a new pod IP does not")
   void changes() throws InterruptedException {
     list(pod("web", "1"));
-    PodWatch watch = watches.ofNode("n1", this::news);
+    PodWatch watch = watches.ofNode("n1", this::onChange);
     until(() -> watch.known() && count.get() == 2); // the pod and the end of the list
 
     Pod moved = pod("web", "3");
     moved.getStatus().setPodIP("10.0.0.9");
-    server.tell("MODIFIED", moved);
-    server.tell("ADDED", pod("db", "4"));
+    server.sendWatchEvent("MODIFIED", moved);
+    server.sendWatchEvent("ADDED", pod("db", "4"));
     until(() -> names(watch).equals(List.of("db", "web")) && count.get() > 2);
     assertEquals(3, count.get(), "only the new pod triggers a notification");
 
-    server.tell("DELETED", pod("web", "5"));
+    server.sendWatchEvent("DELETED", pod("web", "5"));
     until(() -> names(watch).equals(List.of("db")));
     watch.close();
   }
@@ -104,15 +104,15 @@ class PodWatchTest {
     Pod pending = pod("pending", "1");
     pending.getSpec().setNodeName(null);
     list(pending, pod("web", "2"));
-    PodWatch watch = watches.ofNode("n1", this::news);
+    PodWatch watch = watches.ofNode("n1", this::onChange);
 
     until(() -> watch.known() && names(watch).equals(List.of("web")));
     watch.close();
   }
 
-  private void news() {
+  private void onChange() {
     count.incrementAndGet();
-    told.add("news");
+    notifications.add("news");
   }
 
   private void list(Pod... pods) {
@@ -129,7 +129,7 @@ class PodWatchTest {
   /// Rechecks the condition only after a notification, so a missed notification fails the test.
   private void until(BooleanSupplier holds) throws InterruptedException {
     while (!holds.getAsBoolean()) {
-      assertNotNull(told.poll(20, TimeUnit.SECONDS), "no notification arrived");
+      assertNotNull(notifications.poll(20, TimeUnit.SECONDS), "no notification arrived");
     }
   }
 
@@ -157,7 +157,7 @@ class PodWatchTest {
   @Test
   void anEmptyListMakesTheNodeKnown() throws InterruptedException {
     list();
-    PodWatch watch = watches.ofNode("n1", this::news);
+    PodWatch watch = watches.ofNode("n1", this::onChange);
     until(watch::known);
     assertEquals(List.of(), watch.pods());
     watch.close();

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.api.admission.PolicyDefaults;
 import io.nodewright.operator.certificates.TestCertificates;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -42,15 +42,15 @@ class AdmissionServerTest {
   AdmissionServerTest() throws IOException {
     server =
         new AdmissionServer(
-            new Listen.At("localhost", freePort()),
+            new ListenAddress.HostPort("localhost", freePort()),
             certificates.served().context(),
             Map.of(
                 "/refuse",
-                request -> AdmissionAnswer.refused("no " + request.name()),
+                request -> AdmissionResponse.refused("no " + request.name()),
                 "/patch",
-                _ -> AdmissionAnswer.adding(List.of(new PolicyDefaults.Addition("/spec/a", 1))),
+                _ -> AdmissionResponse.adding(List.of(new PolicyDefaults.Addition("/spec/a", 1))),
                 "/warn",
-                _ -> new AdmissionAnswer("", List.of("mind this"), List.of()),
+                _ -> new AdmissionResponse("", List.of("mind this"), List.of()),
                 "/break",
                 _ -> {
                   throw new IllegalStateException("ours");
@@ -64,7 +64,7 @@ class AdmissionServerTest {
   }
 
   @Test
-  void aRefusalIsForbiddenAndSaysWhy() throws Exception {
+  void aDenialIsForbiddenWithItsMessage() throws Exception {
     JsonNode response = answer("/refuse");
 
     assertEquals("u-1", response.path("uid").asString());
@@ -91,7 +91,7 @@ class AdmissionServerTest {
   }
 
   @Test
-  void whatIsNoReviewIsNotJudged() throws Exception {
+  void badRequestsAndInternalErrorsGetHttpErrors() throws Exception {
     assertEquals(400, post("/refuse", "{").statusCode());
     assertEquals(400, post("/refuse", REVIEW.replace("/v1\"", "/v1beta1\"")).statusCode());
     assertEquals(404, post("/elsewhere", REVIEW).statusCode());
@@ -104,7 +104,7 @@ class AdmissionServerTest {
   }
 
   @Test
-  void whenItDrainsEachAnswerEndsItsConnection() throws Exception {
+  void drainingClosesEachConnectionAfterItsResponse() throws Exception {
     assertTrue(post("/refuse", REVIEW).headers().firstValue("Connection").isEmpty());
     server.drain();
     assertEquals(
@@ -113,7 +113,7 @@ class AdmissionServerTest {
 
   @Test
   @DisplayName("new connections get a renewed certificate, and open connections keep working")
-  void exchange() throws Exception {
+  void certificateRenewal() throws Exception {
     assertEquals(200, post("/refuse", REVIEW).statusCode());
     certificates.renew();
     assertEquals(200, post("/refuse", REVIEW).statusCode());

@@ -48,10 +48,10 @@ class ClusterWarningsTest {
               () -> nodes,
               EngineSettings.standard("agent", "v0.0.0"),
               new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))),
-          new LookUps(server.client()),
+          new LiveLookups(server.client()),
           new BestEffort(Duration.ofMinutes(1)));
-  private final Answerer policies = new MaintenanceValidation(warnings, Clock.systemUTC());
-  private final Answerer nodeWrights =
+  private final AdmissionWebhook policies = new MaintenanceValidation(warnings, Clock.systemUTC());
+  private final AdmissionWebhook nodeWrights =
       new NodeWrightValidation(
           _ -> RecordedPackages.NONE, _ -> PolicyPresence.PRESENT, warnings::ofNodeWright);
 
@@ -85,7 +85,7 @@ class ClusterWarningsTest {
   void anIllTypedCheckThatWorksTodayIsAcceptedWithAWarning() {
     String gpus = "node.status.allocatable['gpu']";
     AdmissionRequest restored = create(check(gpus + " == 8 || " + gpus + " == '8'"));
-    assertNotEquals("", policies.answer(restored).refusal());
+    assertNotEquals("", policies.admit(restored).refusal());
     node("a", "", 8);
     assertLinesMatch(
         List.of(".*cannot compare string with int.*runs without types"),
@@ -101,7 +101,7 @@ class ClusterWarningsTest {
       })
   void aCheckThatWouldPassByMistakeIsRejected(String expression) {
     node("a", "", 8);
-    assertNotEquals("", policies.answer(create(check(expression))).refusal());
+    assertNotEquals("", policies.admit(create(check(expression))).refusal());
   }
 
   private static String check(String expression) {
@@ -140,8 +140,8 @@ class ClusterWarningsTest {
     controlPlane();
     assertEquals(List.of(), accepted(policies, update(GPU_CHECK, GPU_CHECK)));
     assertEquals(List.of(), accepted(nodeWrights, update(REBOOT, REBOOT)));
-    assertNotEquals("", policies.answer(create("soak: 1d, " + GPU_CHECK)).refusal());
-    assertNotEquals("", nodeWrights.answer(create(REBOOT.replace("1.0.0", "new"))).refusal());
+    assertNotEquals("", policies.admit(create("soak: 1d, " + GPU_CHECK)).refusal());
+    assertNotEquals("", nodeWrights.admit(create(REBOOT.replace("1.0.0", "new"))).refusal());
     assertEquals(List.of(), server.requests());
   }
 
@@ -190,8 +190,8 @@ class ClusterWarningsTest {
     server.answers("GET /api/v1/nodes/" + name, node);
   }
 
-  private static List<String> accepted(Answerer webhook, AdmissionRequest request) {
-    AdmissionAnswer answer = webhook.answer(request);
+  private static List<String> accepted(AdmissionWebhook webhook, AdmissionRequest request) {
+    AdmissionResponse answer = webhook.admit(request);
     assertEquals("", answer.refusal());
     return answer.warnings();
   }

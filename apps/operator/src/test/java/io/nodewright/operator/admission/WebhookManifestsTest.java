@@ -18,7 +18,7 @@ class WebhookManifestsTest {
   private static final String PATH = "-nodewright-nvidia-com-v1alpha1-";
 
   @Test
-  void entriesAreThoseOfTheContract() {
+  void declaresTheExpectedWebhooks() {
     String yaml = WebhookManifests.yaml("nw", "ns", "hooks");
     assertFalse(yaml.contains("${"), yaml);
     assertFalse(yaml.contains("caBundle:"), yaml);

@@ -17,17 +17,17 @@ public final class TestCertificates {
   private final String name;
   private final ServingCertificate first;
   private final ServingCertificate second;
-  private final ServedCertificate served = new ServedCertificate();
+  private final ReloadableCertificate served = new ReloadableCertificate();
 
   /// @param name the certificate's DNS name
   public TestCertificates(String name) {
     this.name = name;
-    first = mint();
-    second = mint();
+    first = issue();
+    second = issue();
     served.set(first);
   }
 
-  public ServedCertificate served() {
+  public ReloadableCertificate served() {
     return served;
   }
 
@@ -46,8 +46,8 @@ public final class TestCertificates {
     return trusting(List.of(first));
   }
 
-  private ServingCertificate mint() {
-    return new Minting().mint(new TreeSet<>(List.of(name)), Instant.now(), Duration.ofDays(1));
+  private ServingCertificate issue() {
+    return new CertificateIssuer().issue(new TreeSet<>(List.of(name)), Instant.now(), Duration.ofDays(1));
   }
 
   private static SSLContext trusting(List<ServingCertificate> certificates) {

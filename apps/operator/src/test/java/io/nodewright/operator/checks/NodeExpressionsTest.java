@@ -58,7 +58,7 @@ class NodeExpressionsTest {
         "[node.metadata.name, 1].exists(v, v == 'gpu1')",
         "node.spec.podCIDRs[0].matches('^([0-9]{1,3}[.]){3}[0-9]{1,3}/[0-9]{1,2}$')"
       })
-  void standardCelKeepsItsAnswer(String expression) {
+  void standardCelEvaluatesAsBefore(String expression) {
     assertEquals(Optional.empty(), NodeExpressions.evaluate(expression, aNode()));
     String negated = "!(" + expression + ")";
     assertEquals(Optional.empty(), NodeExpressions.validate(negated));

@@ -2,7 +2,7 @@ package io.nodewright.operator.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 class ProbesTest {
 
   @Test
-  void sayOkOrWhatFails() throws IOException, InterruptedException {
+  void respondsOkOrListsTheFailingChecks() throws IOException, InterruptedException {
     AtomicBoolean reachable = new AtomicBoolean(true);
     try (HttpClient client = HttpClient.newHttpClient();
         Probes probes =
             new Probes(
-                new Listen.At("127.0.0.1", 0),
+                new ListenAddress.HostPort("127.0.0.1", 0),
                 new TreeMap<>(Map.of("pass", () -> true)),
                 new TreeMap<>(Map.of("api-server", reachable::get, "informers", reachable::get)))) {
       assertEquals("200 ok", get(client, probes, "/healthz"));

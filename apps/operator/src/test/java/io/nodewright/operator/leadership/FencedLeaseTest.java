@@ -38,7 +38,7 @@ class FencedLeaseTest {
           _ -> released.incrementAndGet());
 
   @Test
-  void aRenewalOpensTheFenceAndTheNextSaysNothing() {
+  void onlyTheFirstRenewalReportsTheFenceOpening() {
     lease.create(client, heldBy("us"));
     lease.update(client, heldBy("us"));
 
@@ -47,7 +47,7 @@ class FencedLeaseTest {
   }
 
   @Test
-  void aRenewalThatFailsOpensNothing() {
+  void aFailedRenewalLeavesTheFenceClosed() {
     stored.broken = true;
 
     Assertions.assertThrows(

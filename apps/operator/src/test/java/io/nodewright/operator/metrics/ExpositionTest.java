@@ -1,10 +1,10 @@
 package io.nodewright.operator.metrics;
 
-import static io.nodewright.operator.metrics.Seen.aCompartment;
-import static io.nodewright.operator.metrics.Seen.aNodeWright;
-import static io.nodewright.operator.metrics.Seen.aStoppedBatch;
-import static io.nodewright.operator.metrics.Seen.named;
-import static io.nodewright.operator.metrics.Seen.record;
+import static io.nodewright.operator.metrics.ReconcileFixture.aCompartment;
+import static io.nodewright.operator.metrics.ReconcileFixture.aNodeWright;
+import static io.nodewright.operator.metrics.ReconcileFixture.aStoppedBatch;
+import static io.nodewright.operator.metrics.ReconcileFixture.named;
+import static io.nodewright.operator.metrics.ReconcileFixture.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -69,7 +69,7 @@ class ExpositionTest {
     "nodewright_rollout_consecutive_failures, policy_name compartment_name strategy, ''",
     "nodewright_rollout_should_stop, policy_name compartment_name strategy, ''"
   })
-  void table(String metric, String labels, String closed) {
+  void labelsAndValues(String metric, String labels, String closed) {
     Scrape scrape = scrape(busy());
 
     assertEquals("gauge", scrape.type(metric));
@@ -209,21 +209,21 @@ class ExpositionTest {
     "nodewright_package_restarts_count",
     "nodewright_rollout_should_stop"
   })
-  void twins(String metric) {
+  void legacyAliases(String metric) {
     Scrape scrape = scrape(busy());
-    String twin = metric.replace("nodewright_", "skyhook_");
-    assertFalse(scrape.all(twin).isEmpty());
+    String alias = metric.replace("nodewright_", "skyhook_");
+    assertFalse(scrape.all(alias).isEmpty());
     assertEquals(
         asSet(scrape.all(metric)),
-        asSet(scrape.all(twin).stream().map(ExpositionTest::renamed).toList()));
-    assertEquals("gauge", scrape.type(twin));
-    assertTrue(scrape.help(twin).contains(metric + ","), scrape.help(twin));
-    assertTrue(scrape.help(twin).contains("removal release"), scrape.help(twin));
+        asSet(scrape.all(alias).stream().map(ExpositionTest::renamed).toList()));
+    assertEquals("gauge", scrape.type(alias));
+    assertTrue(scrape.help(alias).contains(metric + ","), scrape.help(alias));
+    assertTrue(scrape.help(alias).contains("removal release"), scrape.help(alias));
   }
 
   @Test
   @DisplayName("no skyhook_ metric is exported when legacy metrics are disabled")
-  void withoutTwins() {
+  void withoutLegacyAliases() {
     OperatorMetrics alone =
         new OperatorMetrics(false, () -> true, _ -> true, "lease", new RequestCounter());
     alone.decided(busy().fleet(), busy().decision());
@@ -234,7 +234,7 @@ class ExpositionTest {
 
   @Test
   @DisplayName("process metrics do not use the nodewright_ prefix")
-  void theProcessTellsOfItselfUnderOtherNames() {
+  void processMetricsUseOtherPrefixes() {
     metrics.watchJvm();
     metrics.watchQueue("events", () -> 3);
     Scrape scrape = Scrape.of(metrics);
@@ -245,17 +245,17 @@ class ExpositionTest {
   }
 
   @Test
-  void aPassThatFoundAllAsItWasKeepsWhatIsCounted() {
-    Seen busy = busy();
+  void samplesAreReusedWhileTheirInputsAreUnchanged() {
+    ReconcileFixture busy = busy();
     FleetSnapshot fleet = busy.fleet();
     NodeWrightView subject = Objects.requireNonNull(fleet.nodeWrights().get("tuning"));
     PolicyView policy = fleet.policies().get("careful");
     PublishedStatus status = busy.decision().status();
-    Numbers numbers = new Numbers(subject, policy, status, List.of());
+    MetricSamples numbers = new MetricSamples(subject, policy, status, List.of());
     assertSame(numbers.samples(), numbers.samples());
-    assertTrue(numbers.of(subject, policy, status));
-    assertFalse(numbers.of(subject, policy, busy.decision().status()));
-    assertFalse(numbers.of(subject, busy().fleet().policies().get("careful"), status));
+    assertTrue(numbers.computedFrom(subject, policy, status));
+    assertFalse(numbers.computedFrom(subject, policy, busy.decision().status()));
+    assertFalse(numbers.computedFrom(subject, busy().fleet().policies().get("careful"), status));
   }
 
   /// Keeps only the lines of NodeWright metrics.
@@ -266,13 +266,13 @@ class ExpositionTest {
         + "\n";
   }
 
-  private Scrape scrape(Seen seen) {
+  private Scrape scrape(ReconcileFixture seen) {
     metrics.decided(seen.fleet(), seen.decision());
     return Scrape.of(metrics);
   }
 
   /// A NodeWright in mid-rollout, with a nonzero value for each metric.
-  private static Seen busy() {
+  private static ReconcileFixture busy() {
     return aNodeWright()
         .status(Status.ERRORING)
         .wants("kernel", "1.0.0")
@@ -295,10 +295,10 @@ class ExpositionTest {
   }
 
   /// Converts a `skyhook_` series to its `nodewright_` equivalent.
-  private static Series renamed(Series twin) {
-    SortedMap<String, String> labels = new TreeMap<>(twin.labels());
+  private static Series renamed(Series alias) {
+    SortedMap<String, String> labels = new TreeMap<>(alias.labels());
     labels.put("nodewright_name", Objects.requireNonNull(labels.remove("skyhook_name")));
-    return new Series(twin.metric().replace("skyhook_", "nodewright_"), labels, twin.value());
+    return new Series(alias.metric().replace("skyhook_", "nodewright_"), labels, alias.value());
   }
 
   /// Converts to a set, and asserts that there are no duplicates.

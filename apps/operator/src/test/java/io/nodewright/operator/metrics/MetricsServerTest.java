@@ -1,11 +1,11 @@
 package io.nodewright.operator.metrics;
 
-import static io.nodewright.operator.metrics.Seen.aNodeWright;
+import static io.nodewright.operator.metrics.ReconcileFixture.aNodeWright;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The metrics endpoint, called by a real HTTPS client.
 class MetricsServerTest {
 
-  private final ReviewsStandIn apiServer = new ReviewsStandIn();
+  private final FakeReviewServer apiServer = new FakeReviewServer();
   private final OperatorMetrics metrics =
       new OperatorMetrics(true, () -> true, _ -> true, "lease", new RequestCounter());
   private final MetricsServer server =
-      new MetricsServer(new Listen.At("localhost", 0), metrics, apiServer.client());
+      new MetricsServer(new ListenAddress.HostPort("localhost", 0), metrics, apiServer.client());
   private final HttpClient client =
-      HttpClient.newBuilder().sslContext(TrustsAnyone.context()).build();
+      HttpClient.newBuilder().sslContext(InsecureTls.context()).build();
 
   MetricsServerTest() throws IOException, GeneralSecurityException {
     metrics.decided(aNodeWright().fleet(), aNodeWright().decision());
@@ -73,7 +73,7 @@ class MetricsServerTest {
 
   @Test
   @DisplayName("the SubjectAccessReview has the token's user and groups, the path and the verb")
-  void questions() throws Exception {
+  void accessReviewAttributes() throws Exception {
     ask("GET", "/metrics", "Bearer reader");
     assertEquals(List.of("token reader", "get /metrics user-reader [\"g\"]"), apiServer.asked());
   }
@@ -89,7 +89,7 @@ class MetricsServerTest {
   @Test
   @DisplayName("a scrape gets 500 while the API server is unreachable")
   void unreachable() throws Exception {
-    apiServer.end();
+    apiServer.shutDown();
     HttpResponse<String> answer = ask("GET", "/metrics", "Bearer reader");
     assertEquals(500, answer.statusCode());
     assertFalse(answer.body().contains("nodewright_status"));
@@ -119,13 +119,13 @@ class MetricsServerTest {
     assertEquals(served.getIssuerX500Principal(), served.getSubjectX500Principal());
     served.verify(served.getPublicKey());
     try (MetricsServer other =
-        new MetricsServer(new Listen.At("localhost", 0), metrics, apiServer.client())) {
+        new MetricsServer(new ListenAddress.HostPort("localhost", 0), metrics, apiServer.client())) {
       assertFalse(served.equals(served(other)));
     }
   }
 
   @Test
-  void theTextIsPackedWhereThatIsAskedFor() throws Exception {
+  void compressesWhenTheClientAcceptsGzip() throws Exception {
     HttpResponse<byte[]> answer =
         client.send(
             HttpRequest.newBuilder(uri("/metrics"))

@@ -3,7 +3,7 @@ package io.nodewright.operator.permissions;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.nodewright.operator.settings.InvalidSettings;
+import io.nodewright.operator.settings.InvalidSettingsException;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.util.List;
 import java.util.Map;
@@ -18,20 +18,20 @@ class PermissionCheckTest {
 
   @Test
   @DisplayName("the message names the verb, resource, API group, scope and remedy")
-  void namesWhatIsMissing() throws InvalidSettings {
+  void namesWhatIsMissing() throws InvalidSettingsException {
     assertEquals(
         List.of(
             "patch on nodes/status (API group \"\") at cluster scope: without it node conditions are not updated. Reapply the chart's roles (helm"
                 + " upgrade), or add {apiGroups: [\"\"], resources: [nodes/status], verbs: [patch]}"
                 + " to ClusterRole <fullname>-manager-role"),
-        PermissionCheck.missing(needed(), right -> !right.resource().equals("nodes/status")));
+        PermissionCheck.missing(needed(), permission -> !permission.resource().equals("nodes/status")));
   }
 
   @Test
   @DisplayName("missing verbs are reported on one line per resource and API group")
-  void oneLineForEachResource() throws InvalidSettings {
+  void oneLineForEachResource() throws InvalidSettingsException {
     List<String> lines =
-        PermissionCheck.missing(needed(), right -> !right.resource().equals("events"));
+        PermissionCheck.missing(needed(), permission -> !permission.resource().equals("events"));
 
     assertEquals(3, lines.size(), lines::toString);
     assertEquals(
@@ -44,10 +44,10 @@ class PermissionCheckTest {
 
   @Test
   @DisplayName("a permission on a single object is checked by name, and the message names the Role")
-  void asksByName() throws InvalidSettings {
+  void checksByName() throws InvalidSettingsException {
     List<String> lines =
         PermissionCheck.missing(
-            needed(), right -> !right.verb().equals("update") || !right.name().equals("cert"));
+            needed(), permission -> !permission.verb().equals("update") || !permission.name().equals("cert"));
 
     assertEquals(1, lines.size(), lines::toString);
     assertEquals(
@@ -57,7 +57,7 @@ class PermissionCheckTest {
 
   @Test
   @DisplayName("nothing is reported when all permissions are granted")
-  void silent() throws InvalidSettings {
+  void silent() throws InvalidSettingsException {
     assertEquals(List.of(), PermissionCheck.missing(needed(), _ -> true));
   }
 
@@ -67,18 +67,18 @@ class PermissionCheckTest {
     "ENABLE_WEBHOOKS, false, validatingwebhookconfigurations",
     "LEADER_ELECTION, false, leases"
   })
-  void onlyWhatIsUsed(String variable, String value, String resource) throws InvalidSettings {
+  void onlyWhatIsUsed(String variable, String value, String resource) throws InvalidSettingsException {
     assertFalse(
         needed(variable, value).stream().anyMatch(grant -> grant.resource().equals(resource)));
   }
 
-  private static List<Grant> needed(String... more) throws InvalidSettings {
+  private static List<RbacRule> needed(String... more) throws InvalidSettingsException {
     Map<String, String> environment =
         new TreeMap<>(Map.of("AGENT_IMAGE", "example.com/agent:1", "WEBHOOK_SECRET_NAME", "cert"));
     for (int i = 0; i < more.length; i += 2) {
       environment.put(more[i], more[i + 1]);
     }
-    return NeededGrants.of(
+    return RequiredPermissions.of(
         OperatorSettings.from(environment), List.of("validating"), List.of("mutating"));
   }
 }

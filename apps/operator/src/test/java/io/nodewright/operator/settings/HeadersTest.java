@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeadersTest {
 
   @Test
-  void headersAreReadAndOnlyTheirNamesAreLogged() throws InvalidSettings {
+  void headersAreReadAndOnlyTheirNamesAreLogged() throws InvalidSettingsException {
     OperatorSettings settings = read("X-Scope-OrgID: a|b\n\n X-Api-Key:c: d, e\n");
     assertEquals(
         Map.of("X-Scope-OrgID", "a|b", "X-Api-Key", "c: d, e"), settings.prometheus().headers());
@@ -37,12 +37,12 @@ class HeadersTest {
       })
   void aBadHeaderIsRefusedWithoutQuotingItsValue(String text, String problem) {
     String message =
-        String.valueOf(assertThrows(InvalidSettings.class, () -> read(text)).getMessage());
+        String.valueOf(assertThrows(InvalidSettingsException.class, () -> read(text)).getMessage());
     assertTrue(message.contains("PROMETHEUS_HEADERS") && message.contains(problem), message);
     assertFalse(message.contains("hidden"), message);
   }
 
-  private static OperatorSettings read(String headers) throws InvalidSettings {
+  private static OperatorSettings read(String headers) throws InvalidSettingsException {
     return OperatorSettings.from(
         Map.of("AGENT_IMAGE", "example.com/agent:7.0.0", "PROMETHEUS_HEADERS", headers));
   }

@@ -110,7 +110,7 @@ class OperatorSettingsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("badValues")
-  void stops(String row, String variable, String value, String problem) {
+  void rejectsAnInvalidValue(String row, String variable, String value, String problem) {
     List<String> problems = problemsOf(environment(variable, value));
 
     assertEquals(1, problems.size(), problems::toString);
@@ -123,7 +123,7 @@ class OperatorSettingsTest {
 
   @Test
   @DisplayName("all invalid variables are reported together, in a fixed order")
-  void namesEveryBadVariableInOneRunInTheOrderOfTheContract() {
+  void reportsAllInvalidVariablesInOrder() {
     Map<String, String> environment = environment("JOB_TTL_FAILED", "30s");
     environment.put("NAMESPACE", "A");
     environment.remove("AGENT_IMAGE");
@@ -138,14 +138,14 @@ class OperatorSettingsTest {
         good("unset", "NAMESPACE", "", OperatorSettings::namespace, "nodewright"),
         good("one letter", "LEADER_ELECTION", "f", OperatorSettings::leaderElection, false),
         good("warn is accepted", "LOG_LEVEL", "warn", OperatorSettings::logLevel, LogLevel.WARN),
-        good("0 disables", "METRICS_PORT", "0", OperatorSettings::metrics, new Listen.Nowhere()),
+        good("0 disables", "METRICS_PORT", "0", OperatorSettings::metrics, new ListenAddress.Disabled()),
         good(
             "with a host",
             "PROBE_PORT",
             "127.0.0.1:80",
             OperatorSettings::probes,
-            new Listen.At("127.0.0.1", 80)),
-        good("unset", "PROBE_PORT", "", OperatorSettings::probes, new Listen.At("", 8081)),
+            new ListenAddress.HostPort("127.0.0.1", 80)),
+        good("unset", "PROBE_PORT", "", OperatorSettings::probes, new ListenAddress.HostPort("", 8081)),
         good("two secrets", "IMAGE_PULL_SECRET", "a, b", OperatorSettings::imagePullSecret, "a,b"),
         good("no secret", "IMAGE_PULL_SECRET", "", OperatorSettings::imagePullSecret, ""),
         good(
@@ -203,18 +203,18 @@ class OperatorSettingsTest {
 
   @ParameterizedTest(name = "{1} {0}")
   @MethodSource("goodValues")
-  void reads(
+  void parsesAValidValue(
       String row,
       String variable,
       String value,
       Function<OperatorSettings, Object> read,
       Object wanted)
-      throws InvalidSettings {
+      throws InvalidSettingsException {
     assertEquals(wanted, read.apply(OperatorSettings.from(environment(variable, value))));
   }
 
   @Test
-  void saysWhatHoldsAndWhatIsNotRead() throws InvalidSettings {
+  void reportsEffectiveValuesAndIgnoredVariables() throws InvalidSettingsException {
     OperatorSettings settings =
         OperatorSettings.from(environment("RUNTIME_REQUIRED_TAINT_KEY", "old"));
 
@@ -245,6 +245,6 @@ class OperatorSettingsTest {
   }
 
   private static List<String> problemsOf(Map<String, String> environment) {
-    return assertThrows(InvalidSettings.class, () -> OperatorSettings.from(environment)).problems();
+    return assertThrows(InvalidSettingsException.class, () -> OperatorSettings.from(environment)).problems();
   }
 }

@@ -21,7 +21,7 @@ final class BudgetRules {
         : List.of();
   }
 
-  static List<Violation> notBesideAPolicy(NodeWrightWrite write) {
+  static List<Violation> notWithAPolicy(NodeWrightWrite write) {
     InterruptionBudget budget = write.spec().interruptionBudget();
     boolean limits = budget != null && (budget.percent() != null || budget.count() != null);
     return limits && !NullDefaults.text(write.spec().deploymentPolicy()).isEmpty()

@@ -15,7 +15,7 @@ final class ConfigInterruptRules {
   private ConfigInterruptRules() {}
 
   static List<Violation> keysExist(NodeWrightWrite write) {
-    return refused(
+    return findViolations(
         write,
         "V9",
         (key, present) -> !key.contains("*") && !present.contains(key),
@@ -24,7 +24,7 @@ final class ConfigInterruptRules {
 
   /// A glob must match a whole key. A key that is literally the glob also matches.
   static List<Violation> globsMatch(NodeWrightWrite write) {
-    return refused(
+    return findViolations(
         write,
         "V10",
         (key, present) ->
@@ -35,7 +35,7 @@ final class ConfigInterruptRules {
 
   /// @param wrong tests an interrupt's key against the keys of the package's `configMap`
   /// @param message a format string that takes the key
-  private static List<Violation> refused(
+  private static List<Violation> findViolations(
       NodeWrightWrite write, String rule, BiPredicate<String, Set<String>> wrong, String message) {
     List<Violation> found = new ArrayList<>();
     write
@@ -45,7 +45,7 @@ final class ConfigInterruptRules {
               Set<String> present = NullDefaults.map(each.configMap()).keySet();
               for (String key : interruptKeys(each)) {
                 if (wrong.test(key, present)) {
-                  found.add(refusal(rule, name, key, message.formatted(key)));
+                  found.add(violation(rule, name, key, message.formatted(key)));
                 }
               }
             });
@@ -56,7 +56,7 @@ final class ConfigInterruptRules {
     return new TreeSet<>(NullDefaults.map(stored.configInterrupts()).keySet());
   }
 
-  private static Violation refusal(String rule, String name, String key, String message) {
+  private static Violation violation(String rule, String name, String key, String message) {
     return new Violation(
         rule, "spec.packages.%s.configInterrupts[%s]".formatted(name, key), message);
   }

@@ -65,7 +65,7 @@ public record ControlPlaneWarning(
 
   private static String message(List<String> exposed, String alternative) {
     return "%s, which can cost etcd its quorum; select them with a MaintenancePolicy, or %s (nodes: %s)"
-        .formatted(PREFIX, alternative, SomeNodes.of(exposed));
+        .formatted(PREFIX, alternative, NodeNameSummary.of(exposed));
   }
 
   /// A NodeWright that is being deleted runs only uninstalls.

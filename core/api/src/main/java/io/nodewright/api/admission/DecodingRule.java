@@ -39,17 +39,17 @@ final class DecodingRule implements NodeWrightRule {
 
   private static void duration(String path, @Nullable String text, List<Violation> found) {
     if (text != null && Durations.parse(text).isEmpty()) {
-      found.add(refusal(path, text, "is not a duration; use e.g. 90s, 10m or 1h30m"));
+      found.add(violation(path, text, "is not a duration; use e.g. 90s, 10m or 1h30m"));
     }
   }
 
   private static void quantity(String path, @Nullable String text, List<Violation> found) {
     if (text != null && Quantities.parse(text).isEmpty()) {
-      found.add(refusal(path, text, "is not a quantity; use e.g. 500m or 128Mi"));
+      found.add(violation(path, text, "is not a quantity; use e.g. 500m or 128Mi"));
     }
   }
 
-  private static Violation refusal(String path, String text, String why) {
+  private static Violation violation(String path, String text, String why) {
     return new Violation("V26", path, "%s: \"%s\" %s".formatted(path, text, why));
   }
 }

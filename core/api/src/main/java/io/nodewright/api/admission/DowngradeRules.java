@@ -20,23 +20,23 @@ final class DowngradeRules implements NodeWrightRule {
           || !Version.lower(now.ref().version(), old.ref().version())) {
         continue;
       }
-      List<String> nodes = write.around().recorded().nodesWith(old.name());
+      List<String> nodes = write.context().recorded().nodesWith(old.name());
       if (!old.uninstallApply()) {
-        found.add(refusal("V24", old, now, "set uninstall.apply=true first"));
+        found.add(violation("V24", old, now, "set uninstall.apply=true first"));
       } else if (!nodes.isEmpty()) {
         found.add(
-            refusal(
+            violation(
                 "V25",
                 old,
                 now,
                 "uninstall has not yet completed on all nodes; still recorded on "
-                    + SomeNodes.of(nodes)));
+                    + NodeNameSummary.of(nodes)));
       }
     }
     return found;
   }
 
-  private static Violation refusal(String rule, PackageSpec old, PackageSpec now, String why) {
+  private static Violation violation(String rule, PackageSpec old, PackageSpec now, String why) {
     return new Violation(
         rule,
         "spec.packages." + old.name() + ".version",

@@ -16,14 +16,14 @@ final class DurationRules {
   static List<Violation> drainTimeout(NodeWrightWrite write) {
     DrainConfig drain = write.spec().drainConfig();
     return drain != null && negative(drain.timeout())
-        ? List.of(refusal("V3", "spec.drainConfig.timeout", "drainConfig.timeout"))
+        ? List.of(violation("V3", "spec.drainConfig.timeout", "drainConfig.timeout"))
         : List.of();
   }
 
   static List<Violation> drainGrace(NodeWrightWrite write) {
     DrainConfig drain = write.spec().drainConfig();
     return drain != null && negative(drain.gracePeriod())
-        ? List.of(refusal("V4", "spec.drainConfig.gracePeriod", "drainConfig.gracePeriod"))
+        ? List.of(violation("V4", "spec.drainConfig.gracePeriod", "drainConfig.gracePeriod"))
         : List.of();
   }
 
@@ -31,7 +31,7 @@ final class DurationRules {
     return ofPackages(write, "V18", "stageTimeout", PackageDefinition::stageTimeout);
   }
 
-  static List<Violation> graces(NodeWrightWrite write) {
+  static List<Violation> gracePeriods(NodeWrightWrite write) {
     return ofPackages(write, "V27", "gracefulShutdown", PackageDefinition::gracefulShutdown);
   }
 
@@ -42,7 +42,7 @@ final class DurationRules {
       Function<PackageDefinition, @Nullable String> text) {
     return write.packages().entrySet().stream()
         .filter(each -> negative(text.apply(each.getValue())))
-        .map(each -> refusal(rule, "spec.packages." + each.getKey() + "." + field, field))
+        .map(each -> violation(rule, "spec.packages." + each.getKey() + "." + field, field))
         .toList();
   }
 
@@ -50,7 +50,7 @@ final class DurationRules {
     return text != null && Durations.parse(text).filter(Duration::isNegative).isPresent();
   }
 
-  private static Violation refusal(String rule, String path, String field) {
+  private static Violation violation(String rule, String path, String field) {
     return new Violation(rule, path, field + " must be greater than or equal to 0");
   }
 }

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 public final class NodeWrightRules {
 
   /// The rules for any spec, in reporting order. Parse errors come first.
-  private static final List<NodeWrightRule> OF_THE_SPEC =
+  private static final List<NodeWrightRule> SPEC_RULES =
       List.of(
           new DecodingRule(),
           BudgetRules::notBoth,
           DurationRules::drainTimeout,
           DurationRules::drainGrace,
-          BudgetRules::notBesideAPolicy,
+          BudgetRules::notWithAPolicy,
           SelectorRules::ofPods,
           SelectorRules::ofNodes,
           PackageNameRules::notRepeated,
@@ -26,26 +26,26 @@ public final class NodeWrightRules {
           ImageRules::noTag,
           PackageRules::versions,
           ResourceRules::allOrNone,
-          ResourceRules::limitsHoldRequests,
+          ResourceRules::limitsCoverRequests,
           ResourceRules::positive,
           PackageRules::uninstalls,
           DurationRules::stageTimeouts,
           PackageRules::dependencyVersions,
           new DependencyRules(),
-          DurationRules::graces,
-          ResourceNameRules::policyExists,
-          ResourceNameRules::fitsIntoKeys,
+          DurationRules::gracePeriods,
+          NameRules::policyExists,
+          NameRules::fitsIntoKeys,
           new ConfigSizeRule());
 
   /// The rules for updates, in reporting order.
-  private static final List<NodeWrightRule> OF_THE_CHANGE =
+  private static final List<NodeWrightRule> UPDATE_RULES =
       List.of(new RemovalRule(), new DowngradeRules());
 
   private NodeWrightRules() {}
 
   /// Validates a create.
-  public static Review onCreate(NodeWright created, Surroundings around) {
-    return review(new NodeWrightWrite(null, created, around));
+  public static Review onCreate(NodeWright created, Surroundings context) {
+    return review(new NodeWrightWrite(null, created, context));
   }
 
   /// Validates an update. An object that is being deleted is always accepted, so that its finalizer
@@ -53,9 +53,9 @@ public final class NodeWrightRules {
   /// paused.
   ///
   /// @param stored the object before the update, including its status
-  public static Review onUpdate(NodeWright stored, NodeWright updated, Surroundings around) {
+  public static Review onUpdate(NodeWright stored, NodeWright updated, Surroundings context) {
     return updated.getMetadata().getDeletionTimestamp() == null
-        ? review(new NodeWrightWrite(stored, updated, around))
+        ? review(new NodeWrightWrite(stored, updated, context))
         : Review.ACCEPTED;
   }
 
@@ -65,16 +65,16 @@ public final class NodeWrightRules {
 
   private static Review review(NodeWrightWrite write) {
     List<Violation> violations =
-        write.keepsTheSpec()
+        write.specUnchanged()
             ? List.of()
-            : Stream.concat(OF_THE_SPEC.stream(), OF_THE_CHANGE.stream())
+            : Stream.concat(SPEC_RULES.stream(), UPDATE_RULES.stream())
                 .flatMap(rule -> rule.violations(write).stream())
                 .toList();
     return new Review(
         prefix(write),
         violations,
         Stream.concat(
-                NodeWrightWarnings.of(write).stream(), SwitchWarnings.of(write.metadata()).stream())
+                NodeWrightWarnings.of(write).stream(), PauseDisableWarnings.of(write.metadata()).stream())
             .toList());
   }
 }

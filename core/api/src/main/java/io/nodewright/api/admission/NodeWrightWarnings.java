@@ -44,16 +44,16 @@ final class NodeWrightWarnings {
     return warnings.found;
   }
 
-  private interface Check {
+  private interface PackageCheck {
     void of(String name, PackageDefinition now, @Nullable PackageDefinition before);
   }
 
-  private void eachPackage(Check check) {
+  private void eachPackage(PackageCheck check) {
     write.packages().forEach((name, now) -> check.of(name, now, write.storedPackages().get(name)));
   }
 
   private void cancelled(String name, PackageDefinition now, @Nullable PackageDefinition before) {
-    if (applied(before) && !applied(now)) {
+    if (uninstallRequested(before) && !uninstallRequested(now)) {
       add(
           "W1",
           name,
@@ -64,7 +64,7 @@ final class NodeWrightWarnings {
 
   private void uninstallFirst(
       String name, PackageDefinition now, @Nullable PackageDefinition before) {
-    if (applied(now) && !applied(before) && write.around().recorded().nodesWith(name).isEmpty()) {
+    if (uninstallRequested(now) && !uninstallRequested(before) && write.context().recorded().nodesWith(name).isEmpty()) {
       add("W2", name, "uninstall.apply is true before any install; it will never be installed");
     }
   }
@@ -105,7 +105,7 @@ final class NodeWrightWarnings {
     if (!write.creates()
         && !policy.isEmpty()
         && policy.equals(write.specBefore().deploymentPolicy())
-        && write.around().policies().apply(policy) == PolicyPresence.MISSING) {
+        && write.context().policies().apply(policy) == PolicyPresence.MISSING) {
       found.add(
           new Warning(
               "W6",
@@ -165,7 +165,7 @@ final class NodeWrightWarnings {
     String version = NullDefaults.text(now.version());
     if (!version.isBlank()
         && !name.contains("|")
-        && !write.around().recorded().nodesComplete(new PackageRef(name, version)).isEmpty()) {
+        && !write.context().recorded().nodesComplete(new PackageRef(name, version)).isEmpty()) {
       add(
           "W9",
           name,
@@ -178,7 +178,7 @@ final class NodeWrightWarnings {
   }
 
   /// Whether `uninstall.enabled` and `uninstall.apply` are both true.
-  private static boolean applied(@Nullable PackageDefinition stored) {
+  private static boolean uninstallRequested(@Nullable PackageDefinition stored) {
     UninstallSettings uninstall = stored == null ? null : stored.uninstall();
     return uninstall != null
         && NullDefaults.flag(uninstall.enabled(), false)

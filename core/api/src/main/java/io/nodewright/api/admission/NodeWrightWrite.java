@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// A create or update of a NodeWright, as the validation rules see it.
 final class NodeWrightWrite {
 
-  private static final NodeWrightSpec NOTHING =
+  private static final NodeWrightSpec EMPTY_SPEC =
       new NodeWrightSpec(
           null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
   private final @Nullable NodeWright before;
   private final NodeWright after;
-  private final Surroundings around;
+  private final Surroundings context;
   private final SortedMap<String, PackageSpec> packagesBefore;
   private final SortedMap<String, PackageSpec> packagesAfter;
 
   /// @param before the stored object; null on a create
-  NodeWrightWrite(@Nullable NodeWright before, NodeWright after, Surroundings around) {
+  NodeWrightWrite(@Nullable NodeWright before, NodeWright after, Surroundings context) {
     this.before = before;
     this.after = after;
-    this.around = around;
+    this.context = context;
     packagesBefore = before == null ? Collections.emptySortedMap() : packagesOf(before);
     packagesAfter = packagesOf(after);
   }
@@ -41,7 +41,7 @@ final class NodeWrightWrite {
   }
 
   /// Whether this is an update that does not change the spec.
-  boolean keepsTheSpec() {
+  boolean specUnchanged() {
     return before != null && Objects.equals(before.getSpec(), after.getSpec());
   }
 
@@ -56,12 +56,12 @@ final class NodeWrightWrite {
 
   /// The new spec; an empty one if it is absent.
   NodeWrightSpec spec() {
-    return after.getSpec() == null ? NOTHING : after.getSpec();
+    return after.getSpec() == null ? EMPTY_SPEC : after.getSpec();
   }
 
   /// The stored spec; an empty one on a create or if it is absent.
   NodeWrightSpec specBefore() {
-    return before == null || before.getSpec() == null ? NOTHING : before.getSpec();
+    return before == null || before.getSpec() == null ? EMPTY_SPEC : before.getSpec();
   }
 
   /// The packages in the new spec, by name.
@@ -84,8 +84,8 @@ final class NodeWrightWrite {
     return packagesAfter;
   }
 
-  Surroundings around() {
-    return around;
+  Surroundings context() {
+    return context;
   }
 
   ObjectMeta metadata() {

@@ -82,36 +82,36 @@ public final class PolicyRules {
     if (earlier.stream().anyMatch(other -> name.equals(NullDefaults.text(other.name())))) {
       add("V33", path + ".name", "compartment name \"%s\" is not unique".formatted(name));
     }
-    String place = "compartment \"%s\" ".formatted(name);
-    budget(path, place, each.budget());
-    strategy(path, place, each.strategy());
+    String prefix = "compartment \"%s\" ".formatted(name);
+    budget(path, prefix, each.budget());
+    strategy(path, prefix, each.strategy());
     SelectorProblem.of(each.selector())
         .ifPresent(
-            problem -> add("V34", path + ".selector", place + "has invalid selector: " + problem));
+            problem -> add("V34", path + ".selector", prefix + "has invalid selector: " + problem));
     earlier.stream()
-        .filter(other -> SameSelector.of(each.selector(), other.selector()))
+        .filter(other -> SelectorEquality.equal(each.selector(), other.selector()))
         .findFirst()
         .ifPresent(
             other ->
                 add(
                     "V35",
                     path + ".selector",
-                    place
+                    prefix
                         + "has identical selector to compartment \"%s\""
                             .formatted(NullDefaults.text(other.name()))));
   }
 
-  private void budget(String path, String place, @Nullable PolicyBudget budget) {
+  private void budget(String path, String prefix, @Nullable PolicyBudget budget) {
     boolean percent = budget != null && budget.percent() != null;
     boolean count = budget != null && budget.count() != null;
     if (percent && count) {
-      add("V30", path + ".budget", place + "budget: percent and count are mutually exclusive");
+      add("V30", path + ".budget", prefix + "budget: percent and count are mutually exclusive");
     } else if (!percent && !count) {
-      add("V30", path + ".budget", place + "budget: exactly one of percent or count must be set");
+      add("V30", path + ".budget", prefix + "budget: exactly one of percent or count must be set");
     }
   }
 
-  private void strategy(String path, String place, @Nullable PolicyStrategy strategy) {
+  private void strategy(String path, String prefix, @Nullable PolicyStrategy strategy) {
     if (strategy == null) {
       return;
     }
@@ -123,7 +123,7 @@ public final class PolicyRules {
       add(
           "V31",
           path + ".strategy",
-          place + "strategy: exactly one of fixed, linear, or exponential must be set");
+          prefix + "strategy: exactly one of fixed, linear, or exponential must be set");
     }
   }
 

@@ -12,7 +12,7 @@ final class RemovalRule implements NodeWrightRule {
   public List<Violation> violations(NodeWrightWrite write) {
     List<Violation> found = new ArrayList<>();
     for (PackageSpec old : write.packagesBefore().values()) {
-      List<String> nodes = write.around().recorded().nodesWith(old.name());
+      List<String> nodes = write.context().recorded().nodesWith(old.name());
       if (old.uninstallEnabled()
           && !write.packagesAfter().containsKey(old.name())
           && !nodes.isEmpty()) {
@@ -21,7 +21,7 @@ final class RemovalRule implements NodeWrightRule {
                 "V23",
                 "spec.packages." + old.name(),
                 "package \"%s\": set uninstall.apply=true and wait for completion before removing from spec; still recorded on %s"
-                    .formatted(old.name(), SomeNodes.of(nodes))));
+                    .formatted(old.name(), NodeNameSummary.of(nodes))));
       }
     }
     return found;

@@ -38,7 +38,7 @@ final class ResourceRules {
         });
   }
 
-  static List<Violation> limitsHoldRequests(NodeWrightWrite write) {
+  static List<Violation> limitsCoverRequests(NodeWrightWrite write) {
     return ofPackages(
         write,
         (path, given) -> {
@@ -90,7 +90,7 @@ final class ResourceRules {
         .orElse(BigDecimal.ZERO);
   }
 
-  private static List<Violation> ofPackages(NodeWrightWrite write, Check check) {
+  private static List<Violation> ofPackages(NodeWrightWrite write, ResourceCheck check) {
     List<Violation> found = new ArrayList<>();
     write
         .packages()
@@ -104,7 +104,7 @@ final class ResourceRules {
     return found;
   }
 
-  private interface Check {
+  private interface ResourceCheck {
     List<Violation> of(String path, ResourceOverrides given);
   }
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// syntax.
 public final class SelectorProblem {
 
-  private static final int LONGEST = 63;
-  private static final int LONGEST_PREFIX = 253;
+  private static final int MAX_NAME_LENGTH = 63;
+  private static final int MAX_PREFIX_LENGTH = 253;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?");
   private static final Pattern DOMAIN =
       Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
@@ -45,24 +45,24 @@ public final class SelectorProblem {
   private static Optional<String> of(LabelSelectorRequirement expression) {
     String operator = NullDefaults.text(expression.getOperator());
     List<String> values = NullDefaults.list(expression.getValues());
-    String place = "matchExpressions: ";
+    String field = "matchExpressions: ";
     if (!isKey(expression.getKey())) {
-      return Optional.of(place + "\"" + expression.getKey() + "\" is not a label key");
+      return Optional.of(field + "\"" + expression.getKey() + "\" is not a label key");
     }
     switch (operator) {
       case "In", "NotIn" -> {
         if (values.isEmpty()) {
-          return Optional.of(place + operator + " needs values");
+          return Optional.of(field + operator + " needs values");
         }
       }
       case "Exists", "DoesNotExist" -> {
         if (!values.isEmpty()) {
-          return Optional.of(place + operator + " takes no values");
+          return Optional.of(field + operator + " takes no values");
         }
       }
       default -> {
         return Optional.of(
-            place
+            field
                 + "\""
                 + operator
                 + "\" is not a valid operator; use In, NotIn, Exists or DoesNotExist");
@@ -71,7 +71,7 @@ public final class SelectorProblem {
     return values.stream()
         .filter(value -> !isValue(value))
         .findFirst()
-        .map(value -> place + "\"" + value + "\" is not a label value");
+        .map(value -> field + "\"" + value + "\" is not a label value");
   }
 
   /// Whether the text is a valid label key.
@@ -81,12 +81,12 @@ public final class SelectorProblem {
     String prefix = slash < 0 ? "" : key.substring(0, slash);
     String name = key.substring(slash + 1);
     boolean prefixed =
-        slash < 0 || (prefix.length() <= LONGEST_PREFIX && DOMAIN.matcher(prefix).matches());
-    return prefixed && name.length() <= LONGEST && NAME.matcher(name).matches();
+        slash < 0 || (prefix.length() <= MAX_PREFIX_LENGTH && DOMAIN.matcher(prefix).matches());
+    return prefixed && name.length() <= MAX_NAME_LENGTH && NAME.matcher(name).matches();
   }
 
   private static boolean isValue(@Nullable String text) {
     String value = NullDefaults.text(text);
-    return value.isEmpty() || (value.length() <= LONGEST && NAME.matcher(value).matches());
+    return value.isEmpty() || (value.length() <= MAX_NAME_LENGTH && NAME.matcher(value).matches());
   }
 }

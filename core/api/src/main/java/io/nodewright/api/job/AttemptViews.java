@@ -32,12 +32,12 @@ public final class AttemptViews {
   /// can orphan its Pods.
   public static Optional<OwnedAttempt> of(Pod stored) {
     ObjectMeta meta = stored.getMetadata();
-    Optional<OwnerReference> job = Owners.job(meta);
+    Optional<OwnerReference> job = OwnerReferences.job(meta);
     PodSpec spec = stored.getSpec();
     String node = spec == null ? "" : NullDefaults.text(spec.getNodeName());
     Map<String, String> labels = NullDefaults.map(meta.getLabels());
     String nodeWright = NullDefaults.text(labels.get(Keys.NAME));
-    boolean foreign = job.isEmpty() && Owners.controller(meta).isPresent();
+    boolean foreign = job.isEmpty() && OwnerReferences.controller(meta).isPresent();
     if (foreign || nodeWright.isEmpty() || node.isEmpty()) {
       return Optional.empty();
     }

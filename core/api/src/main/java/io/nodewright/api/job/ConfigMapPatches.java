@@ -20,7 +20,7 @@ public final class ConfigMapPatches {
 
   /// A merge patch that sets [Keys#FIRST_NODE], conditional on the observed resourceVersion.
   public static String claim(Action.ClaimFirstNode action) {
-    return annotate(action.seen(), Keys.FIRST_NODE, FirstNodes.write(action.claim()));
+    return annotate(action.seen(), Keys.FIRST_NODE, FirstNodeAnnotation.write(action.claim()));
   }
 
   private static String annotate(ConfigMapView seen, String key, String value) {

@@ -34,11 +34,11 @@ public final class ConfigMapViews {
             meta.getName(),
             NullDefaults.text(meta.getUid()),
             NullDefaults.text(meta.getResourceVersion()),
-            Owners.controller(meta).map(OwnerReference::getUid).orElse(""),
+            OwnerReferences.controller(meta).map(OwnerReference::getUid).orElse(""),
             meta.getDeletionTimestamp() != null,
             Keys.CONFIG_GATE_OPEN.equals(annotations.get(Keys.CONFIG_GATE)),
             new TreeMap<>(NullDefaults.map(stored.getData())),
-            FirstNodes.read(annotations.getOrDefault(Keys.FIRST_NODE, ""))));
+            FirstNodeAnnotation.read(annotations.getOrDefault(Keys.FIRST_NODE, ""))));
   }
 
   /// Reads a node-metadata ConfigMap; empty if the label or annotation that identifies it is

@@ -15,7 +15,7 @@ import java.util.Map;
 /// for another Job of the same name.
 public final class JobPatches {
 
-  private static final int LONGEST_CAUSE = 1024;
+  private static final int MAX_CAUSE_LENGTH = 1024;
 
   private JobPatches() {}
 
@@ -30,7 +30,7 @@ public final class JobPatches {
     Map<String, Object> annotations = new HashMap<>();
     annotations.put(Keys.RESTART_LIMIT_EXCEEDED, Integer.toString(action.restarts()));
     if (!action.cause().isEmpty()) {
-      annotations.put(Keys.FAILURE_CAUSE, cut(action.cause()));
+      annotations.put(Keys.FAILURE_CAUSE, truncate(action.cause()));
     }
     return Patches.merge(
         action.seen().uid(),
@@ -38,8 +38,8 @@ public final class JobPatches {
         Map.of("spec", Map.of("backoffLimit", action.seen().restartAllowance())));
   }
 
-  private static String cut(String text) {
-    return text.length() <= LONGEST_CAUSE ? text : text.substring(0, LONGEST_CAUSE);
+  private static String truncate(String text) {
+    return text.length() <= MAX_CAUSE_LENGTH ? text : text.substring(0, MAX_CAUSE_LENGTH);
   }
 
   /// Stores the action's notes in [Keys#TOLD].
@@ -66,7 +66,7 @@ public final class JobPatches {
     return note(
         PodRejection.of(action.notes())
             .filter(_ -> action.wantsPodRejection())
-            .map(blank -> new PodRejection(blank.readAt(), cut(message)).addTo(action.notes()))
+            .map(blank -> new PodRejection(blank.readAt(), truncate(message)).addTo(action.notes()))
             .map(notes -> new Action.NoteOnJob(action.seen(), notes))
             .orElse(action));
   }

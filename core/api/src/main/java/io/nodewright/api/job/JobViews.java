@@ -43,7 +43,7 @@ public final class JobViews {
     if (spec == null || template == null || pod == null) {
       return Optional.empty();
     }
-    Optional<OwnerReference> owner = Owners.nodeWright(meta);
+    Optional<OwnerReference> owner = OwnerReferences.nodeWright(meta);
     return key(meta, template, pod)
         .filter(key -> owner.filter(each -> key.nodeWright().equals(each.getName())).isPresent())
         .map(key -> facts(meta, spec, pod, stored.getStatus(), key));
@@ -56,7 +56,7 @@ public final class JobViews {
         key,
         meta.getName(),
         NullDefaults.text(meta.getUid()),
-        Owners.nodeWright(meta).map(OwnerReference::getUid).orElse(""),
+        OwnerReferences.nodeWright(meta).map(OwnerReference::getUid).orElse(""),
         Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH),
         started(status),
         phase(status),
@@ -71,7 +71,7 @@ public final class JobViews {
             : Collections.emptySortedSet(),
         allowance(annotations.get(Keys.RESTART_ALLOWANCE)),
         annotations.containsKey(Keys.RESTART_LIMIT_EXCEEDED),
-        told(annotations.get(Keys.TOLD)),
+        notes(annotations.get(Keys.TOLD)),
         key.stage().isInterrupt() ? run(annotations, pod) : InterruptRun.NONE,
         List.of());
   }
@@ -152,7 +152,7 @@ public final class JobViews {
   }
 
   /// Splits the annotation into lines, which the engine interprets.
-  private static SortedSet<String> told(@Nullable String text) {
+  private static SortedSet<String> notes(@Nullable String text) {
     return text == null ? Collections.emptySortedSet() : new TreeSet<>(text.lines().toList());
   }
 

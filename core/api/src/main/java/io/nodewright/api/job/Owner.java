@@ -25,7 +25,7 @@ public record Owner(String name, String uid) {
 
   /// Classifies an object by its controller, relative to this NodeWright.
   public Claim claimOn(HasMetadata object) {
-    Optional<OwnerReference> controller = Owners.controller(object.getMetadata());
+    Optional<OwnerReference> controller = OwnerReferences.controller(object.getMetadata());
     if (controller.isEmpty()) {
       return Claim.NOBODYS;
     }

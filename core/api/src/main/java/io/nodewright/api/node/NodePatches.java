@@ -44,7 +44,7 @@ public final class NodePatches {
   /// @return empty if the action was based on one of the operator's annotations; someone has
   ///   removed it since, and it must not be restored
   public static Optional<JsonPatch> ofUnannotated(PatchNode action) {
-    return CarriedKeys.of(action.seen().record(action.nodeWright())).annotated()
+    return RawNodeRecord.of(action.seen().record(action.nodeWright())).annotated()
             || action.seen().marks().unverified().present()
         ? Optional.empty()
         : Optional.of(patch(action, true));
@@ -60,8 +60,8 @@ public final class NodePatches {
 
   private static JsonPatch patch(PatchNode action, boolean unannotated) {
     NodeView seen = action.seen();
-    CarriedKeys before = CarriedKeys.of(seen.record(action.nodeWright()));
-    CarriedKeys after = CarriedKeys.of(seen.record(action.nodeWright()));
+    RawNodeRecord before = RawNodeRecord.of(seen.record(action.nodeWright()));
+    RawNodeRecord after = RawNodeRecord.of(seen.record(action.nodeWright()));
     action.edits().forEach(edit -> apply(edit, seen.record(action.nodeWright()), after));
 
     List<PatchOperation> tests = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class NodePatches {
     if (unannotated) {
       addMap(ANNOTATIONS, tests, changes);
     }
-    action.edits().forEach(edit -> schedule(edit, seen, unannotated, tests, changes));
+    action.edits().forEach(edit -> addSharedEdits(edit, seen, unannotated, tests, changes));
     for (NodeEdit.Key key : NodeEdit.Key.values()) {
       String old = before.text(key);
       String wanted = after.text(key);
@@ -84,7 +84,7 @@ public final class NodePatches {
       boolean mapMade = label ? changed && seen.labels().isEmpty() : unannotated;
       String path =
           JsonPatch.pointer(
-              "metadata", label ? LABELS : ANNOTATIONS, CarriedKeys.name(key, action.nodeWright()));
+              "metadata", label ? LABELS : ANNOTATIONS, RawNodeRecord.name(key, action.nodeWright()));
       if (label && mapMade) {
         addMap(LABELS, tests, changes);
       }
@@ -118,7 +118,7 @@ public final class NodePatches {
   }
 
   /// Adds the operations for edits outside the NodeWright's own keys, such as cordons and taints.
-  private static void schedule(
+  private static void addSharedEdits(
       NodeEdit edit,
       NodeView seen,
       boolean unannotated,
@@ -175,7 +175,7 @@ public final class NodePatches {
     if (!unannotated) {
       tests.add(test(path, old));
     }
-    changes.add(change(path, old, Verifications.write(policies)));
+    changes.add(change(path, old, UnverifiedAnnotation.write(policies)));
   }
 
   private static void cordon(
@@ -209,7 +209,7 @@ public final class NodePatches {
         : new PatchOperation.Replace(path, wanted);
   }
 
-  private static void apply(NodeEdit edit, NodeRecord seen, CarriedKeys after) {
+  private static void apply(NodeEdit edit, NodeRecord seen, RawNodeRecord after) {
     switch (edit) {
       case NodeEdit.PutRecords records -> after.put(NodeEdit.Key.STATE, merged(records, seen));
       case NodeEdit.PutStatus(var status) -> {

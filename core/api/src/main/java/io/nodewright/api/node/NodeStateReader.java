@@ -28,7 +28,7 @@ final class NodeStateReader {
       return json.nextToken() == null
           ? state
           : new NodeState.Unreadable("there is text after the JSON object");
-    } catch (Malformed e) {
+    } catch (MalformedStateException e) {
       return new NodeState.Unreadable(e.problem);
     } catch (JacksonException e) {
       return new NodeState.Unreadable("not JSON: " + e.getOriginalMessage());
@@ -41,24 +41,24 @@ final class NodeStateReader {
       return NodeState.EMPTY;
     }
     if (first != JsonToken.START_OBJECT) {
-      throw new Malformed("not a JSON object");
+      throw new MalformedStateException("not a JSON object");
     }
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
     for (String key = json.nextName(); key != null; key = json.nextName()) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
-        throw new Malformed("\"" + key + "\" is not an object");
+        throw new MalformedStateException("\"" + key + "\" is not an object");
       }
-      PackageRecord entry = new MemberReader(text, key).read(json);
+      PackageRecord entry = new PackageRecordReader(text, key).read(json);
       entries.put(entry.ref(), entry);
     }
     return entries.isEmpty() ? NodeState.EMPTY : new NodeState.Known(entries);
   }
 
   /// Aborts parsing; caught in [#read()].
-  static final class Malformed extends RuntimeException {
+  static final class MalformedStateException extends RuntimeException {
     private final String problem;
 
-    Malformed(String problem) {
+    MalformedStateException(String problem) {
       super(problem, null, false, false);
       this.problem = problem;
     }

@@ -57,15 +57,15 @@ public final class NodeStates {
       json.writeBooleanProperty("interruptPending", true);
     }
     if (each.sequence() != 0) {
-      json.writeNumberProperty(MemberReader.SEQUENCE, each.sequence());
+      json.writeNumberProperty(PackageRecordReader.SEQUENCE, each.sequence());
     }
     PendingWork pending = each.pending();
-    writeIfSet(json, MemberReader.CONFIG_DIGEST, each.configDigest());
-    writeIfSet(json, MemberReader.CHANGED_KEYS, String.join(",", pending.changedKeys()));
-    writeIfSet(json, MemberReader.INTERRUPT_ID, pending.interruptId());
-    writeIfSet(json, MemberReader.INSTALLED_VERSION, pending.replaces().version());
-    writeIfSet(json, MemberReader.INSTALLED_IMAGE, pending.replaces().image());
-    writeIfSet(json, MemberReader.INSTALLED_SHA, pending.replaces().containerSha());
+    writeIfSet(json, PackageRecordReader.CONFIG_DIGEST, each.configDigest());
+    writeIfSet(json, PackageRecordReader.CHANGED_KEYS, String.join(",", pending.changedKeys()));
+    writeIfSet(json, PackageRecordReader.INTERRUPT_ID, pending.interruptId());
+    writeIfSet(json, PackageRecordReader.INSTALLED_VERSION, pending.replaces().version());
+    writeIfSet(json, PackageRecordReader.INSTALLED_IMAGE, pending.replaces().image());
+    writeIfSet(json, PackageRecordReader.INSTALLED_SHA, pending.replaces().containerSha());
     each.unknownMembers()
         .forEach(
             (name, raw) -> {

@@ -33,26 +33,26 @@ public final class NodeViews {
   /// The per-NodeWright annotations, by the key prefix that precedes the NodeWright's name.
   private static final Map<String, NodeEdit.Key> ANNOTATIONS =
       Map.of(
-          CarriedKeys.name(NodeEdit.Key.STATE, ""),
+          RawNodeRecord.name(NodeEdit.Key.STATE, ""),
           NodeEdit.Key.STATE,
-          CarriedKeys.name(NodeEdit.Key.STATUS, ""),
+          RawNodeRecord.name(NodeEdit.Key.STATUS, ""),
           NodeEdit.Key.STATUS,
-          CarriedKeys.name(NodeEdit.Key.VERSION, ""),
+          RawNodeRecord.name(NodeEdit.Key.VERSION, ""),
           NodeEdit.Key.VERSION,
-          CarriedKeys.name(NodeEdit.Key.CORDON, ""),
+          RawNodeRecord.name(NodeEdit.Key.CORDON, ""),
           NodeEdit.Key.CORDON,
-          CarriedKeys.name(NodeEdit.Key.DRAIN_START, ""),
+          RawNodeRecord.name(NodeEdit.Key.DRAIN_START, ""),
           NodeEdit.Key.DRAIN_START,
-          CarriedKeys.name(NodeEdit.Key.DRAIN_BLOCKED, ""),
+          RawNodeRecord.name(NodeEdit.Key.DRAIN_BLOCKED, ""),
           NodeEdit.Key.DRAIN_BLOCKED,
-          CarriedKeys.name(NodeEdit.Key.REBOOTED, ""),
+          RawNodeRecord.name(NodeEdit.Key.REBOOTED, ""),
           NodeEdit.Key.REBOOTED,
-          CarriedKeys.name(NodeEdit.Key.MANAGED, ""),
+          RawNodeRecord.name(NodeEdit.Key.MANAGED, ""),
           NodeEdit.Key.MANAGED,
-          CarriedKeys.name(NodeEdit.Key.ROLLOUT, ""),
+          RawNodeRecord.name(NodeEdit.Key.ROLLOUT, ""),
           NodeEdit.Key.ROLLOUT);
 
-  private final Shared shared = new Shared();
+  private final NodeValueInterner interner = new NodeValueInterner();
 
   /// Extracts the fields that the engine needs. Changes to other fields do not affect the view.
   public NodeView of(Node node) {
@@ -105,7 +105,7 @@ public final class NodeViews {
             CordonClaims.of(meta),
             annotations.containsKey(Keys.OWN_TAINT),
             ScaleDownGuards.read(annotations),
-            Verifications.read(annotations.get(Keys.UNVERIFIED)));
+            UnverifiedAnnotation.read(annotations.get(Keys.UNVERIFIED)));
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 
@@ -114,7 +114,7 @@ public final class NodeViews {
     // Do not intern the node's own name, which no other node shares.
     stored.forEach(
         (key, value) ->
-            labels.put(shared.text(key), value.equals(node) ? node : shared.text(value)));
+            labels.put(interner.text(key), value.equals(node) ? node : interner.text(value)));
     return labels;
   }
 
@@ -131,38 +131,38 @@ public final class NodeViews {
   }
 
   private SortedMap<String, NodeRecord> records(ObjectMeta meta) {
-    SortedMap<String, CarriedKeys> carried = new TreeMap<>();
+    SortedMap<String, RawNodeRecord> carried = new TreeMap<>();
     NullDefaults.map(meta.getAnnotations())
         .forEach(
             (key, text) -> {
               int underscore = key.startsWith(Keys.PREFIX) ? key.indexOf('_') + 1 : 0;
               NodeEdit.Key kind = ANNOTATIONS.get(key.substring(0, underscore));
               if (kind != null && underscore < key.length()) {
-                boolean unlike =
+                boolean skipInterning =
                     kind == NodeEdit.Key.STATE
                         || kind == NodeEdit.Key.MANAGED
                         || kind == NodeEdit.Key.ROLLOUT
                         || kind == NodeEdit.Key.DRAIN_START;
-                carriedOf(carried, key.substring(underscore))
-                    .put(kind, unlike ? text : shared.text(text));
+                rawRecord(carried, key.substring(underscore))
+                    .put(kind, skipInterning ? text : interner.text(text));
               }
             });
-    String statusLabel = CarriedKeys.name(NodeEdit.Key.STATUS_LABEL, "");
+    String statusLabel = RawNodeRecord.name(NodeEdit.Key.STATUS_LABEL, "");
     NullDefaults.map(meta.getLabels())
         .forEach(
             (key, text) -> {
               if (key.startsWith(statusLabel) && key.length() > statusLabel.length()) {
-                carriedOf(carried, key.substring(statusLabel.length()))
-                    .put(NodeEdit.Key.STATUS_LABEL, shared.text(text));
+                rawRecord(carried, key.substring(statusLabel.length()))
+                    .put(NodeEdit.Key.STATUS_LABEL, interner.text(text));
               }
             });
     SortedMap<String, NodeRecord> records = new TreeMap<>();
-    carried.forEach((nodeWright, keys) -> records.put(nodeWright, keys.record(shared)));
+    carried.forEach((nodeWright, keys) -> records.put(nodeWright, keys.record(interner)));
     return records;
   }
 
-  private CarriedKeys carriedOf(SortedMap<String, CarriedKeys> carried, String nodeWright) {
-    return carried.computeIfAbsent(shared.text(nodeWright), _ -> new CarriedKeys());
+  private RawNodeRecord rawRecord(SortedMap<String, RawNodeRecord> carried, String nodeWright) {
+    return carried.computeIfAbsent(interner.text(nodeWright), _ -> new RawNodeRecord());
   }
 
   private SortedMap<String, NodeConditions> conditions(NodeStatus status) {
@@ -184,7 +184,7 @@ public final class NodeViews {
 
   private String nodeWrightOf(String type, String end) {
     int from = Keys.PREFIX.length();
-    return shared.text(type.substring(from, Math.max(from, type.length() - end.length())));
+    return interner.text(type.substring(from, Math.max(from, type.length() - end.length())));
   }
 
   private NodeConditions pair(@Nullable NodeCondition notReady, @Nullable NodeCondition erroring) {
@@ -203,6 +203,6 @@ public final class NodeViews {
   private Instant since(@Nullable NodeCondition condition) {
     return condition == null
         ? Instant.EPOCH
-        : shared.time(NullDefaults.text(condition.getLastTransitionTime()));
+        : interner.time(NullDefaults.text(condition.getLastTransitionTime()));
   }
 }

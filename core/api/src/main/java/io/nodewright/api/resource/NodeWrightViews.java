@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class NodeWrightViews {
 
   /// Negative means that each pod's own termination grace period applies.
-  private static final Duration OWN_GRACE = Duration.ofSeconds(-1);
+  private static final Duration POD_GRACE_PERIOD = Duration.ofSeconds(-1);
 
-  private static final int PRIORITY = 200;
+  private static final int DEFAULT_PRIORITY = 200;
 
-  private static final NodeWrightSpec NOTHING_WANTED =
+  private static final NodeWrightSpec EMPTY_SPEC =
       new NodeWrightSpec(
           null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
@@ -40,7 +40,7 @@ public final class NodeWrightViews {
   public static NodeWrightView of(NodeWright stored) {
     SpecProblems problems = new SpecProblems();
     NodeWrightSpec spec = stored.getSpec();
-    return of(stored, read(spec == null ? NOTHING_WANTED : spec, problems), problems.found());
+    return of(stored, read(spec == null ? EMPTY_SPEC : spec, problems), problems.found());
   }
 
   /// Builds the view, reusing the parsed spec of another version of the object if both share the
@@ -87,7 +87,7 @@ public final class NodeWrightViews {
         budget(stored.interruptionBudget(), problems),
         NullDefaults.text(stored.deploymentPolicy()),
         reset(stored.deploymentPolicyOptions()),
-        NullDefaults.number(stored.priority(), PRIORITY),
+        NullDefaults.number(stored.priority(), DEFAULT_PRIORITY),
         sequencing(stored.sequencing(), problems),
         NullDefaults.flag(stored.serial(), false),
         problems.selector("spec.podNonInterruptLabels", stored.podNonInterruptLabels()),
@@ -139,7 +139,7 @@ public final class NodeWrightViews {
 
   private static DrainSettings drain(@Nullable DrainConfig stored, SpecProblems problems) {
     if (stored == null) {
-      return new DrainSettings(false, true, true, true, Duration.ZERO, OWN_GRACE);
+      return new DrainSettings(false, true, true, true, Duration.ZERO, POD_GRACE_PERIOD);
     }
     return new DrainSettings(
         NullDefaults.flag(stored.disableEviction(), false),
@@ -147,7 +147,7 @@ public final class NodeWrightViews {
         NullDefaults.flag(stored.force(), true),
         NullDefaults.flag(stored.ignoreDaemonSets(), true),
         problems.duration("spec.drainConfig.timeout", stored.timeout()).orElse(Duration.ZERO),
-        problems.duration("spec.drainConfig.gracePeriod", stored.gracePeriod()).orElse(OWN_GRACE),
+        problems.duration("spec.drainConfig.gracePeriod", stored.gracePeriod()).orElse(POD_GRACE_PERIOD),
         problems
             .duration("spec.drainConfig.volumeDetachTimeout", stored.volumeDetachTimeout())
             .orElse(DrainSettings.DEFAULTS.volumeDetachTimeout()));

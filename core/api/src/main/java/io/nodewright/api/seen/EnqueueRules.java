@@ -71,7 +71,7 @@ public class EnqueueRules {
           attempt(now);
         }
       }
-      case ViewChange.Gone<OwnedAttempt>(OwnedAttempt before) -> wakeOwner(before);
+      case ViewChange.Gone<OwnedAttempt>(OwnedAttempt before) -> enqueueOwner(before);
     }
   }
 
@@ -97,12 +97,12 @@ public class EnqueueRules {
   }
 
   private void attempt(OwnedAttempt now) {
-    if (!goesWell(now.attempt())) {
-      wakeOwner(now);
+    if (!healthy(now.attempt())) {
+      enqueueOwner(now);
     }
   }
 
-  private void wakeOwner(OwnedAttempt pod) {
+  private void enqueueOwner(OwnedAttempt pod) {
     Optional<JobFacts> job = jobs.ofUid(pod.jobUid());
     if (job.isPresent()) {
       queue.enqueue(job.get().key().nodeWright());
@@ -111,16 +111,16 @@ public class EnqueueRules {
     }
   }
 
-  private static boolean goesWell(Attempt attempt) {
+  private static boolean healthy(Attempt attempt) {
     return switch (attempt.phase()) {
       case PENDING, RUNNING, SUCCEEDED ->
           !attempt.disrupted()
-              && attempt.containers().stream().allMatch(each -> goesWell(each.state()));
+              && attempt.containers().stream().allMatch(each -> healthy(each.state()));
       case FAILED, UNKNOWN -> false;
     };
   }
 
-  private static boolean goesWell(Attempt.ContainerState state) {
+  private static boolean healthy(Attempt.ContainerState state) {
     return switch (state) {
       case Attempt.ContainerState.Waiting(String reason, String _) ->
           reason.isEmpty() || STARTING.contains(reason);

@@ -20,41 +20,41 @@ final class RecreatedPods {
   private static final String MESSAGE =
       "its controller keeps re-creating it on this node, so evictions are paused; check the pod template for nodeName";
 
-  private final Map<String, Round> byController = new HashMap<>();
-  private final Map<PodRef, Arrival> arrivals = new HashMap<>();
+  private final Map<String, EvictionRound> byController = new HashMap<>();
+  private final Map<PodRef, ObservedPod> arrivals = new HashMap<>();
 
   /// The latest evictions of a controller's pods; `number` counts generations of replacements.
-  private record Round(int number, Instant at) {}
+  private record EvictionRound(int number, Instant at) {}
 
   /// @param round how many rounds of evictions preceded the pod
-  private record Arrival(String controller, int round) {}
+  private record ObservedPod(String controller, int round) {}
 
   /// Records the node's current pods, before a decision uses them.
   void observe(List<PodView> pods) {
     arrivals.keySet().retainAll(pods.stream().map(PodView::ref).collect(Collectors.toSet()));
     for (PodView pod : pods) {
       if (!pod.controllerUid().isEmpty()) {
-        Round last = byController.get(pod.controllerUid());
+        EvictionRound last = byController.get(pod.controllerUid());
         arrivals.putIfAbsent(
-            pod.ref(), new Arrival(pod.controllerUid(), last == null ? 0 : last.number()));
+            pod.ref(), new ObservedPod(pod.controllerUid(), last == null ? 0 : last.number()));
       }
     }
   }
 
   /// Notes an accepted eviction; pods of other nodes are ignored.
   void evicted(PodRef pod, Instant now) {
-    Arrival arrival = arrivals.get(pod);
+    ObservedPod arrival = arrivals.get(pod);
     if (arrival != null) {
       byController.merge(
           arrival.controller(),
-          new Round(arrival.round() + 1, now),
+          new EvictionRound(arrival.round() + 1, now),
           (last, next) -> next.number() >= last.number() ? next : last);
     }
   }
 
   /// Why the pod's eviction is paused; empty unless its controller has replaced it too many times.
   Optional<Refused> refusal(PodView pod, String nodeWright) {
-    Arrival arrival = arrivals.get(pod.ref());
+    ObservedPod arrival = arrivals.get(pod.ref());
     if (arrival == null
         || arrival.round() < MAX_ROUNDS
         || pod.staysOnCordoned()

@@ -8,13 +8,13 @@ import java.util.Map;
 public class Tombstones {
 
   /// Enough for several minutes of deletions.
-  private static final int MOST = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
 
-  private final Map<String, End> byName =
+  private final Map<String, Tombstone> byName =
       new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, End> eldest) {
-          return size() > MOST;
+        protected boolean removeEldestEntry(Map.Entry<String, Tombstone> eldest) {
+          return size() > MAX_ENTRIES;
         }
       };
 
@@ -24,14 +24,14 @@ public class Tombstones {
   /// @param confirmed whether the API server reported the deletion; false if the object was only
   ///   missing from a list
   public void add(String name, String uid, long version, boolean confirmed) {
-    byName.put(name, new End(uid, version, confirmed));
+    byName.put(name, new Tombstone(uid, version, confirmed));
   }
 
   /// Whether this object predates the last recorded deletion of its name, and should be ignored.
   public boolean supersede(String name, String uid, long version) {
-    End end = byName.get(name);
-    return end != null && (end.version > version || (end.confirmed && end.uid.equals(uid)));
+    Tombstone tombstone = byName.get(name);
+    return tombstone != null && (tombstone.version > version || (tombstone.confirmed && tombstone.uid.equals(uid)));
   }
 
-  private record End(String uid, long version, boolean confirmed) {}
+  private record Tombstone(String uid, long version, boolean confirmed) {}
 }

@@ -33,28 +33,28 @@ public final class WatchedPods implements AutoCloseable {
   private static final int MAX_ERROR_LENGTH = 300;
 
   private final PodWatches watches;
-  private final Enqueuer alarm;
+  private final Enqueuer queue;
   private final InstantSource clock;
   private final Map<String, SortedSet<String>> wanted = new HashMap<>();
   private final SortedMap<String, PodWatch> byNode = new TreeMap<>();
-  private final SortedMap<String, GuardWatch> guards = new TreeMap<>();
-  private final Map<String, Instant> askedToGo = new HashMap<>();
+  private final SortedMap<String, ProtectedPodWatch> protectedPodWatches = new TreeMap<>();
+  private final Map<String, Instant> evictedAt = new HashMap<>();
   private final SortedMap<PodRef, Refused> refused = new TreeMap<>();
   private final Set<String> disruptionAllowed = new HashSet<>();
   private final Map<String, RecreatedPods> recreated = new HashMap<>();
 
-  private record GuardWatch(LabelSelector selector, PodWatch watch) {}
+  private record ProtectedPodWatch(LabelSelector selector, PodWatch watch) {}
 
-  public WatchedPods(PodWatches watches, Enqueuer alarm, InstantSource clock) {
+  public WatchedPods(PodWatches watches, Enqueuer queue, InstantSource clock) {
     this.watches = watches;
-    this.alarm = alarm;
+    this.queue = queue;
     this.clock = clock;
   }
 
   /// @deprecated pass an [Enqueuer]
   @Deprecated
-  public WatchedPods(PodWatches watches, Alarm alarm, InstantSource clock) {
-    this(watches, new AlarmEnqueuer(alarm), clock);
+  public WatchedPods(PodWatches watches, Alarm queue, InstantSource clock) {
+    this(watches, new AlarmEnqueuer(queue), clock);
   }
 
   /// Sets the nodes whose pods a NodeWright needs, and stops the watches that no NodeWright needs
@@ -79,7 +79,7 @@ public final class WatchedPods implements AutoCloseable {
               return goes;
             });
     for (String node : all) {
-      byNode.computeIfAbsent(node, name -> watches.ofNode(name, alarm::enqueueAll));
+      byNode.computeIfAbsent(node, name -> watches.ofNode(name, queue::enqueueAll));
     }
   }
 
@@ -91,7 +91,7 @@ public final class WatchedPods implements AutoCloseable {
         selectors.put(each.name(), each.spec().protectedPods());
       }
     }
-    guards
+    protectedPodWatches
         .entrySet()
         .removeIf(
             each -> {
@@ -103,11 +103,11 @@ public final class WatchedPods implements AutoCloseable {
             });
     selectors.forEach(
         (name, selector) ->
-            guards.computeIfAbsent(
+            protectedPodWatches.computeIfAbsent(
                 name,
                 nodeWright ->
-                    new GuardWatch(
-                        selector, watches.ofSelector(selector, () -> alarm.enqueue(nodeWright)))));
+                    new ProtectedPodWatch(
+                        selector, watches.ofSelector(selector, () -> queue.enqueue(nodeWright)))));
     wanted
         .keySet()
         .removeIf(name -> nodeWrights.stream().noneMatch(each -> each.name().equals(name)));
@@ -116,7 +116,7 @@ public final class WatchedPods implements AutoCloseable {
   /// Records an accepted eviction or deletion. The pod counts as terminating, and is not evicted
   /// again, until the watch confirms it or 15 s have passed.
   public synchronized void goes(PodRef pod) {
-    askedToGo.put(pod.uid(), clock.instant());
+    evictedAt.put(pod.uid(), clock.instant());
     refused.remove(pod);
     recreated.values().forEach(node -> node.evicted(pod, clock.instant()));
   }
@@ -157,38 +157,38 @@ public final class WatchedPods implements AutoCloseable {
     PodWatch old = byNode.get(node);
     if (!all && old != null) {
       old.close();
-      byNode.put(node, watches.ofNode(node, alarm::enqueueAll));
+      byNode.put(node, watches.ofNode(node, queue::enqueueAll));
     }
     return all;
   }
 
   /// A snapshot of the synced watches and the recorded eviction results.
   public synchronized PodsSeen seen() {
-    Set<String> there = new HashSet<>();
+    Set<String> presentUids = new HashSet<>();
     SortedMap<String, List<PodView>> onNodes = new TreeMap<>();
     byNode.forEach(
         (node, watch) -> {
           if (watch.known()) {
-            onNodes.put(node, watch.pods().stream().map(pod -> seen(pod, there)).toList());
+            onNodes.put(node, watch.pods().stream().map(pod -> seen(pod, presentUids)).toList());
           }
         });
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
-    guards.forEach(
+    protectedPodWatches.forEach(
         (nodeWright, guard) -> {
           if (guard.watch().known()) {
             guarded.put(
                 nodeWright, new PodsSeen.Guarded(guard.selector(), byNode(guard.watch().pods())));
           }
         });
-    askedToGo.keySet().retainAll(there);
-    disruptionAllowed.retainAll(there);
-    refused.keySet().removeIf(pod -> !there.contains(pod.uid()));
+    evictedAt.keySet().retainAll(presentUids);
+    disruptionAllowed.retainAll(presentUids);
+    refused.keySet().removeIf(pod -> !presentUids.contains(pod.uid()));
     return new PodsSeen(onNodes, guarded, refusedOn(onNodes));
   }
 
-  private PodView seen(PodView pod, Set<String> there) {
-    there.add(pod.ref().uid());
-    Instant asked = askedToGo.get(pod.ref().uid());
+  private PodView seen(PodView pod, Set<String> presentUids) {
+    presentUids.add(pod.ref().uid());
+    Instant asked = evictedAt.get(pod.ref().uid());
     boolean goes = asked != null && asked.plus(WATCH_LAG).isAfter(clock.instant());
     if (goes && !pod.terminating()) {
       return pod.asTerminating();
@@ -234,6 +234,6 @@ public final class WatchedPods implements AutoCloseable {
   @Override
   public synchronized void close() {
     byNode.values().forEach(PodWatch::close);
-    guards.values().forEach(guard -> guard.watch().close());
+    protectedPodWatches.values().forEach(guard -> guard.watch().close());
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A compartment's `batchState` in a NodeWright's status. Zero values are omitted.
-@Stored
+@LenientJson
 public record BatchStatus(
     @JsonPropertyDescription("Number of the current or next batch, starting at 1.")
         @Nullable Integer currentBatch,

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import org.jspecify.annotations.Nullable;
 
 /// An item of a DeploymentPolicy's `spec.compartments`.
-@Stored
+@LenientJson
 public record Compartment(
     @JsonPropertyDescription("Name of the compartment. Must be unique in the policy.")
         @Required

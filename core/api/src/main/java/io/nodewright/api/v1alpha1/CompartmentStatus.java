@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /// A value of a NodeWright's `status.compartmentStatuses`.
-@Stored
+@LenientJson
 public record CompartmentStatus(
     @JsonPropertyDescription("Number of nodes in the compartment.") @Required
         @Nullable Integer matched,

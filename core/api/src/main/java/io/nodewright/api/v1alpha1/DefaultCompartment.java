@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
 /// A DeploymentPolicy's `spec.default`.
-@Stored
+@LenientJson
 public record DefaultCompartment(
     @JsonPropertyDescription(
             "Batch size when no strategy is set. Does not cap a strategy. Either count or"

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
 @Plural("deploymentpolicies")
-@Stored
+@LenientJson
 public class DeploymentPolicy extends CustomResource<DeploymentPolicySpec, Void> {
 
   /// Leaves the spec null by default, because it is optional.

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A NodeWright's `spec.deploymentPolicyOptions`. Even an empty object overrides the policy,
 /// because the schema defaults its field.
-@Stored
+@LenientJson
 public record DeploymentPolicyOptions(
     @JsonPropertyDescription(
             "Reset the batch state when a rollout completes or a package version changes.")

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The `spec` of a DeploymentPolicy.
-@Stored
+@LenientJson
 public record DeploymentPolicySpec(
     @JsonPropertyDescription("Budget and strategy of the nodes that no compartment matches.")
         @JsonProperty("default")

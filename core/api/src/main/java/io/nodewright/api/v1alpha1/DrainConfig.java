@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
 /// A NodeWright's `spec.drainConfig`. Durations are strings, which admission validates.
-@Stored
+@LenientJson
 public record DrainConfig(
     @JsonPropertyDescription(
             "Delete pods instead of evicting them. This bypasses PodDisruptionBudgets.")

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A package's `interrupt`, or a value of its `configInterrupts`.
-@Stored
+@LenientJson
 public record InterruptDefinition(
     @JsonPropertyDescription("Kind of interrupt to run on the host.") @Required
         @Nullable String type,

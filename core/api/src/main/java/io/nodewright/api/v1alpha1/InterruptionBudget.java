@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
 /// A NodeWright's `spec.interruptionBudget`. At most one field may be set.
-@Stored
+@LenientJson
 public record InterruptionBudget(
     @JsonPropertyDescription(
             "Percentage of the selected nodes, rounded down, but at least one node.")

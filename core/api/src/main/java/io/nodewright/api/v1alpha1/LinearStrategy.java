@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
 /// A DeploymentPolicy's `linear` strategy.
-@Stored
+@LenientJson
 public record LinearStrategy(
     @JsonPropertyDescription("Size of the first batch. Defaults to 1.") @Min(1)
         @Nullable Integer initialBatch,

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
 @Plural("maintenancepolicies")
-@Stored
+@LenientJson
 public class MaintenancePolicy
     extends CustomResource<MaintenancePolicySpec, MaintenancePolicyStatus> {
   @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The `spec` of a MaintenancePolicy.
-@Stored
+@LenientJson
 public record MaintenancePolicySpec(
     @JsonPropertyDescription("Nodes that the policy governs. Unset or empty selects all nodes.")
         @Nullable LabelSelector nodeSelector,
@@ -48,7 +48,7 @@ public record MaintenancePolicySpec(
   }
 
   /// A MaintenancePolicy's `spec.topology`.
-  @Stored
+  @LenientJson
   public record Topology(
       @JsonPropertyDescription(
               "Node label that names the domain. Nodes without it form one domain.")
@@ -58,7 +58,7 @@ public record MaintenancePolicySpec(
           @Nullable Integer maxDomains) {}
 
   /// An item of `spec.windows`.
-  @Stored
+  @LenientJson
   public record MaintenanceWindow(
       @JsonPropertyDescription("When the window opens, as a five-field cron expression.") @Required
           @Nullable String schedule,
@@ -68,7 +68,7 @@ public record MaintenancePolicySpec(
           @Nullable String timeZone) {}
 
   /// An item of `spec.healthChecks`.
-  @Stored
+  @LenientJson
   public record HealthCheck(
       @JsonPropertyDescription("Identifies the check in messages.") @Required @Nullable String name,
       @JsonPropertyDescription(
@@ -78,7 +78,7 @@ public record MaintenancePolicySpec(
           @Nullable PrometheusCheck prometheus) {}
 
   /// The `prometheus` field of a health check.
-  @Stored
+  @LenientJson
   public record PrometheusCheck(
       @JsonPropertyDescription("PromQL instant query. Any result or error holds new nodes.")
           @Required

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The `status` of a MaintenancePolicy. The operator always replaces it as a whole.
-@Stored
+@LenientJson
 public record MaintenancePolicyStatus(
     @JsonPropertyDescription("Nodes that the policy selects.") @Nullable Integer selectedNodes,
     @JsonPropertyDescription(
@@ -49,7 +49,7 @@ public record MaintenancePolicyStatus(
   }
 
   /// A value of `status.slots`.
-  @Stored
+  @LenientJson
   public record SlotStatus(
       @JsonPropertyDescription("The NodeWright that used the slot last.")
           @Nullable String nodeWright,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The custom resource that declares which packages to install on which nodes.
 @Group(Keys.GROUP)
 @Version(Keys.API_VERSION)
-@Stored
+@LenientJson
 public class NodeWright extends CustomResource<NodeWrightSpec, NodeWrightStatus>
     implements Cloneable {
 

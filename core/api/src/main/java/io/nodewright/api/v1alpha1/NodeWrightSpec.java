@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The `spec` of a NodeWright. Every field is optional.
-@Stored
+@LenientJson
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
 public record NodeWrightSpec(

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The `status` of a NodeWright. The operator always replaces it as a whole.
-@Stored
+@LenientJson
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
 public record NodeWrightStatus(

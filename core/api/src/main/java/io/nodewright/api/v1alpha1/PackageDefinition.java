@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A value of a NodeWright's `spec.packages`. The map key is the package's name.
-@Stored
+@LenientJson
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
 public record PackageDefinition(

@@ -5,7 +5,7 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /// A package's state on one node, as copied into the NodeWright's `status.nodeState`.
-@Stored
+@LenientJson
 public record PackageStatus(
     @JsonPropertyDescription("Package name.") @Required @Nullable String name,
     @JsonPropertyDescription("Package version.") @Required @Nullable String version,

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
 /// A compartment's `budget` in a DeploymentPolicy. Exactly one field must be set.
-@Stored
+@LenientJson
 public record PolicyBudget(
     @JsonPropertyDescription(
             "Percentage of the compartment's nodes, rounded down, but at least one node.")

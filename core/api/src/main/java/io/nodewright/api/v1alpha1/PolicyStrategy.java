@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
 /// A compartment's `strategy` in a DeploymentPolicy. Exactly one field must be set.
-@Stored
+@LenientJson
 public record PolicyStrategy(
     @JsonPropertyDescription("Every batch has initialBatch nodes.") @Nullable FixedStrategy fixed,
     @JsonPropertyDescription("The batch size grows by delta.") @Nullable LinearStrategy linear,

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /// A package's `uninstall` settings.
-@Stored
+@LenientJson
 public record UninstallSettings(
     @JsonPropertyDescription(
             "The package has uninstall steps. They also run when the NodeWright is deleted.")

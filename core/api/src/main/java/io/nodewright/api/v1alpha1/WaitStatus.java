@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import org.jspecify.annotations.Nullable;
 
 /// An item of a NodeWright's `status.waits`.
-@Stored
+@LenientJson
 public record WaitStatus(
     @JsonPropertyDescription("Wait reason, such as Paused or DrainBlocked.")
         @Nullable String reason,

@@ -12,7 +12,7 @@ public final class Durations {
 
   private static final Pattern PAIR =
       Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)");
-  private static final BigInteger LONGEST = BigInteger.valueOf(Long.MAX_VALUE);
+  private static final BigInteger MAX_NANOS = BigInteger.valueOf(Long.MAX_VALUE);
 
   private Durations() {}
 
@@ -35,7 +35,7 @@ public final class Durations {
       nanos = nanos.add(new BigDecimal(number(pair.group(1))).multiply(unit).toBigInteger());
       end = pair.end();
     }
-    if (end == 0 || nanos.compareTo(LONGEST) > 0) {
+    if (end == 0 || nanos.compareTo(MAX_NANOS) > 0) {
       return Optional.empty();
     }
     return Optional.of(Duration.ofNanos(negative ? -nanos.longValue() : nanos.longValue()));

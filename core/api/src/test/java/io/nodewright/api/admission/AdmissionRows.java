@@ -14,7 +14,7 @@ public final class AdmissionRows {
   static final String NODE_WRIGHT = "NodeWright";
   static final String DEPLOYMENT_POLICY = "DeploymentPolicy";
 
-  private static final List<String> BEYOND_THE_SCHEMA =
+  private static final List<String> WEBHOOK_ONLY_RULES =
       List.of("V7", "V10", "V22", "V23", "V24", "V25", "V28");
 
   private final List<Row> rows = new ArrayList<>();
@@ -69,12 +69,12 @@ public final class AdmissionRows {
     /// label values, quantities or a package's `name`.
     public boolean refusedBySchema() {
       return !accepted()
-          && BEYOND_THE_SCHEMA.stream().noneMatch(rule::startsWith)
+          && WEBHOOK_ONLY_RULES.stream().noneMatch(rule::startsWith)
           && !path.contains(".resources")
           && !description.contains("values: [-x]");
     }
 
-    Row called(String wanted) {
+    Row named(String wanted) {
       return new Row(
           rule, description, kind, wanted, annotation, stored, recorded, written, fragment, path);
     }

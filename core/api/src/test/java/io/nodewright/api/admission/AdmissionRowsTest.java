@@ -21,16 +21,16 @@ class AdmissionRowsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void row(String words, AdmissionRows.Row row) {
+  void row(String title, AdmissionRows.Row row) {
     Review review = review(row);
     if (row.warns()) {
-      List<String> said =
+      List<String> warnings =
           review.warnings().stream()
               .filter(each -> each.rule().equals(row.rule()))
               .map(Warning::message)
               .toList();
-      assertEquals(row.fragment().isEmpty(), said.isEmpty(), said.toString());
-      assertTrue(said.stream().allMatch(each -> each.contains(row.fragment())), said.toString());
+      assertEquals(row.fragment().isEmpty(), warnings.isEmpty(), warnings.toString());
+      assertTrue(warnings.stream().allMatch(each -> each.contains(row.fragment())), warnings.toString());
     } else if (row.accepted()) {
       assertEquals("", review.refusal());
     } else {
@@ -51,13 +51,13 @@ class AdmissionRowsTest {
     }
     NodeWright written = Yaml.read(NodeWright.class, row.manifest("any"));
     if (row.stored() == null) {
-      return NodeWrightRules.onCreate(written, around(RecordedPackages.NONE));
+      return NodeWrightRules.onCreate(written, contextWith(RecordedPackages.NONE));
     }
     NodeWright stored = Yaml.read(NodeWright.class, row.storedManifest("any") + status(row));
-    return NodeWrightRules.onUpdate(stored, written, around(RecordedPackages.inStatus(stored)));
+    return NodeWrightRules.onUpdate(stored, written, contextWith(RecordedPackages.inStatus(stored)));
   }
 
-  private static Surroundings around(RecordedPackages recorded) {
+  private static Surroundings contextWith(RecordedPackages recorded) {
     return new Surroundings(
         recorded,
         name ->

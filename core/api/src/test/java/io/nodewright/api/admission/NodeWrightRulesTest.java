@@ -20,12 +20,12 @@ class NodeWrightRulesTest {
   private static final String ENABLED = "uninstall: {enabled: true}";
   private static final String APPLIED = "uninstall: {enabled: true, apply: true}";
 
-  private static final String NOT_GONE =
+  private static final String STILL_INSTALLED =
       "package \"foo\": set uninstall.apply=true and wait for completion before removing from spec;"
           + " still recorded on node-a";
-  private static final String NOT_APPLIED =
+  private static final String UNINSTALL_NOT_REQUESTED =
       "package \"foo\": downgrade not allowed from 2.0.0 to 1.0.0: set uninstall.apply=true first";
-  private static final String NOT_ENDED =
+  private static final String UNINSTALL_UNFINISHED =
       "package \"foo\": downgrade not allowed from 2.0.0 to 1.0.0: uninstall has not yet completed"
           + " on all nodes; still recorded on node-a";
 
@@ -74,14 +74,14 @@ class NodeWrightRulesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("specs")
-  void ofTheSpec(String rule, String packages, String refusal) {
+  void validatesDependencies(String title, String packages, String refusal) {
     NodeWright created = nodeWright(packages);
 
-    assertEquals(refusal, first(NodeWrightRules.onCreate(created, Surroundings.NONE), GRAPH), rule);
+    assertEquals(refusal, first(NodeWrightRules.onCreate(created, Surroundings.NONE), GRAPH), title);
     assertEquals(
         refusal,
         first(NodeWrightRules.onUpdate(nodeWright(""), created, Surroundings.NONE), GRAPH),
-        rule + ", on update too");
+        title + ", on update too");
   }
 
   private static final String GRAPH = "error graph is not valid, ";
@@ -93,20 +93,20 @@ class NodeWrightRulesTest {
             at("1.0.0", ENABLED),
             "",
             "foo|1.0.0",
-            "V23 spec.packages.foo " + NOT_GONE),
+            "V23 spec.packages.foo " + STILL_INSTALLED),
         arguments(
             "a package cannot be removed while its uninstall is running",
             at("1.0.0", APPLIED),
             "",
             "foo|1.0.0",
-            "V23 spec.packages.foo " + NOT_GONE),
+            "V23 spec.packages.foo " + STILL_INSTALLED),
         arguments("a package can be removed once no node records it", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
         arguments(
             "a package cannot be removed while a node records another version of it",
             at("2.0.0", ENABLED),
             "",
             "foo|1.0.0",
-            "V23 spec.packages.foo " + NOT_GONE),
+            "V23 spec.packages.foo " + STILL_INSTALLED),
         arguments(
             "a package with uninstall disabled can always be removed",
             at("1.0.0", "uninstall: {enabled: false}"),
@@ -119,25 +119,25 @@ class NodeWrightRulesTest {
             at("1.0.0", ENABLED),
             "bar: {version: 1.0.0, " + ENABLED + "}",
             "foo|1.0.0",
-            "V23 spec.packages.foo " + NOT_GONE),
+            "V23 spec.packages.foo " + STILL_INSTALLED),
         arguments(
             "a downgrade is rejected until an uninstall is requested",
             at("2.0.0", ENABLED),
             at("1.0.0", ENABLED),
             "bar|1.0.0",
-            "V24 spec.packages.foo.version " + NOT_APPLIED),
+            "V24 spec.packages.foo.version " + UNINSTALL_NOT_REQUESTED),
         arguments(
             "a downgrade is rejected if the same update requests the uninstall",
             at("2.0.0", ENABLED),
             at("1.0.0", APPLIED),
             "bar|1.0.0",
-            "V24 spec.packages.foo.version " + NOT_APPLIED),
+            "V24 spec.packages.foo.version " + UNINSTALL_NOT_REQUESTED),
         arguments(
             "a downgrade is rejected if the same update disables uninstall",
             at("2.0.0", ENABLED),
             at("1.0.0", "image: r"),
             "foo|2.0.0",
-            "V24 spec.packages.foo.version " + NOT_APPLIED),
+            "V24 spec.packages.foo.version " + UNINSTALL_NOT_REQUESTED),
         arguments(
             "a higher version is accepted",
             at("1.0.0", ENABLED),
@@ -155,7 +155,7 @@ class NodeWrightRulesTest {
             at("2.0.0", ENABLED),
             at("2.0.0-rc1", ENABLED),
             "bar|1.0.0",
-            "V24 spec.packages.foo.version " + NOT_APPLIED.replace("to 1.0.0", "to 2.0.0-rc1")),
+            "V24 spec.packages.foo.version " + UNINSTALL_NOT_REQUESTED.replace("to 1.0.0", "to 2.0.0-rc1")),
         arguments(
             "with uninstall disabled any version is accepted",
             at("2.0.0", "image: r"),
@@ -173,7 +173,7 @@ class NodeWrightRulesTest {
             at("2.0.0", APPLIED),
             at("1.0.0", APPLIED),
             "foo|2.0.0",
-            "V25 spec.packages.foo.version " + NOT_ENDED),
+            "V25 spec.packages.foo.version " + UNINSTALL_UNFINISHED),
         arguments(
             "a downgrade is accepted once no node records the package",
             at("2.0.0", APPLIED),
@@ -184,20 +184,20 @@ class NodeWrightRulesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("changes")
-  void ofTheChange(String rule, String before, String after, String entry, String refusal) {
+  void validatesRemovalsAndDowngrades(String title, String before, String after, String entry, String refusal) {
     NodeWright stored = nodeWright(before, entry);
 
     assertEquals(
         refusal,
         first(
             NodeWrightRules.onUpdate(
-                stored, nodeWright(after), around(RecordedPackages.inStatus(stored))),
+                stored, nodeWright(after), contextWith(RecordedPackages.inStatus(stored))),
             ""),
-        rule);
+        title);
   }
 
   @Test
-  void theOrderIsThatOfTheTablesAndPackagesGoByName() {
+  void violationsAreSortedByRuleThenByPackageName() {
     NodeWright stored =
         nodeWright("bb: {version: '2', %s}, aa: {version: '2', %s}".formatted(ENABLED, ENABLED));
     NodeWright updated =
@@ -224,31 +224,31 @@ class NodeWrightRulesTest {
   private static Review duringDeletion(NodeWright stored, String packages) {
     NodeWright updated = nodeWright(packages);
     updated.getMetadata().setDeletionTimestamp("2026-11-30T00:00:00Z");
-    return NodeWrightRules.onUpdate(stored, updated, around(RecordedPackages.inStatus(stored)));
+    return NodeWrightRules.onUpdate(stored, updated, contextWith(RecordedPackages.inStatus(stored)));
   }
 
   @Test
-  void whatIsBeingDeletedNeedNotBeValid() {
+  void aTerminatingObjectIsNotValidated() {
     NodeWright stored = nodeWright(at("1.0.0", ENABLED), "foo|1.0.0");
     NodeWright updated = nodeWright("bar: {version: '1', dependsOn: {zz: '1'}}");
     updated.getMetadata().setDeletionTimestamp("2026-11-30T00:00:00Z");
 
     assertEquals(
         Review.ACCEPTED,
-        NodeWrightRules.onUpdate(stored, updated, around(RecordedPackages.inStatus(stored))));
+        NodeWrightRules.onUpdate(stored, updated, contextWith(RecordedPackages.inStatus(stored))));
   }
 
   @Test
-  void aRecordThatCannotBeReadMayHoldAnyPackage() {
+  void anUnreadableNodeStateBlocksRemovingAPackage() {
     NodeWright stored = nodeWright(at("1.0.0", ENABLED));
 
     assertEquals(
-        "V23 spec.packages.foo " + NOT_GONE,
+        "V23 spec.packages.foo " + STILL_INSTALLED,
         first(
             NodeWrightRules.onUpdate(
                 stored,
                 nodeWright(""),
-                around(
+                contextWith(
                     RecordedPackages.onNodes(
                         Map.of(
                             "node-a",
@@ -259,10 +259,10 @@ class NodeWrightRulesTest {
   }
 
   @Test
-  void manyNodesAreCounted() {
+  void longNodeListsAreTruncated() {
     assertEquals(
-        "a, b, c, d, e and 2 more", SomeNodes.of(List.of("a", "b", "c", "d", "e", "f", "g")));
-    assertEquals("a, b, c, d, e", SomeNodes.of(List.of("a", "b", "c", "d", "e")));
+        "a, b, c, d, e and 2 more", NodeNameSummary.of(List.of("a", "b", "c", "d", "e", "f", "g")));
+    assertEquals("a, b, c, d, e", NodeNameSummary.of(List.of("a", "b", "c", "d", "e")));
   }
 
   private static String at(String version, String more) {
@@ -282,7 +282,7 @@ class NodeWrightRulesTest {
             .formatted(packages, entry, name));
   }
 
-  private static Surroundings around(RecordedPackages recorded) {
+  private static Surroundings contextWith(RecordedPackages recorded) {
     return new Surroundings(recorded, _ -> PolicyPresence.PRESENT);
   }
 

@@ -19,7 +19,7 @@ final class PackageRows {
     images(rows);
     versions(rows);
     resources(rows);
-    uninstallsAndBounds(rows);
+    uninstallsAndTimeouts(rows);
     dependencies(rows);
   }
 
@@ -146,7 +146,7 @@ final class PackageRows {
     rows.accepted(foo("resources: {cpuRequest: 1e0, cpuLimit: 1e1, %s}".formatted(memory)));
   }
 
-  private static void uninstallsAndBounds(AdmissionRows rows) {
+  private static void uninstallsAndTimeouts(AdmissionRows rows) {
     rows.refused(
         "V17",
         foo("uninstall: {apply: true}"),

@@ -7,7 +7,7 @@ import static io.nodewright.api.admission.AdmissionRows.row;
 final class PolicyRows {
 
   private static final String ONE_OF = "exactly one of percent or count must be set";
-  private static final String ONE_CLASS =
+  private static final String ONE_STRATEGY =
       "exactly one of fixed, linear, or exponential must be set";
 
   private final AdmissionRows rows;
@@ -46,17 +46,17 @@ final class PolicyRows {
     refused(
         "V31",
         "default: {budget: {count: 1}, strategy: {}}",
-        "default strategy: " + ONE_CLASS,
+        "default strategy: " + ONE_STRATEGY,
         "spec.default");
     refused(
         "V31",
         "default: {budget: {count: 1}, strategy: {fixed: {}, linear: {}}}",
-        "default strategy: " + ONE_CLASS,
+        "default strategy: " + ONE_STRATEGY,
         "spec.default");
     refused(
         "V31",
         with("{name: gpu, selector: {}, budget: {count: 1}, strategy: {}}"),
-        "compartment \"gpu\" strategy: " + ONE_CLASS,
+        "compartment \"gpu\" strategy: " + ONE_STRATEGY,
         "spec.compartments");
     accepted("default: {budget: {count: 1}, strategy: {fixed: {}}}");
     accepted(with("{name: gpu, selector: {}, budget: {count: 1}, strategy: {exponential: {}}}"));

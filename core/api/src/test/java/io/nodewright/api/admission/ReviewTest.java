@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 class ReviewTest {
 
   @Test
-  void theFirstViolationOfTheTablesComesFirstThenAllOthers() {
+  void everyViolationIsReportedInRuleOrder() {
     NodeWright created =
         nodeWright(
             "interruptionBudget: {percent: 1, count: 1}, deploymentPolicy: nope,"
@@ -44,7 +44,7 @@ class ReviewTest {
 
   @Test
   @DisplayName("the message for a rejected package removal starts with the package name")
-  void ofAChange() {
+  void packageRemoval() {
     NodeWright stored =
         nodeWright("packages: {foo: {version: '1', image: r, uninstall: {enabled: true}}}");
     Review review =
@@ -63,7 +63,7 @@ class ReviewTest {
 
   @Test
   @DisplayName("a stored object that breaks a rule can still be paused")
-  void metadataAlone() {
+  void metadataOnlyUpdate() {
     NodeWright stored = nodeWright("interruptionBudget: {percent: 1, count: 1}");
     NodeWright paused = nodeWright("interruptionBudget: {percent: 1, count: 1}");
     paused.getMetadata().setAnnotations(Map.of("nodewright.nvidia.com/pause", "true"));
@@ -74,18 +74,18 @@ class ReviewTest {
   @Test
   @DisplayName("a failed policy lookup rejects a new reference and does not warn about an existing one")
   void unknownPolicy() {
-    Surroundings away = new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.UNKNOWN);
+    Surroundings lookupFails = new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.UNKNOWN);
 
     assertEquals(
         "validating NodeWright \"nw\": deploymentPolicy \"p\" could not be looked up; try again"
             + " (spec.deploymentPolicy)",
-        NodeWrightRules.onCreate(nodeWright("deploymentPolicy: p"), away).refusal());
+        NodeWrightRules.onCreate(nodeWright("deploymentPolicy: p"), lookupFails).refusal());
     assertEquals(
         Review.ACCEPTED.warnings(),
         NodeWrightRules.onUpdate(
                 nodeWright("deploymentPolicy: p"),
                 nodeWright("deploymentPolicy: p, serial: true"),
-                away)
+                lookupFails)
             .warnings());
   }
 
@@ -114,7 +114,7 @@ class ReviewTest {
   }
 
   @Test
-  void strategiesAreFilledAndNothingElse() {
+  void onlyStrategyFieldsAreDefaulted() {
     String policy =
         """
         {"spec": {"default": {"strategy": {"linear": {"delta": 3, "safetyLimit": null}}},

@@ -139,17 +139,17 @@ final class SpecRows {
                 "",
                 "metadata.name must be no more than 50 characters",
                 "metadata.name")
-            .called(tooLong));
+            .named(tooLong));
     rows.add(
         row("V28", "a name of 50 characters", NODE_WRIGHT, null, "", "", "")
-            .called("a".repeat(50)));
+            .named("a".repeat(50)));
     rows.add(
         row("V28", "a name of 51 characters on a mirrored object", NODE_WRIGHT, null, "", "", "")
-            .called("b".repeat(51))
+            .named("b".repeat(51))
             .annotated(MIRRORED));
     rows.add(
         row("V28", "an update of an object with a name of 51 characters", NODE_WRIGHT, "", "serial: true", "", "")
-            .called("c".repeat(51)));
+            .named("c".repeat(51)));
     rows.add(
         row("V7", "a package name equal to its key on a mirrored object", NODE_WRIGHT, null, foo("name: foo"), "", "")
             .annotated(MIRRORED));

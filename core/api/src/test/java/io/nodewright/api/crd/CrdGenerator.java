@@ -76,7 +76,7 @@ final class CrdGenerator {
   }
 
   private static SortedMap<String, ObjectNode> generated() {
-    Output output = new Output();
+    InMemoryOutput output = new InMemoryOutput();
     new CRDGenerator()
         .customResourceClasses(NodeWright.class, DeploymentPolicy.class, MaintenancePolicy.class)
         .forCRDVersions("v1")
@@ -92,7 +92,7 @@ final class CrdGenerator {
   }
 
   /// Collects the generator's output in memory.
-  private static final class Output implements CRDOutput<ByteArrayOutputStream> {
+  private static final class InMemoryOutput implements CRDOutput<ByteArrayOutputStream> {
     private final SortedMap<String, ByteArrayOutputStream> files = new TreeMap<>();
 
     @Override

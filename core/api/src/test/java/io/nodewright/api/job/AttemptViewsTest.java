@@ -105,7 +105,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aPodThatWasTakenFromItsJobIsOfNoJob() {
+  void anOrphanedPodHasNoJobUid() {
     Pod pod = Yaml.read(Pod.class, META);
     pod.getMetadata().setOwnerReferences(List.of());
     OwnedAttempt orphan = AttemptViews.of(pod).orElseThrow();
@@ -128,7 +128,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aPodWithUnreadableIdentityIsKnownByItsLabelsAndTellsNothing() {
+  void anUnreadableIdentityFallsBackToTheLabels() {
     OwnedAttempt pod = unreadable(META);
     assertEquals(
         new JobKey("nw", new PackageRef("a", "1.0.0"), Stage.CONFIG, "worker-7"), pod.key());
@@ -136,7 +136,7 @@ class AttemptViewsTest {
   }
 
   @Test
-  void aPodThatNothingTellsOfIsPassedOver() {
+  void anUnidentifiablePodIsIgnored() {
     String bare = META.replace("a-1.0.0", "a").replace("\"stage\":\"apply\"", "\"x\":1");
     assertEquals(Optional.empty(), AttemptViews.of(Yaml.read(Pod.class, bare)));
   }

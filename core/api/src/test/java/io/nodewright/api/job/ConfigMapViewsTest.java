@@ -63,7 +63,7 @@ class ConfigMapViewsTest {
   }
 
   @Test
-  void aMarkedGateIsReadAsItIsWritten() {
+  void theConfigGateAnnotationRoundTrips() {
     ConfigMapView marked =
         ConfigMapViews.ofPackage(
                 Yaml.read(
@@ -79,7 +79,7 @@ class ConfigMapViewsTest {
   }
 
   @Test
-  void eachIsNoneOfTheOther() {
+  void packageAndNodeConfigMapsAreNotConfused() {
     assertEquals(Optional.empty(), ConfigMapViews.ofNode(Yaml.read(ConfigMap.class, PACKAGE)));
     assertEquals(Optional.empty(), ConfigMapViews.ofPackage(Yaml.read(ConfigMap.class, NODE)));
   }

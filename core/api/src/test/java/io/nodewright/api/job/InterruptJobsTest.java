@@ -49,7 +49,7 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName("a service interrupt Job matches the golden file")
-  void theExampleOfTheContract() throws IOException {
+  void matchesTheGoldenFile() throws IOException {
     KubernetesSerialization serialization = new KubernetesSerialization();
     Job golden;
     try (InputStream file =
@@ -63,7 +63,7 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName("the Job uses OnFailure, a Job-level deadline, no failure policy and unlimited retries")
-  void j4() {
+  void retrySettings() {
     Job job = job(Stage.INTERRUPT, REBOOT, -1, Duration.ofSeconds(90));
 
     assertEquals("OnFailure", job.getSpec().getTemplate().getSpec().getRestartPolicy());
@@ -75,14 +75,14 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName("a zero timeout sets no deadline")
-  void j5() {
+  void zeroTimeout() {
     assertNull(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ZERO).getSpec().getActiveDeadlineSeconds());
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("encodedInterrupts")
-  void j14(String rule, Interrupt.Of interrupt, String base64) {
+  void theInterruptArgumentRoundTrips(String title, Interrupt.Of interrupt, String base64) {
     assertEquals(base64, InterruptArgument.write(interrupt));
     assertEquals(interrupt, InterruptArgument.read(base64));
   }
@@ -106,7 +106,7 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName("an uninstall interrupt passes the same argument but has its own stage label")
-  void j15() {
+  void uninstallInterrupt() {
     Job job = job(Stage.UNINSTALL_INTERRUPT, SERVICES, 3, Duration.ofHours(1));
     Container agent = job.getSpec().getTemplate().getSpec().getInitContainers().getFirst();
 
@@ -117,7 +117,7 @@ class InterruptJobsTest {
 
   @Test
   @DisplayName("a reboot has no restart allowance")
-  void j16() {
+  void restartAllowance() {
     assertFalse(
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1))
             .getMetadata()
@@ -134,7 +134,7 @@ class InterruptJobsTest {
   @Test
   @DisplayName(
       "the single init container has fixed CPU, the configured memory and only the host mount")
-  void j59() {
+  void initContainer() {
     PodSpec pod =
         job(Stage.INTERRUPT, REBOOT, -1, Duration.ofHours(1)).getSpec().getTemplate().getSpec();
     Container agent = pod.getInitContainers().getFirst();

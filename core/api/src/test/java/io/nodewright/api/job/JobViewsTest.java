@@ -54,7 +54,7 @@ class JobViewsTest {
   }
 
   @Test
-  void itsTemplateIsWhatIsComparedWithTheSpec() {
+  void thePodTemplateIsRead() {
     assertEquals(
         new JobTemplate(
             List.of("tuning-init", "tuning-apply", "tuning-applycheck"),
@@ -73,7 +73,7 @@ class JobViewsTest {
   }
 
   @Test
-  void aPackagesOwnEntryOfAnOperatorVariableStays() {
+  void aPackageVariableNamedLikeAnOperatorVariableIsKept() {
     Job job = packageJob();
     job.getSpec()
         .getTemplate()
@@ -116,7 +116,7 @@ class JobViewsTest {
   }
 
   @Test
-  void marksAreRead() {
+  void annotationsAndLifecycleFieldsAreRead() {
     Job job =
         interruptJob()
             .edit()
@@ -190,7 +190,7 @@ class JobViewsTest {
   }
 
   @Test
-  void identityAndCoversAreWrittenAsInTheExamples() {
+  void identityAndCoversAnnotationsMatchTheFixtures() {
     Job job = packageJob();
     String identity = job.getMetadata().getAnnotations().get(Keys.PACKAGE);
     assertEquals(identity, PackageIdentity.parse(identity).orElseThrow().json());
@@ -201,7 +201,7 @@ class JobViewsTest {
   }
 
   @Test
-  void membersOfOlderAndNewerOperatorsDoNotMatter() {
+  void unknownIdentityFieldsAreIgnored() {
     assertEquals(
         new PackageIdentity(new PackageRef("a", "1"), "nw", Stage.CONFIG, "r/a", "sha256:0"),
         PackageIdentity.parse(

@@ -27,7 +27,7 @@ class OurConfigMapsTest {
 
   @Test
   @DisplayName("a package without config still gets a ConfigMap, with empty data")
-  void ofAPackageWithoutConfig() {
+  void packageWithoutConfig() {
     ConfigMap map = builder.ofPackage(anOwner(), aStage().spec());
 
     assertEquals("gpu-tuning-tuning-1.2.3", map.getMetadata().getName());
@@ -44,7 +44,7 @@ class OurConfigMapsTest {
 
   @Test
   @DisplayName("a node's metadata ConfigMap has three keys, each holding compact, sorted JSON")
-  void ofANode() {
+  void nodeMetadata() {
     ConfigMap map =
         builder.ofNode(
             anOwner(),

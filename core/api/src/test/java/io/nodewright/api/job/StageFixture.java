@@ -66,7 +66,7 @@ final class StageFixture {
     return this;
   }
 
-  StageFixture within(Duration bound) {
+  StageFixture withTimeout(Duration bound) {
     timeout = bound;
     return this;
   }
@@ -97,7 +97,7 @@ final class StageFixture {
     return this;
   }
 
-  StageFixture pulledWith(String secret) {
+  StageFixture withPullSecret(String secret) {
     pullSecret = secret;
     return this;
   }
@@ -107,7 +107,7 @@ final class StageFixture {
     return this;
   }
 
-  StageFixture gatedBy(Taint taint) {
+  StageFixture withRuntimeRequiredTaint(Taint taint) {
     runtimeRequired = taint;
     return this;
   }

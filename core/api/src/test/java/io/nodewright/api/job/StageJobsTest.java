@@ -33,7 +33,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("an apply Job matches the golden file")
-  void theExampleOfTheContract() throws IOException {
+  void matchesTheGoldenFile() throws IOException {
     Job built =
         aStage()
             .withEnv("TUNING_PROFILE", "throughput")
@@ -41,7 +41,7 @@ class StageJobsTest {
             .withConfig("tuning.conf", "a")
             .withConfig("network.properties", "b")
             .withGrace(Duration.ofMinutes(5))
-            .within(Duration.ofMinutes(30))
+            .withTimeout(Duration.ofMinutes(30))
             .tolerating(
                 new Toleration("nvidia.com/gpu", "Exists", "", "NoSchedule", Toleration.FOR_EVER))
             .job();
@@ -57,7 +57,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("the Job has the expected name, and its pod template has the same labels")
-  void j1() {
+  void nameAndLabels() {
     Job job = aStage().job();
 
     assertEquals("gpu-tuning-tuning-1-2-3-apply-worker-7-32372943", job.getMetadata().getName());
@@ -75,7 +75,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("a long node name is shortened in the label but not in nodeName")
-  void j2() {
+  void longNodeName() {
     String node = "a".repeat(70) + ".example.com";
 
     Job job = aStage().on(node).job();
@@ -86,7 +86,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("the Job never restarts containers, limits each pod's run time, ignores disruptions and has no TTL")
-  void j3() {
+  void retrySettings() {
     Job job = aStage().job();
 
     assertEquals("Never", pod(job).getRestartPolicy());
@@ -100,8 +100,8 @@ class StageJobsTest {
 
   @Test
   @DisplayName("a zero timeout sets neither deadline field")
-  void j5() {
-    Job job = aStage().within(Duration.ZERO).job();
+  void zeroTimeout() {
+    Job job = aStage().withTimeout(Duration.ZERO).job();
 
     assertNull(pod(job).getActiveDeadlineSeconds());
     assertNull(job.getSpec().getActiveDeadlineSeconds());
@@ -109,15 +109,15 @@ class StageJobsTest {
 
   @Test
   @DisplayName("the timeout is rounded up to whole seconds")
-  void j6() {
-    assertEquals(90, pod(aStage().within(Duration.ofSeconds(90)).job()).getActiveDeadlineSeconds());
-    assertEquals(2, pod(aStage().within(Duration.ofMillis(1500)).job()).getActiveDeadlineSeconds());
-    assertEquals(1, pod(aStage().within(Duration.ofNanos(1)).job()).getActiveDeadlineSeconds());
+  void timeoutRounding() {
+    assertEquals(90, pod(aStage().withTimeout(Duration.ofSeconds(90)).job()).getActiveDeadlineSeconds());
+    assertEquals(2, pod(aStage().withTimeout(Duration.ofMillis(1500)).job()).getActiveDeadlineSeconds());
+    assertEquals(1, pod(aStage().withTimeout(Duration.ofNanos(1)).job()).getActiveDeadlineSeconds());
   }
 
   @Test
   @DisplayName("containerSHA pins the image of the first init container and of the main container")
-  void j7() {
+  void containerSha() {
     String digest = "sha256:" + "0".repeat(64);
 
     PodSpec pod = pod(aStage().pinned(digest).job());
@@ -128,7 +128,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("agentImageOverride applies to the step and check containers only")
-  void j8() {
+  void agentImageOverride() {
     PodSpec pod = pod(aStage().withAgent("example/agent:8").job());
 
     assertEquals(
@@ -138,7 +138,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("the operator's SKYHOOK_NODE_ORDER comes after the user's, so it takes precedence")
-  void j9() {
+  void environmentOrder() {
     Container work =
         pod(aStage().withEnv("SKYHOOK_NODE_ORDER", "9").job()).getInitContainers().get(1);
 
@@ -150,7 +150,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("every init container mounts each config key by subPath, in sorted order")
-  void j10() {
+  void configMounts() {
     PodSpec pod = pod(aStage().withConfig("b", "2").withConfig("a", "1").job());
 
     for (Container container : pod.getInitContainers()) {
@@ -165,7 +165,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("a package without config gets no package volume")
-  void j11() {
+  void noConfigVolume() {
     PodSpec pod = pod(aStage().job());
 
     assertEquals(
@@ -175,7 +175,7 @@ class StageJobsTest {
 
   @Test
   @DisplayName("an additional not-ready toleration replaces the default one")
-  void j12() {
+  void additionalToleration() {
     Toleration minute =
         new Toleration("node.kubernetes.io/not-ready", "Exists", "", "NoExecute", 60);
 
@@ -194,10 +194,10 @@ class StageJobsTest {
 
   @Test
   @DisplayName("imagePullSecrets is set only if a pull secret is configured")
-  void j13() {
+  void pullSecret() {
     assertEquals(List.of(), pod(aStage().job()).getImagePullSecrets());
     assertEquals(
-        "pull", pod(aStage().pulledWith("pull").job()).getImagePullSecrets().getFirst().getName());
+        "pull", pod(aStage().withPullSecret("pull").job()).getImagePullSecrets().getFirst().getName());
   }
 
   @Test
@@ -207,7 +207,7 @@ class StageJobsTest {
     assertEquals(
         4,
         pod(aStage()
-                .gatedBy(new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule"))
+                .withRuntimeRequiredTaint(new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule"))
                 .job())
             .getTolerations()
             .size());

@@ -17,7 +17,7 @@ class ConditionPatchesTest {
       new NodeViews().of(Yaml.read(Node.class, "metadata: {name: n, uid: u-1}"));
 
   @Test
-  void atWorkAndFailing() {
+  void incompleteAndErroring() {
     Instant since = Instant.parse("2026-03-04T10:15:00Z");
     assertEquals(
         """
@@ -44,7 +44,7 @@ class ConditionPatchesTest {
   }
 
   @Test
-  void takenAway() {
+  void removed() {
     assertEquals(
         """
         {"metadata":{"uid":"u-1"},"status":{"conditions":[\

@@ -59,7 +59,7 @@ class NodePatchesTest {
       "{\"op\":\"test\",\"path\":\"/metadata/annotations/nodewright.nvidia.com~1nodeState_nw\",\"value\":null},";
 
   @Test
-  void aChangedKeyIsTestedForItsOldText() {
+  void aChangedKeyIsTestedForItsOldValue() {
     assertEquals(
         """
         [{"op":"test","path":"/metadata/uid","value":"u-1"},\
@@ -75,7 +75,7 @@ class NodePatchesTest {
   /// A patch from a stalled former leader can arrive after the new leader has made progress.
   @Test
   @DisplayName("a status patch fails if the package records have changed since they were read")
-  void aStatusRestsOnTheRecords() {
+  void aStatusPatchTestsTheRecords() {
     assertTrue(
         patch(TOUCHED, new NodeEdit.PutStatus(Status.ERRORING)).json().contains(TOUCHED_RECORDS));
   }
@@ -114,7 +114,7 @@ class NodePatchesTest {
   }
 
   @Test
-  void nothingToChangeIsNoPatch() {
+  void noChangeGivesAnEmptyPatch() {
     assertTrue(patch(TOUCHED, new NodeEdit.PutStatus(Status.WAITING)).empty());
     assertTrue(
         NodePatches.ofUnannotated(action(FRESH, remove(NodeEdit.Key.CORDON)))
@@ -125,14 +125,14 @@ class NodePatchesTest {
   /// A reset can remove a node's last annotation between a decision and its patch.
   @Test
   @DisplayName("annotations that a user removed are not written back")
-  void whatAPersonTookAwayIsNotWrittenBack() {
+  void removedAnnotationsAreNotRestored() {
     assertTrue(
         NodePatches.ofUnannotated(action(TOUCHED, new NodeEdit.PutStatus(Status.COMPLETE)))
             .isEmpty());
   }
 
   @Test
-  void onlyTheKeysThatAreThereAreRemoved() {
+  void onlyExistingKeysAreRemoved() {
     assertEquals(
         """
         [{"op":"test","path":"/metadata/uid","value":"u-1"},\
@@ -144,13 +144,13 @@ class NodePatchesTest {
   }
 
   @Test
-  void changedMembersAreMergedAndTheOthersStay() {
+  void changedEntriesAreMergedWithTheOthers() {
     String json = patch(TOUCHED, put(record(B))).json();
     assertTrue(json.contains(escaped("{" + A_MEMBER + "," + B_MEMBER + "}")), json);
   }
 
   @Test
-  void theLastMemberLeavesAnEmptyObject() {
+  void removingTheLastEntryLeavesAnEmptyObject() {
     NodeEdit removal =
         new NodeEdit.PutRecords(Collections.emptySortedMap(), new TreeSet<>(List.of(A)));
     String json = patch(TOUCHED, removal).json();
@@ -158,7 +158,7 @@ class NodePatchesTest {
   }
 
   @Test
-  void theLaterEditOfAKeyHolds() {
+  void theLaterEditOfAKeyWins() {
     String json = patch(TOUCHED, remove(NodeEdit.Key.STATE), put(record(B))).json();
     assertTrue(json.contains(escaped("{" + A_MEMBER + "," + B_MEMBER + "}")), json);
   }

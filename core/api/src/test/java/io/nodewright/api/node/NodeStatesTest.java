@@ -100,10 +100,10 @@ class NodeStatesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("read")
-  void isReadAndWrittenAnew(String rule, String text, String written) {
-    NodeState.Known state = assertInstanceOf(NodeState.Known.class, NodeStates.read(text), rule);
-    assertEquals(written, NodeStates.write(state), rule);
-    assertEquals(state, NodeStates.read(written), rule);
+  void isRewrittenInCanonicalForm(String title, String text, String written) {
+    NodeState.Known state = assertInstanceOf(NodeState.Known.class, NodeStates.read(text), title);
+    assertEquals(written, NodeStates.write(state), title);
+    assertEquals(state, NodeStates.read(written), title);
   }
 
   static Stream<Arguments> malformed() {
@@ -139,9 +139,9 @@ class NodeStatesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("malformed")
-  void isUnreadable(String rule, String text, String problem) {
+  void isUnreadable(String title, String text, String problem) {
     NodeState.Unreadable state =
-        assertInstanceOf(NodeState.Unreadable.class, NodeStates.read(text), rule);
+        assertInstanceOf(NodeState.Unreadable.class, NodeStates.read(text), title);
     assertTrue(state.problem().contains(problem), state.problem());
   }
 

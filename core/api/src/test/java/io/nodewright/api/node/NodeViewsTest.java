@@ -64,7 +64,7 @@ class NodeViewsTest {
   private final NodeViews views = new NodeViews();
 
   @Test
-  void whatDecisionsNeedIsRead() {
+  void theBasicFieldsAreRead() {
     NodeView view = view(NODE);
     assertEquals("worker-7", view.name());
     assertEquals("u-1", view.uid());
@@ -78,13 +78,13 @@ class NodeViewsTest {
 
   @ParameterizedTest(name = "with label value {0} the node is ignored: {1}")
   @CsvSource({"true, true", "True, false", "1, false", "false, false"})
-  void onlyTheExactWordIgnoresANode(String value, boolean ignored) {
+  void onlyTheExactValueTrueIgnoresANode(String value, boolean ignored) {
     String label = "nodewright.nvidia.com/ignore: '" + value + "'";
     assertEquals(ignored, view("metadata: {name: n, labels: {" + label + "}}").ignored());
   }
 
   @Test
-  void keysAreThoseOfTheNameAfterTheExactPrefix() {
+  void annotationsAreGroupedByNodeWrightName() {
     NodeView view = view(NODE);
     assertEquals(Set.of("gpu", "net"), view.records().keySet());
     NodeRecord gpu = view.record("gpu");
@@ -121,7 +121,7 @@ class NodeViewsTest {
   }
 
   @Test
-  void anUnreadableRecordIsAFactOfThatNodeWrightAlone() {
+  void anUnreadableRecordAffectsOnlyItsNodeWright() {
     NodeView view = view(NODE.replace(STATE, "broken"));
     assertInstanceOf(NodeState.Unreadable.class, view.record("gpu").state());
     assertEquals("broken", view.record("gpu").stateText());
@@ -129,7 +129,7 @@ class NodeViewsTest {
   }
 
   @Test
-  void aBareNodeHasNothing() {
+  void aBareNodeHasAnEmptyView() {
     NodeView view = view("metadata: {name: bare}");
     assertEquals(Map.of(), new TreeMap<>(view.labels()));
     assertEquals(Map.of(), new TreeMap<>(view.records()));
@@ -147,7 +147,7 @@ class NodeViewsTest {
   }
 
   @Test
-  void equalTextsAreKeptOnce() {
+  void equalValuesAreInterned() {
     NodeRecord one = view(NODE).record("gpu");
     NodeRecord other = view(NODE.replace("worker-7", "worker-8")).record("gpu");
     assertSame(one.state(), other.state());
@@ -166,7 +166,7 @@ class NodeViewsTest {
     "skyhook.nvidia.com/nodeState_x, true",
     "example.com/a, true"
   })
-  void anyAnnotationOfOursMakesANodeKnown(String key, boolean untouched) {
+  void aNodeWithAnOperatorAnnotationIsNotNew(String key, boolean untouched) {
     assertEquals(untouched, view("metadata: {name: n, annotations: {" + key + ": x}}").untouched());
   }
 }

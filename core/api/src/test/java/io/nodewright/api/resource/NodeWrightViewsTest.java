@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.api.Present;
+import io.nodewright.api.NonNullValues;
 import io.nodewright.api.Yaml;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.drain.DrainSettings;
@@ -58,7 +58,7 @@ class NodeWrightViewsTest {
   }
 
   @Test
-  void aVersionWithTheSameSpecReadsAsIfItWereTheFirst() {
+  void reusingThePreviousViewGivesTheSameResult() {
     NodeWright before = Yaml.readFile(NodeWright.class, "complete-nodewright.yaml");
     NodeWright after = before.copy();
     after.setStatus(Yaml.readFile(NodeWright.class, "example-status.yaml").getStatus());
@@ -68,7 +68,7 @@ class NodeWrightViewsTest {
   }
 
   @Test
-  void aVersionWithAnotherSpecIsReadAnew() {
+  void aChangedSpecIsParsedAgain() {
     NodeWright before = Yaml.readFile(NodeWright.class, "complete-nodewright.yaml");
     NodeWright after = before.copy();
     after.setSpec(Yaml.readFile(NodeWright.class, "example-status.yaml").getSpec());
@@ -147,7 +147,7 @@ class NodeWrightViewsTest {
   }
 
   @Test
-  void whatIsLeftOutHasItsSemanticDefault() {
+  void omittedSpecFieldsGetTheirDefaults() {
     NodeWrightSpec spec = view("").spec();
     assertEquals(LabelSelector.EVERYTHING, spec.nodeSelector());
     assertEquals(new Budget.Unset(), spec.budget());
@@ -162,7 +162,7 @@ class NodeWrightViewsTest {
   }
 
   @Test
-  void whatAPackageLeavesOutHasItsSemanticDefault() {
+  void omittedPackageFieldsGetTheirDefaults() {
     PackageSpec monitor =
         view("packages: {monitor: {version: 0.3.0, image: r/m, dependsOn: {a: 1.0.0}}}")
             .spec()
@@ -201,13 +201,13 @@ class NodeWrightViewsTest {
   }
 
   @Test
-  void thePresenceOfOptionsIsTheOverride() {
+  void emptyPolicyOptionsEnableResetOnCompletion() {
     assertEquals(
         ResetOnCompletion.YES, view("deploymentPolicyOptions: {}").spec().resetOnCompletion());
   }
 
   @Test
-  void nullsOfADrainAreAbsent() {
+  void nullDrainFieldsCountAsAbsent() {
     DrainSettings drain =
         view("drainConfig: {force: null, ignoreDaemonSets: null, timeout: null, gracePeriod: null}")
             .spec()
@@ -217,7 +217,7 @@ class NodeWrightViewsTest {
   }
 
   @Test
-  void aZeroGraceMeansAtOnce() {
+  void aZeroGracePeriodIsKept() {
     assertEquals(
         Duration.ZERO, view("drainConfig: {gracePeriod: 0s}").spec().drain().gracePeriod());
   }
@@ -226,7 +226,7 @@ class NodeWrightViewsTest {
   void resourcesThatAreZeroAreNotSet() {
     assertEquals(
         new Resources.Unset(),
-        Present.in(view(inPackage("resources: {cpuLimit: 0}")).spec().packages(), "foo")
+        NonNullValues.in(view(inPackage("resources: {cpuLimit: 0}")).spec().packages(), "foo")
             .resources());
   }
 

@@ -99,7 +99,7 @@ class PolicyViewsTest {
         "spec: {default: {budget: {}}}",
         "spec: {default: {budget: {percent: 50, count: 9}}}"
       })
-  void anUnusableBudgetIsOneNode(String policy) {
+  void anInvalidBudgetFallsBackToOneNode(String policy) {
     PolicyView view = view(policy);
     assertEquals(new Budget.Count(1), view.defaults().budget());
     assertTrue(view.resetOnCompletion());

@@ -71,8 +71,8 @@ class SpecProblemsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("problems")
-  void whatCannotBeDecodedIsAProblem(String rule, String spec, String problem) {
-    assertEquals(problem, problems(spec).getFirst(), rule);
+  void anInvalidFieldIsReported(String title, String spec, String problem) {
+    assertEquals(problem, problems(spec).getFirst(), title);
   }
 
   @Test
@@ -98,7 +98,7 @@ class SpecProblemsTest {
   }
 
   @Test
-  void missingDependenciesAndCyclesAreNoProblemsHere() {
+  void theDependencyGraphIsNotCheckedWhileParsing() {
     assertEquals(
         List.of(),
         problems(

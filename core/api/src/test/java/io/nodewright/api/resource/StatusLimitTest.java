@@ -35,7 +35,7 @@ class StatusLimitTest {
     "2400, 0, 0, 100",
     "1000, 0, 0, 0"
   })
-  void theLeastUsefulDetailsGoFirst(int limit, int states, int statuses, int bootIds) {
+  void theLeastUsefulDetailsAreDroppedFirst(int limit, int states, int statuses, int bootIds) {
     PublishedStatus bounded = new StatusLimit(limit).apply(status).status();
 
     assertEquals(

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.api.Present;
+import io.nodewright.api.NonNullValues;
 import io.nodewright.api.Yaml;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -31,7 +31,7 @@ class StatusesTest {
   private static final PublishedStatus STATUS = Statuses.read(EXAMPLE.getStatus());
 
   @Test
-  void theExampleComesBackAsItWas() {
+  void theExampleRoundTrips() {
     JsonMapper json = new JsonMapper();
     JsonNode stored = json.readTree(Yaml.json(EXAMPLE)).required("status");
     assertEquals(stored, json.readTree(Statuses.json(STATUS)));
@@ -39,7 +39,7 @@ class StatusesTest {
   }
 
   @Test
-  void fractionsOfSecondsAreStoredAlike() {
+  void fractionsOfSecondsAreIgnoredInComparisons() {
     assertTrue(Statuses.storedAlike(STATUS, STATUS));
     assertTrue(Statuses.storedAlike(STATUS, pickedAt("2026-03-04T10:15:00.25Z")));
     assertFalse(Statuses.storedAlike(STATUS, pickedAt("2026-03-04T10:15:01Z")));
@@ -60,14 +60,14 @@ class StatusesTest {
     assertEquals("1/3", STATUS.completeNodes());
     assertEquals("base:1.0.0,driver:2.1.0", STATUS.packageList());
     assertTrue(
-        Present.in(STATUS.nodeState(), "node-b")
+        NonNullValues.in(STATUS.nodeState(), "node-b")
             .entry(new PackageRef("driver", "2.1.0"))
             .orElseThrow()
             .at(Stage.INTERRUPT, StageState.IN_PROGRESS));
   }
 
   @Test
-  void memoryIsRead() {
+  void rolloutStateIsRead() {
     assertEquals(
         Map.of("node-b", Instant.parse("2026-03-04T10:15:00Z")),
         new TreeMap<>(STATUS.nodePriority()));
@@ -77,14 +77,14 @@ class StatusesTest {
     assertEquals(List.of("driver.conf"), STATUS.configUpdates().get("driver"));
     assertEquals(
         new BatchState(2, 0, 1, 0, 1, false, false, new TreeSet<>()),
-        Present.in(STATUS.compartments(), "canary").batch());
+        NonNullValues.in(STATUS.compartments(), "canary").batch());
     assertEquals(
         new BatchState(1, 0, 0, 0, 0, false, false, new TreeSet<>(List.of("node-b"))),
-        Present.in(STATUS.compartments(), "__default__").batch());
+        NonNullValues.in(STATUS.compartments(), "__default__").batch());
   }
 
   @Test
-  void twinsCarryThePrefixAndTransitionIsOnlyATwin() {
+  void deprecatedConditionsAreWrittenWithThePrefix() {
     Map<String, Boolean> twins = new TreeMap<>();
     for (Condition each : STATUS.conditions()) {
       twins.merge(each.type(), each.deprecatedTwin(), Boolean::logicalOr);
@@ -99,7 +99,7 @@ class StatusesTest {
         twins);
     assertEquals(
         List.of("Ready", "nodewright.nvidia.com/Ready", "nodewright.nvidia.com/Transition"),
-        Present.of(Statuses.write(STATUS).conditions()).stream()
+        NonNullValues.of(Statuses.write(STATUS).conditions()).stream()
             .map(io.fabric8.kubernetes.api.model.Condition::getType)
             .limit(3)
             .toList());
@@ -112,7 +112,7 @@ class StatusesTest {
   }
 
   @Test
-  void nullsAndUnknownWordsAreAbsent() {
+  void nullsAndUnknownValuesCountAsAbsent() {
     NodeWright stored =
         Yaml.read(
             NodeWright.class,
@@ -129,12 +129,12 @@ class StatusesTest {
     assertEquals(Status.UNKNOWN, status.status());
     assertTrue(status.nodePriority().isEmpty());
     assertEquals(Map.of("b", Status.COMPLETE), new TreeMap<>(status.nodeStatus()));
-    assertTrue(Present.in(status.nodeState(), "a").entries().isEmpty());
-    assertEquals(BatchState.NONE, Present.in(status.compartments(), "__default__").batch());
+    assertTrue(NonNullValues.in(status.nodeState(), "a").entries().isEmpty());
+    assertEquals(BatchState.NONE, NonNullValues.in(status.compartments(), "__default__").batch());
   }
 
   @Test
-  void aResetBatchReadsAsItsFirst() {
+  void aResetBatchStateIsWrittenAsBatchOne() {
     PublishedStatus.CompartmentStatus compartment =
         new PublishedStatus.CompartmentStatus(1, 1, 0, 0, 0, BatchState.FIRST);
     PublishedStatus status =

@@ -39,7 +39,7 @@ class StoredWaitsTest {
   }
 
   @Test
-  void theListIsReadWhateverTheMessageSays() {
+  void theWaitsListTakesPrecedenceOverTheMessage() {
     PublishedStatus status =
         read(
             CONDITION.formatted("reworded")

@@ -27,25 +27,25 @@ class JobsByNodeTest {
   private static final JobKey KEY =
       new JobKey("nw", new PackageRef("p", "1.0.0"), Stage.APPLY, "n1");
 
-  private final List<String> woken = new ArrayList<>();
+  private final List<String> enqueued = new ArrayList<>();
   private final JobsByNode jobs = new JobsByNode();
-  private final EnqueueRules wake =
+  private final EnqueueRules enqueueRules =
       new EnqueueRules(
           new Enqueuer() {
             @Override
             public void enqueue(String nodeWright) {
-              woken.add(nodeWright);
+              enqueued.add(nodeWright);
             }
 
             @Override
             public void enqueueAll() {
-              woken.add("all");
+              enqueued.add("all");
             }
           },
           jobs);
 
   @Test
-  void aPodShowsWithItsJob() {
+  void aPodIsListedUnderItsJob() {
     appears(job());
     appears(pod(Attempt.Phase.RUNNING));
 
@@ -57,7 +57,7 @@ class JobsByNodeTest {
 
   @Test
   @DisplayName("a pod that keeps running after its Job is deleted appears as a lost Job")
-  void aLostPodStandsForItsJob() {
+  void aPodOfADeletedJobIsALostJob() {
     appears(job());
     appears(pod(Attempt.Phase.RUNNING));
     jobs.jobChanged(new ViewChange.Gone<>(job()));
@@ -72,7 +72,7 @@ class JobsByNodeTest {
 
   @Test
   @DisplayName("a new leader that sees only the pod also reports a lost Job")
-  void aPodAloneStandsForItsJob() {
+  void aPodWithoutACachedJobIsALostJob() {
     appears(pod(Attempt.Phase.PENDING));
 
     assertTrue(onlyJob().phase() instanceof JobPhase.Lost);
@@ -80,14 +80,14 @@ class JobsByNodeTest {
 
   @Test
   @DisplayName("an orphaned pod with an unreadable identity counts as an unfinished Job")
-  void anOrphanStandsForItsJob() {
+  void anOrphanedPodIsAnUnfinishedJob() {
     appears(new OwnedAttempt("", KEY, false, attempt(Attempt.Phase.UNKNOWN)));
 
     assertTrue(onlyJob().unfinished());
   }
 
   @Test
-  void aPodThatTellsNothingOfItselfShowsWithNoJob() {
+  void aPodWithAnUnreadableIdentityIsNotAnAttempt() {
     appears(job());
     appears(new OwnedAttempt("job-uid", KEY, false, attempt(Attempt.Phase.FAILED)));
 
@@ -95,25 +95,25 @@ class JobsByNodeTest {
   }
 
   @Test
-  void aLostPodIsOverOnceItHasEnded() {
+  void aLostJobDisappearsWhenItsPodFinishes() {
     appears(pod(Attempt.Phase.RUNNING));
-    woken.clear();
+    enqueued.clear();
     changes(pod(Attempt.Phase.RUNNING), pod(Attempt.Phase.SUCCEEDED));
 
     assertTrue(jobs.current().isEmpty());
-    assertEquals(List.of("all"), woken);
+    assertEquals(List.of("all"), enqueued);
   }
 
   @Test
-  void aLostPodIsOverOnceItIsGone() {
+  void aLostJobDisappearsWhenItsPodIsDeleted() {
     appears(pod(Attempt.Phase.RUNNING));
-    woken.clear();
+    enqueued.clear();
     ViewChange<OwnedAttempt> gone = new ViewChange.Gone<>(pod(Attempt.Phase.RUNNING));
     jobs.attemptChanged(gone);
-    wake.attempt(gone, Origin.WATCHED);
+    enqueueRules.attempt(gone, Origin.WATCHED);
 
     assertTrue(jobs.current().isEmpty());
-    assertEquals(List.of("all"), woken);
+    assertEquals(List.of("all"), enqueued);
   }
 
   @Test
@@ -142,7 +142,7 @@ class JobsByNodeTest {
   private void changes(OwnedAttempt before, OwnedAttempt now) {
     ViewChange<OwnedAttempt> change = new ViewChange.Changed<>(before, now);
     jobs.attemptChanged(change);
-    wake.attempt(change, Origin.WATCHED);
+    enqueueRules.attempt(change, Origin.WATCHED);
   }
 
   private static OwnedAttempt pod(Attempt.Phase phase) {

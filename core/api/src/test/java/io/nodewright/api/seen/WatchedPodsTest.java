@@ -28,13 +28,13 @@ class WatchedPodsTest {
       new WatchedPods(
           new PodWatches() {
             @Override
-            public PodWatch ofNode(String node, Runnable news) {
+            public PodWatch ofNode(String node, Runnable onChange) {
               opened.add(new FakeWatch());
               return opened.getLast();
             }
 
             @Override
-            public PodWatch ofSelector(LabelSelector selector, Runnable news) {
+            public PodWatch ofSelector(LabelSelector selector, Runnable onChange) {
               throw new AssertionError("unexpected watch by selector");
             }
           },
@@ -49,7 +49,7 @@ class WatchedPodsTest {
 
   @Test
   @DisplayName("finding a pod that the watch missed restarts the node's watch")
-  void aMissedPodHasTheNodeWatchedAnew() {
+  void aMissedPodRestartsTheWatch() {
     pods.want("nw", new TreeSet<>(Set.of("n1")));
     assertEquals(List.of(), pods.seen().onNodes().get("n1"));
 
@@ -63,7 +63,7 @@ class WatchedPodsTest {
 
   @Test
   @DisplayName("pods that were deleted since the decision do not restart the watch")
-  void goneSinceIsNoMatter() {
+  void aDeletedPodKeepsTheWatch() {
     pods.want("nw", new TreeSet<>(Set.of("n1")));
 
     assertTrue(pods.sawAll("n1", new TreeSet<>(Set.of("web", "old")), List.of(pod("web"))));
@@ -73,12 +73,12 @@ class WatchedPodsTest {
 
   @Test
   void failedEvictionsBackOffUpToFiveMinutes() {
-    List<Long> pauses = new ArrayList<>();
+    List<Long> delays = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       pods.failed(pod("a").ref(), "nw", "two budgets");
-      pauses.add(refusedAmong("a").getFirst().retryAt().getEpochSecond());
+      delays.add(refusedAmong("a").getFirst().retryAt().getEpochSecond());
     }
-    assertEquals(List.of(2L, 4L, 8L, 16L, 32L, 64L, 128L, 256L, 300L, 300L), pauses);
+    assertEquals(List.of(2L, 4L, 8L, 16L, 32L, 64L, 128L, 256L, 300L, 300L), delays);
   }
 
   @Test

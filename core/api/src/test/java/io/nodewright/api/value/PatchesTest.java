@@ -12,7 +12,7 @@ class PatchesTest {
   /// The iteration order of `Map.of` differs between JVM runs, but a patch that is resent after a
   /// restart must be identical.
   @Test
-  void theOrderOfMapsDoesNotShow() {
+  void mapOrderDoesNotAffectThePatch() {
     Map<String, Object> forth = new LinkedHashMap<>();
     forth.put("a", List.of());
     forth.put("b", "1");

@@ -57,7 +57,7 @@ class TimesTest {
   }
 
   @Test
-  void theLastOfAllIsWrittenToo() {
+  void theMaximumInstantIsWritten() {
     assertEquals("+1000000000-12-31T23:59:59Z", Times.text(Instant.MAX));
   }
 }

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 public final class ActionPerformer implements Performer {
 
   private final NodeWrites nodes;
-  private final NodeMetadata metadata;
+  private final NodeMetadataWrites metadata;
   private final PodWrites pods;
   private final JobWrites jobs;
   private final NameConflicts names;
@@ -29,12 +29,12 @@ public final class ActionPerformer implements Performer {
       InstantSource clock,
       Caches caches,
       WatchedPods watched,
-      Refusals refusals,
+      RejectedCreates refusals,
       JobSettings settings,
       StatusWriter statuses,
       EventWriter events) {
     this.nodes = new NodeWrites(api, caches, events, clock);
-    this.metadata = new NodeMetadata(api, caches, refusals, settings);
+    this.metadata = new NodeMetadataWrites(api, caches, refusals, settings);
     this.pods = new PodWrites(api, settings.namespace(), watched, events, clock);
     this.jobs = new JobWrites(api, caches, refusals, settings);
     this.names = new NameConflicts(api, refusals, settings.namespace());
@@ -69,7 +69,7 @@ public final class ActionPerformer implements Performer {
           case Action.NoteOnJob note -> jobs.note(note);
           case Action.PruneAttempt prune -> jobs.prune(prune);
           case Action.CreateConfigMap create -> configMaps.create(create);
-          case Action.OpenConfigGate open -> configMaps.openGate(open);
+          case Action.OpenConfigGate open -> configMaps.markChanging(open);
           case Action.ClaimFirstNode claim -> configMaps.claim(claim);
           case Action.ReplaceConfigMap replace -> configMaps.replace(replace);
           case Action.OrphanConfigMap(var seen) -> configMaps.orphan(seen);

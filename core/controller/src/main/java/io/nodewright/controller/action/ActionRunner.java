@@ -34,7 +34,7 @@ public final class ActionRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
 
   private final Performer performer;
-  private final RequestGate gate;
+  private final RequestLimiter limiter;
   private final Scheduler scheduler;
   private final Enqueuer queue;
   private final Consumer<RuntimeException> internalErrors;
@@ -53,7 +53,7 @@ public final class ActionRunner {
       Enqueuer queue,
       Consumer<RuntimeException> internalErrors) {
     this.performer = performer;
-    this.gate = RequestGate.standard(scheduler);
+    this.limiter = RequestLimiter.standard(scheduler);
     this.scheduler = scheduler;
     this.queue = queue;
     this.internalErrors = internalErrors;
@@ -128,10 +128,10 @@ public final class ActionRunner {
     return nodes;
   }
 
-  /// Starts no further action, and waits up to `bound` for requests in flight.
-  public void stop(Duration bound) throws InterruptedException {
+  /// Starts no further action, and waits up to `timeout` for requests in flight.
+  public void stop(Duration timeout) throws InterruptedException {
     stopping = true;
-    long end = scheduler.nanoTime() + bound.toNanos();
+    long end = scheduler.nanoTime() + timeout.toNanos();
     synchronized (this) {
       while (!running.isEmpty()) {
         long left = TimeUnit.NANOSECONDS.toMillis(end - scheduler.nanoTime());
@@ -150,7 +150,7 @@ public final class ActionRunner {
     }
     Priority priority = new Priority(level, sequences++);
     ActionSequence sequence =
-        new ActionSequence(performer, gate, scheduler, () -> stopping, priority, actions);
+        new ActionSequence(performer, limiter, scheduler, () -> stopping, priority, actions);
     running.put(target, nodeWright);
     if (actions.stream().allMatch(ActionRunner::onlyReports)) {
       reporting.add(target);
@@ -169,7 +169,7 @@ public final class ActionRunner {
     try {
       ActionSequence.Result result = sequence.run();
       wake = !result.equals(NOTHING_DONE);
-      scheduler.sleep(ended(target, nodeWright, result));
+      scheduler.sleep(backOffAfter(target, nodeWright, result));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
@@ -184,14 +184,14 @@ public final class ActionRunner {
   }
 
   /// Logs a sequence's result, and returns how long its target must back off.
-  private Duration ended(Target target, String nodeWright, ActionSequence.Result result) {
+  private Duration backOffAfter(Target target, String nodeWright, ActionSequence.Result result) {
     return switch (result) {
-      case ActionSequence.Result.Completed _ -> forget(target);
-      case ActionSequence.Result.Held(Action action, String why) -> {
+      case ActionSequence.Result.Completed _ -> resetBackOff(target);
+      case ActionSequence.Result.Deferred(Action action, String why) -> {
         log(LOG.atDebug(), target, nodeWright)
             .addKeyValue("error", why)
             .log("{} was deferred", action.getClass().getSimpleName());
-        yield forget(target);
+        yield resetBackOff(target);
       }
       case ActionSequence.Result.Failed(Action action, Failure failure) -> {
         boolean unusual = failure.kind() == Failure.Kind.REFUSED;
@@ -205,7 +205,7 @@ public final class ActionRunner {
     };
   }
 
-  private synchronized Duration forget(Target target) {
+  private synchronized Duration resetBackOff(Target target) {
     failures.remove(target);
     stuck.remove(target);
     return Duration.ZERO;

@@ -2,7 +2,7 @@ package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.action.Action;
 import java.time.Duration;
@@ -16,7 +16,7 @@ final class ActionSequence {
   private static final int MAX_ATTEMPTS = 8;
 
   private final Performer performer;
-  private final RequestGate gate;
+  private final RequestLimiter limiter;
   private final Scheduler scheduler;
   private final BooleanSupplier stopping;
   private final Priority priority;
@@ -24,13 +24,13 @@ final class ActionSequence {
 
   ActionSequence(
       Performer performer,
-      RequestGate gate,
+      RequestLimiter limiter,
       Scheduler scheduler,
       BooleanSupplier stopping,
       Priority priority,
       List<Action> actions) {
     this.performer = performer;
-    this.gate = gate;
+    this.limiter = limiter;
     this.scheduler = scheduler;
     this.stopping = stopping;
     this.priority = priority;
@@ -45,10 +45,10 @@ final class ActionSequence {
       if (stopping.getAsBoolean()) {
         return new Result.Failed(action, Failure.NOT_LEADING);
       }
-      Result result = untilAnswered(action, context);
+      Result result = performWithRetries(action, context);
       switch (result) {
         case Result.Completed done -> changed |= done.changed();
-        case Result.Held _ -> {
+        case Result.Deferred _ -> {
           return result;
         }
         case Result.Failed failed -> {
@@ -60,25 +60,25 @@ final class ActionSequence {
     return new Result.Completed(changed);
   }
 
-  private Result untilAnswered(Action action, SequenceContext context) throws InterruptedException {
+  private Result performWithRetries(Action action, SequenceContext context) throws InterruptedException {
     for (int tries = 1; ; tries++) {
       Failure failure;
-      boolean gated = performer.sendsAtOnce(action);
-      if (gated) {
-        gate.enter(priority);
+      boolean limited = performer.sendsAtOnce(action);
+      if (limited) {
+        limiter.acquire(priority);
       }
       try {
         return switch (performer.perform(action, context)) {
           case Outcome.Done(boolean changed) -> new Result.Completed(changed);
-          case Outcome.Ended(String why) -> new Result.Held(action, why);
+          case Outcome.Deferred(String why) -> new Result.Deferred(action, why);
         };
-      } catch (FenceClosed e) {
+      } catch (NotLeaderException e) {
         failure = Failure.NOT_LEADING;
       } catch (KubernetesClientException e) {
         failure = Failure.of(e);
       } finally {
-        if (gated) {
-          gate.leave();
+        if (limited) {
+          limiter.release();
         }
       }
       if (failure.kind() != Failure.Kind.BUSY || tries == MAX_ATTEMPTS) {
@@ -96,7 +96,7 @@ final class ActionSequence {
           case REFUSED, NOT_LEADING -> false;
         };
     for (int tries = 1; unknown && !stopping.getAsBoolean(); tries++) {
-      gate.enter(priority);
+      limiter.acquire(priority);
       try {
         performer.reread(failed.action());
         return;
@@ -105,7 +105,7 @@ final class ActionSequence {
           return; // a forbidden read will not succeed by retrying
         }
       } finally {
-        gate.leave();
+        limiter.release();
       }
       scheduler.sleep(backOff(tries));
     }
@@ -127,7 +127,7 @@ final class ActionSequence {
     record Completed(boolean changed) implements Result {}
 
     /// An action cannot proceed yet. The reason appears in the next snapshot.
-    record Held(Action action, String why) implements Result {}
+    record Deferred(Action action, String why) implements Result {}
 
     record Failed(Action action, Failure failure) implements Result {}
   }

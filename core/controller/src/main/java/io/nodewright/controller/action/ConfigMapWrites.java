@@ -26,11 +26,11 @@ final class ConfigMapWrites {
   private final KubeApi api;
   private final Deletions deletions;
   private final Caches caches;
-  private final Refusals refusals;
+  private final RejectedCreates refusals;
   private final OurConfigMaps builder;
   private final String namespace;
 
-  ConfigMapWrites(KubeApi api, Caches caches, Refusals refusals, JobSettings settings) {
+  ConfigMapWrites(KubeApi api, Caches caches, RejectedCreates refusals, JobSettings settings) {
     this.api = api;
     this.deletions = new Deletions(api);
     this.caches = caches;
@@ -45,30 +45,30 @@ final class ConfigMapWrites {
     Owner owner = new Owner(action.owner().name(), action.owner().uid());
     String object = "ConfigMap " + wanted.getMetadata().getName();
     try {
-      caches.configMaps().answered(api.create(wanted));
-      refusals.granted(claim);
+      caches.configMaps().putResponse(api.create(wanted));
+      refusals.clear(claim);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
-      return switch (CreateFailure.answer(e)) {
+      return switch (CreateFailure.of(e)) {
         case EXISTS -> existing(owner, wanted, claim, object, e);
         case REFUSED -> {
           String message = Failure.of(e).message();
-          refusals.refused(claim, Refusal.Kind.REJECTED, object, message);
-          yield new Outcome.Ended(message);
+          refusals.record(claim, Refusal.Kind.REJECTED, object, message);
+          yield new Outcome.Deferred(message);
         }
         case OTHER -> throw e;
       };
     }
   }
 
-  Outcome openGate(Action.OpenConfigGate action) {
+  Outcome markChanging(Action.OpenConfigGate action) {
     return patch(action.seen(), PatchType.JSON_MERGE, ConfigMapPatches.openGate(action));
   }
 
   Outcome claim(Action.ClaimFirstNode action) {
     caches
         .configMaps()
-        .answered(
+        .putResponse(
             api.patch(
                 Ref.configMap(namespace, action.seen().name()),
                 PatchType.JSON_MERGE,
@@ -89,28 +89,28 @@ final class ConfigMapWrites {
   private Outcome patch(ConfigMapView seen, PatchType type, String body) {
     JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
     try {
-      caches.configMaps().answered(api.patch(Ref.configMap(namespace, seen.name()), type, body));
-      refusals.granted(claim);
+      caches.configMaps().putResponse(api.patch(Ref.configMap(namespace, seen.name()), type, body));
+      refusals.clear(claim);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
       Failure failure = Failure.of(e);
       if (failure.kind() != Failure.Kind.REFUSED) {
         throw e;
       }
-      refusals.refused(claim, Refusal.Kind.REJECTED, "ConfigMap " + seen.name(), failure.message());
-      return new Outcome.Ended(failure.message());
+      refusals.record(claim, Refusal.Kind.REJECTED, "ConfigMap " + seen.name(), failure.message());
+      return new Outcome.Deferred(failure.message());
     }
   }
 
   Outcome delete(ConfigMapView seen) {
     deletions.delete(Ref.configMap(namespace, seen.name()), seen.uid());
-    caches.configMaps().answeredGone(seen.name(), seen.uid());
+    caches.configMaps().markDeleted(seen.name(), seen.uid());
     return Outcome.DONE;
   }
 
   void reread(Action.CreateConfigMap action) {
     String name = Names.packageConfigMap(action.owner().name(), action.spec().ref());
-    api.get(Ref.configMap(namespace, name)).ifPresent(caches.configMaps()::answered);
+    api.get(Ref.configMap(namespace, name)).ifPresent(caches.configMaps()::putResponse);
   }
 
   void reread(ConfigMapView seen) {
@@ -128,19 +128,19 @@ final class ConfigMapWrites {
         api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     return switch (owner.claimOn(found)) {
       case OURS -> {
-        caches.configMaps().answered(found);
-        refusals.granted(claim);
+        caches.configMaps().putResponse(found);
+        refusals.clear(claim);
         yield Outcome.DONE;
       }
       case OUR_PREDECESSORS -> {
-        caches.configMaps().answered(found);
-        refusals.refused(
+        caches.configMaps().putResponse(found);
+        refusals.record(
             claim, Refusal.Kind.REJECTED, object, "the previous one has not been deleted yet");
-        yield new Outcome.Ended(
+        yield new Outcome.Deferred(
             "a ConfigMap from a deleted NodeWright with the same name still exists");
       }
       case NOBODYS -> adopt(owner, found, claim, object);
-      case FOREIGN -> taken(claim, object);
+      case FOREIGN -> nameConflict(claim, object);
     };
   }
 
@@ -148,22 +148,22 @@ final class ConfigMapWrites {
   private Outcome adopt(Owner owner, ConfigMap found, JobKey claim, String object) {
     String label = NullDefaults.map(found.getMetadata().getLabels()).get(Keys.NAME);
     if (!owner.name().equals(label)) {
-      return taken(claim, object);
+      return nameConflict(claim, object);
     }
     caches
         .configMaps()
-        .answered(
+        .putResponse(
             api.patch(
                 Ref.configMap(namespace, found.getMetadata().getName()),
                 PatchType.JSON_MERGE,
                 ConfigMapPatches.adopt(found, owner)));
-    refusals.granted(claim);
+    refusals.clear(claim);
     return Outcome.DONE;
   }
 
-  private Outcome taken(JobKey claim, String object) {
+  private Outcome nameConflict(JobKey claim, String object) {
     String message = "the name belongs to another owner";
-    refusals.refused(claim, Refusal.Kind.NAME_TAKEN, object, message);
-    return new Outcome.Ended(message);
+    refusals.record(claim, Refusal.Kind.NAME_TAKEN, object, message);
+    return new Outcome.Deferred(message);
   }
 }

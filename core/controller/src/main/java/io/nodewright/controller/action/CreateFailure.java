@@ -11,7 +11,7 @@ enum CreateFailure {
   /// A transient failure.
   OTHER;
 
-  static CreateFailure answer(KubernetesClientException e) {
+  static CreateFailure of(KubernetesClientException e) {
     return switch (e.getCode()) {
       case 409 -> EXISTS;
       // 404 means that the namespace does not exist.

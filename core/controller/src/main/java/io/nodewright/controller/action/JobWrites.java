@@ -35,13 +35,13 @@ final class JobWrites {
   private final Deletions deletions;
   private final Caches caches;
   private final JobReads reads;
-  private final Refusals refusals;
+  private final RejectedCreates refusals;
   private final StageJobs stageJobs;
   private final InterruptJobs interruptJobs;
   private final String namespace;
   private final DroppedFields dropped = new DroppedFields();
 
-  JobWrites(KubeApi api, Caches caches, Refusals refusals, JobSettings settings) {
+  JobWrites(KubeApi api, Caches caches, RejectedCreates refusals, JobSettings settings) {
     this.api = api;
     this.deletions = new Deletions(api);
     this.caches = caches;
@@ -64,16 +64,16 @@ final class JobWrites {
     try {
       Job created = api.create(wanted);
       dropped.check(wanted, created);
-      caches.jobs().answered(created);
-      refusals.granted(key);
+      caches.jobs().putResponse(created);
+      refusals.clear(key);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
-      return switch (CreateFailure.answer(e)) {
+      return switch (CreateFailure.of(e)) {
         case EXISTS -> existing(key, nodeWrightUid, wanted, e);
         case REFUSED -> {
           String message = Failure.of(e).message();
-          refusals.refused(key, Refusal.Kind.REJECTED, object(wanted), message);
-          yield new Outcome.Ended(message);
+          refusals.record(key, Refusal.Kind.REJECTED, object(wanted), message);
+          yield new Outcome.Deferred(message);
         }
         case OTHER -> throw e;
       };
@@ -81,8 +81,8 @@ final class JobWrites {
   }
 
   Outcome delete(JobFacts seen) {
-    Optional<Job> going = deletions.deleteInForeground(Ref.job(namespace, seen.name()), seen.uid());
-    going.ifPresentOrElse(caches.jobs()::answered, () -> reads.gone(seen));
+    Optional<Job> terminating = deletions.deleteInForeground(Ref.job(namespace, seen.name()), seen.uid());
+    terminating.ifPresentOrElse(caches.jobs()::putResponse, () -> reads.markDeleted(seen));
     return Outcome.DONE;
   }
 
@@ -118,12 +118,12 @@ final class JobWrites {
   }
 
   Outcome prune(Action.PruneAttempt action) {
-    Optional<Pod> going = deletions.delete(Ref.pod(namespace, action.pod()), action.uid());
-    going
+    Optional<Pod> terminating = deletions.delete(Ref.pod(namespace, action.pod()), action.uid());
+    terminating
         .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
         .ifPresentOrElse(
-            caches.attempts()::answered,
-            () -> caches.attempts().answeredGone(action.pod(), action.uid()));
+            caches.attempts()::putResponse,
+            () -> caches.attempts().markDeleted(action.pod(), action.uid()));
     return Outcome.DONE;
   }
 
@@ -139,7 +139,7 @@ final class JobWrites {
   }
 
   private void reread(String name) {
-    api.get(Ref.job(namespace, name)).ifPresent(caches.jobs()::answered);
+    api.get(Ref.job(namespace, name)).ifPresent(caches.jobs()::putResponse);
   }
 
   void reread(JobFacts seen) {
@@ -160,13 +160,13 @@ final class JobWrites {
     boolean recognised = JobViews.of(found).isPresent();
     Owner.Claim claim = new Owner(key.nodeWright(), nodeWrightUid).claimOn(found);
     if (claim == Owner.Claim.OURS && recognised) {
-      caches.jobs().answered(found);
-      refusals.granted(key);
+      caches.jobs().putResponse(found);
+      refusals.clear(key);
       return Outcome.DONE;
     }
     if (claim == Owner.Claim.OUR_PREDECESSORS && recognised) {
-      caches.jobs().answered(found);
-      return new Outcome.Ended("a Job from a deleted NodeWright with the same name still exists");
+      caches.jobs().putResponse(found);
+      return new Outcome.Deferred("a Job from a deleted NodeWright with the same name still exists");
     }
     if (JobViews.finishedOrphan(found, key.nodeWright())) {
       deletions.deleteInForeground(
@@ -174,12 +174,12 @@ final class JobWrites {
       throw exists;
     }
     String message = "the name belongs to another owner";
-    refusals.refused(key, Refusal.Kind.NAME_TAKEN, object(wanted), message);
-    return new Outcome.Ended(message);
+    refusals.record(key, Refusal.Kind.NAME_TAKEN, object(wanted), message);
+    return new Outcome.Deferred(message);
   }
 
   private Outcome patch(JobFacts seen, String body) {
-    caches.jobs().answered(api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
+    caches.jobs().putResponse(api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
     return Outcome.DONE;
   }
 

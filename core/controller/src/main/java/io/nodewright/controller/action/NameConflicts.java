@@ -15,10 +15,10 @@ import io.nodewright.engine.snapshot.Refusal;
 final class NameConflicts {
 
   private final KubeApi api;
-  private final Refusals refusals;
+  private final RejectedCreates refusals;
   private final String namespace;
 
-  NameConflicts(KubeApi api, Refusals refusals, String namespace) {
+  NameConflicts(KubeApi api, RejectedCreates refusals, String namespace) {
     this.api = api;
     this.refusals = refusals;
     this.namespace = namespace;
@@ -32,9 +32,9 @@ final class NameConflicts {
             ? Ref.job(namespace, refusal.objectName())
             : Ref.configMap(namespace, refusal.objectName());
     if (api.get(ref).map(found -> available(found, owner)).orElse(true)) {
-      refusals.granted(refusal.key());
+      refusals.clear(refusal.key());
     } else {
-      refusals.refused(refusal.key(), refusal.kind(), refusal.object(), refusal.message());
+      refusals.record(refusal.key(), refusal.kind(), refusal.object(), refusal.message());
     }
     return Outcome.DONE;
   }

@@ -55,14 +55,14 @@ final class NodeWrightWrites {
   }
 
   private Outcome patch(NodeWrightView seen, String body) {
-    NodeWright answered = api.patch(Ref.nodeWright(seen.name()), PatchType.JSON_MERGE, body);
+    NodeWright response = api.patch(Ref.nodeWright(seen.name()), PatchType.JSON_MERGE, body);
     boolean lastFinalizer =
-        answered.getMetadata().getDeletionTimestamp() != null
-            && NullDefaults.list(answered.getMetadata().getFinalizers()).isEmpty();
+        response.getMetadata().getDeletionTimestamp() != null
+            && NullDefaults.list(response.getMetadata().getFinalizers()).isEmpty();
     if (lastFinalizer) {
-      caches.nodeWrights().answeredGone(seen.name(), seen.uid());
+      caches.nodeWrights().markDeleted(seen.name(), seen.uid());
     } else {
-      caches.nodeWrights().answered(answered);
+      caches.nodeWrights().putResponse(response);
     }
     return Outcome.DONE;
   }

@@ -95,19 +95,19 @@ final class NodeWrites {
       JsonPatch patch,
       Supplier<Optional<JsonPatch>> unannotated,
       SequenceContext context) {
-    Node answered;
+    Node response;
     try {
-      answered = send(seen, patch);
+      response = send(seen, patch);
     } catch (KubernetesClientException e) {
       if (e.getCode() != UNPROCESSABLE || Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
         throw e;
       }
       // Either our keys changed, or the node has no annotations map, which fails any test inside
       // it.
-      answered = send(seen, unannotated.get().orElseThrow(() -> e));
+      response = send(seen, unannotated.get().orElseThrow(() -> e));
     }
-    caches.nodes().answered(answered);
-    context.node(answered);
+    caches.nodes().putResponse(response);
+    context.node(response);
   }
 
   /// Rebases the patch on the node's live resourceVersion. A heartbeat since the decision is
@@ -126,7 +126,7 @@ final class NodeWrites {
   Outcome setConditions(Action.SetNodeConditions action) {
     caches
         .nodes()
-        .answered(
+        .putResponse(
             api.patch(
                 Ref.node(action.seen().name()).status(),
                 PatchType.STRATEGIC_MERGE,
@@ -136,17 +136,17 @@ final class NodeWrites {
 
   /// Verifies that nodes missing from the cache are deleted, and caches any that are not.
   Outcome confirmGone(Action.ConfirmGone confirm) {
-    SortedSet<String> there = new TreeSet<>();
+    SortedSet<String> existing = new TreeSet<>();
     for (String name : confirm.nodes()) {
       Optional<Node> live = api.get(Ref.node(name));
       if (live.isPresent()) {
-        caches.nodes().answered(live.get());
-        there.add(name);
+        caches.nodes().putResponse(live.get());
+        existing.add(name);
       }
     }
-    return there.isEmpty()
+    return existing.isEmpty()
         ? Outcome.UNCHANGED
-        : new Outcome.Ended("nodes missing from the cache: " + Texts.some(there));
+        : new Outcome.Deferred("nodes missing from the cache: " + Texts.some(existing));
   }
 
   /// Verifies with a live read that the node is as the decision saw it.
@@ -156,7 +156,7 @@ final class NodeWrites {
             .filter(live -> views.of(live).unchangedSince(seen, confirm.nodeWright()))
             .isPresent()
         ? Outcome.UNCHANGED
-        : new Outcome.Ended("the node was modified concurrently");
+        : new Outcome.Deferred("the node was modified concurrently");
   }
 
   Optional<Node> reread(NodeView seen) {

@@ -11,7 +11,7 @@ sealed interface Outcome {
   /// The action cannot proceed yet, so its sequence ends.
   ///
   /// @param why the reason to log
-  record Ended(String why) implements Outcome {}
+  record Deferred(String why) implements Outcome {}
 
   /// Success, and the action changed something.
   Outcome DONE = new Done(true);

@@ -31,7 +31,7 @@ final class PodWrites {
   private static final Logger LOG = LoggerFactory.getLogger(PodWrites.class);
 
   private final KubeApi api;
-  private final PodViews read;
+  private final PodViews views;
   private final WatchedPods pods;
   private final EventWriter events;
   private final InstantSource clock;
@@ -39,7 +39,7 @@ final class PodWrites {
   PodWrites(
       KubeApi api, String namespace, WatchedPods pods, EventWriter events, InstantSource clock) {
     this.api = api;
-    this.read = new PodViews(namespace);
+    this.views = new PodViews(namespace);
     this.pods = pods;
     this.events = events;
     this.clock = clock;
@@ -49,22 +49,22 @@ final class PodWrites {
   Outcome confirm(Action.ConfirmPods confirm) {
     List<PodView> listed =
         api.list(Query.all(Pod.class).withField("spec.nodeName", confirm.node())).stream()
-            .flatMap(pod -> read.of(pod).stream())
+            .flatMap(pod -> views.of(pod).stream())
             .toList();
     return pods.sawAll(confirm.node(), confirm.podsSeen(), listed)
         ? Outcome.UNCHANGED
-        : new Outcome.Ended("the pod cache for node %s is stale".formatted(confirm.node()));
+        : new Outcome.Deferred("the pod cache for node %s is stale".formatted(confirm.node()));
   }
 
   Outcome evict(Action.EvictPod evict) {
     return send(
-        new Call(evict.pod(), evict.node(), evict.nodeWright()),
+        new EvictionTarget(evict.pod(), evict.node(), evict.nodeWright()),
         () -> api.evict(Evictions.eviction(evict.pod(), evict.grace())));
   }
 
   Outcome delete(Action.DeletePod delete) {
     return send(
-        new Call(delete.pod(), delete.node(), delete.nodeWright()),
+        new EvictionTarget(delete.pod(), delete.node(), delete.nodeWright()),
         () ->
             api.delete(
                 Ref.pod(delete.pod().namespace(), delete.pod().name()),
@@ -79,48 +79,48 @@ final class PodWrites {
       pods.allowed(pod);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
-      answered(new Call(pod, check.node(), check.nodeWright()), e);
-      return new Outcome.Ended("the dry-run eviction of %s did not succeed".formatted(pod.shown()));
+      recordError(new EvictionTarget(pod, check.node(), check.nodeWright()), e);
+      return new Outcome.Deferred("the dry-run eviction of %s did not succeed".formatted(pod.shown()));
     }
   }
 
   /// A pod, its node, and the NodeWright that drains it.
-  private record Call(PodRef pod, NodeView node, NodeWrightView nodeWright) {}
+  private record EvictionTarget(PodRef pod, NodeView node, NodeWrightView nodeWright) {}
 
-  private Outcome send(Call call, Runnable request) {
-    PodRef pod = call.pod();
+  private Outcome send(EvictionTarget target, Runnable request) {
+    PodRef pod = target.pod();
     try {
       request.run();
       pods.goes(pod);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
-      return answered(call, e);
+      return recordError(target, e);
     }
   }
 
-  private Outcome answered(Call call, KubernetesClientException e) {
+  private Outcome recordError(EvictionTarget target, KubernetesClientException e) {
     if (e.getCode() == 404 || e.getCode() == 409) {
-      pods.goes(call.pod()); // the pod is gone, or was replaced by one with the same name
+      pods.goes(target.pod()); // the pod is gone, or was replaced by one with the same name
       return Outcome.DONE;
     }
     Optional<String> budget = Evictions.refusedByBudget(e.getCode(), e.getStatus());
     if (budget.isPresent()) {
-      pods.stays(new Refused(call.pod(), call.nodeWright().name(), budget.get(), clock.instant()));
+      pods.stays(new Refused(target.pod(), target.nodeWright().name(), budget.get(), clock.instant()));
       return Outcome.DONE;
     }
     String message = Failure.of(e).message();
     LOG.atWarn()
-        .addKeyValue("nodewright", call.nodeWright().name())
-        .addKeyValue("node", call.node().name())
+        .addKeyValue("nodewright", target.nodeWright().name())
+        .addKeyValue("node", target.node().name())
         .addKeyValue("error", message)
-        .log("failed to evict {}", call.pod().shown());
+        .log("failed to evict {}", target.pod().shown());
     events.record(
         EventType.EVICTION_FAILED.event(
-            new Action.Subject.OfNode(call.node().name(), call.node().uid()),
-            new Action.Subject.OfNodeWright(call.nodeWright().name(), call.nodeWright().uid()),
-            DrainTexts.evictionFailed(call.nodeWright().name(), call.pod(), message),
+            new Action.Subject.OfNode(target.node().name(), target.node().uid()),
+            new Action.Subject.OfNodeWright(target.nodeWright().name(), target.nodeWright().uid()),
+            DrainTexts.evictionFailed(target.nodeWright().name(), target.pod(), message),
             clock.instant()));
-    pods.failed(call.pod(), call.nodeWright().name(), message);
+    pods.failed(target.pod(), target.nodeWright().name(), message);
     return Outcome.DONE;
   }
 }

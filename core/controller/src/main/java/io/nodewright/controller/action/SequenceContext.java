@@ -17,8 +17,8 @@ final class SequenceContext {
     this.actions = actions;
   }
 
-  void node(Node answered) {
-    node = answered;
+  void node(Node response) {
+    node = response;
   }
 
   /// The response to the sequence's last node patch, if there was one.
@@ -27,7 +27,7 @@ final class SequenceContext {
   }
 
   /// The key of the first stage Job that the sequence creates.
-  Optional<JobKey> claim() {
+  Optional<JobKey> firstStageJob() {
     for (Action action : actions) {
       if (action instanceof Action.CreateStageJob(var job)) {
         return Optional.of(job.key());

@@ -6,38 +6,38 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param uid of the newest known object
 /// @param version its resourceVersion
-/// @param seenUid of the object that the watch delivered last; empty if none
-/// @param seenVersion that object's resourceVersion
+/// @param watchedUid of the object that the watch delivered last; empty if none
+/// @param watchedVersion that object's resourceVersion
 /// @param confirmedGone whether the API server confirmed the deletion
 /// @param missing whether the watch lost the object and a live read is pending
 /// @param view null if the object is deleted or not ours
 record CacheEntry<V>(
     String uid,
     long version,
-    String seenUid,
-    String seenVersion,
+    String watchedUid,
+    String watchedVersion,
     boolean confirmedGone,
     boolean missing,
     @Nullable V view) {
 
-  boolean seen() {
-    return !seenUid.isEmpty();
+  boolean watched() {
+    return !watchedUid.isEmpty();
   }
 
   /// Whether this entry is at least as new as the object with the given UID and resourceVersion.
-  boolean outranks(String otherUid, long otherVersion) {
+  boolean supersedes(String otherUid, long otherVersion) {
     return uid.equals(otherUid) ? confirmedGone || version >= otherVersion : version > otherVersion;
   }
 
   CacheEntry<V> gone() {
-    return new CacheEntry<>(uid, version, seenUid, seenVersion, true, false, null);
+    return new CacheEntry<>(uid, version, watchedUid, watchedVersion, true, false, null);
   }
 
-  CacheEntry<V> seenAs(String newUid, String newVersion) {
+  CacheEntry<V> watchedAs(String newUid, String newVersion) {
     return new CacheEntry<>(uid, version, newUid, newVersion, confirmedGone, false, view);
   }
 
   CacheEntry<V> missing(boolean now) {
-    return new CacheEntry<>(uid, version, seenUid, seenVersion, confirmedGone, now, view);
+    return new CacheEntry<>(uid, version, watchedUid, watchedVersion, confirmedGone, now, view);
   }
 }

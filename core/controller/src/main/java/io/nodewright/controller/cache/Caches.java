@@ -54,36 +54,36 @@ public final class Caches {
   /// @param queue receives the NodeWrights that a watch event concerns
   /// @param missingObjects verifies that objects which left a watch are deleted
   public Caches(Enqueuer queue, LiveReadRequests missingObjects) {
-    EnqueueRules wake = new EnqueueRules(queue, jobsByNode);
+    EnqueueRules enqueueRules = new EnqueueRules(queue, jobsByNode);
     NodeViews nodeViews = new NodeViews();
     nodes =
         new TrimmedCache<>(
-            kind(Node::new, node -> Optional.of(nodeViews.of(node)), Caches::ofNodes),
-            (_, origin) -> wake.anything(origin));
+            mapper(Node::new, node -> Optional.of(nodeViews.of(node)), Caches::compareNodes),
+            (_, origin) -> enqueueRules.anything(origin));
     nodeWrights =
         new TrimmedCache<>(
-            new NodeWrightKind(),
-            verifying((_, origin) -> wake.anything(origin), missingObjects::nodeWright));
+            new NodeWrightMapper(),
+            verifying((_, origin) -> enqueueRules.anything(origin), missingObjects::nodeWright));
     policies =
         new TrimmedCache<>(
-            kind(DeploymentPolicy::new, each -> Optional.of(PolicyViews.of(each)), Caches::ofAll),
-            (_, origin) -> wake.anything(origin));
+            mapper(DeploymentPolicy::new, each -> Optional.of(PolicyViews.of(each)), Caches::compareViews),
+            (_, origin) -> enqueueRules.anything(origin));
     jobs =
         new TrimmedCache<>(
-            kind(Job::new, JobViews::of, Caches::ofAll, LiveReadRequests::mayVanish),
+            mapper(Job::new, JobViews::of, Caches::compareViews, LiveReadRequests::mayVanish),
             jobsByNode::jobChanged,
-            verifying(wake::job, missingObjects::job));
+            verifying(enqueueRules::job, missingObjects::job));
     attempts =
         new TrimmedCache<>(
-            kind(Pod::new, AttemptViews::of, Caches::ofAll, LiveReadRequests::mayVanish),
+            mapper(Pod::new, AttemptViews::of, Caches::compareViews, LiveReadRequests::mayVanish),
             jobsByNode::attemptChanged,
-            verifying(wake::attempt, missingObjects::attempt));
+            verifying(enqueueRules::attempt, missingObjects::attempt));
     configMaps =
         new TrimmedCache<>(
-            kind(ConfigMap::new, ConfigMapViews::ofPackage, Caches::ofConfigMaps), wake::configMap);
+            mapper(ConfigMap::new, ConfigMapViews::ofPackage, Caches::compareConfigMaps), enqueueRules::configMap);
     metadata =
         new TrimmedCache<>(
-            kind(ConfigMap::new, ConfigMapViews::ofNode, Caches::ofAll), (_, _) -> {});
+            mapper(ConfigMap::new, ConfigMapViews::ofNode, Caches::compareViews), (_, _) -> {});
   }
 
   /// Starts the watches that fill every cache but that of NodeWrights, which the reconcile loop
@@ -139,7 +139,7 @@ public final class Caches {
   }
 
   /// Whether the key's NodeWright exists, and its node if it names one.
-  public boolean mayStillBe(JobKey key) {
+  public boolean ownersExist(JobKey key) {
     return nodeWrights.view(key.nodeWright()).isPresent()
         && (key.node().isEmpty() || nodes.view(key.node()).isPresent());
   }
@@ -163,19 +163,19 @@ public final class Caches {
     };
   }
 
-  private static <T extends HasMetadata, V> ViewKind<T, V> kind(
+  private static <T extends HasMetadata, V> ViewMapper<T, V> mapper(
       Supplier<T> empty,
       Function<T, Optional<V>> view,
-      BiFunction<V, V, ViewKind.Difference> difference) {
-    return kind(empty, view, difference, _ -> true);
+      BiFunction<V, V, ViewMapper.Difference> difference) {
+    return mapper(empty, view, difference, _ -> true);
   }
 
-  private static <T extends HasMetadata, V> ViewKind<T, V> kind(
+  private static <T extends HasMetadata, V> ViewMapper<T, V> mapper(
       Supplier<T> empty,
       Function<T, Optional<V>> view,
-      BiFunction<V, V, ViewKind.Difference> difference,
+      BiFunction<V, V, ViewMapper.Difference> difference,
       Predicate<V> mayVanish) {
-    return new ViewKind<>() {
+    return new ViewMapper<>() {
       @Override
       public T empty() {
         return empty.get();
@@ -198,16 +198,16 @@ public final class Caches {
     };
   }
 
-  static <V> ViewKind.Difference ofAll(V before, V now) {
-    return before.equals(now) ? ViewKind.Difference.NONE : ViewKind.Difference.MEANING;
+  static <V> ViewMapper.Difference compareViews(V before, V now) {
+    return before.equals(now) ? ViewMapper.Difference.NONE : ViewMapper.Difference.CONTENT;
   }
 
   /// Ignores heartbeats, so that the cache keeps the existing view instance.
-  private static ViewKind.Difference ofNodes(NodeView before, NodeView now) {
-    return before.sameAs(now) ? ViewKind.Difference.NONE : ViewKind.Difference.MEANING;
+  private static ViewMapper.Difference compareNodes(NodeView before, NodeView now) {
+    return before.sameAs(now) ? ViewMapper.Difference.NONE : ViewMapper.Difference.CONTENT;
   }
 
-  private static ViewKind.Difference ofConfigMaps(ConfigMapView before, ConfigMapView now) {
+  private static ViewMapper.Difference compareConfigMaps(ConfigMapView before, ConfigMapView now) {
     ConfigMapView sameVersion =
         new ConfigMapView(
             before.nodeWright(),
@@ -219,13 +219,13 @@ public final class Caches {
             before.deleting(),
             before.gateOpen(),
             before.data());
-    return ofVersioned(before, sameVersion, now);
+    return compareVersioned(before, sameVersion, now);
   }
 
-  static <V> ViewKind.Difference ofVersioned(V before, V sameVersion, V now) {
+  static <V> ViewMapper.Difference compareVersioned(V before, V sameVersion, V now) {
     if (before.equals(now)) {
-      return ViewKind.Difference.NONE;
+      return ViewMapper.Difference.NONE;
     }
-    return sameVersion.equals(now) ? ViewKind.Difference.VERSION : ViewKind.Difference.MEANING;
+    return sameVersion.equals(now) ? ViewMapper.Difference.VERSION : ViewMapper.Difference.CONTENT;
   }
 }

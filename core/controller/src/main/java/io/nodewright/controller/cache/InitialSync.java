@@ -10,7 +10,7 @@ public final class InitialSync {
   private final JobReads jobs;
   private final LiveReads liveReads;
   private final LongSupplier term;
-  private final AtomicLong seenInTerm = new AtomicLong(-1);
+  private final AtomicLong syncedTerm = new AtomicLong(-1);
 
   public InitialSync(JobReads jobs, LiveReads liveReads, LongSupplier term) {
     this.jobs = jobs;
@@ -23,14 +23,14 @@ public final class InitialSync {
     long now = term.getAsLong();
     liveReads.submit(
         () -> {
-          jobs.incomplete();
+          jobs.cacheIncomplete();
           // A read from an earlier term may finish last.
-          seenInTerm.accumulateAndGet(now, Math::max);
+          syncedTerm.accumulateAndGet(now, Math::max);
         });
   }
 
   /// Whether the read has finished in the current term.
   public boolean done() {
-    return seenInTerm.get() == term.getAsLong();
+    return syncedTerm.get() == term.getAsLong();
   }
 }

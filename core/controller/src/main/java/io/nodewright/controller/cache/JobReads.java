@@ -31,23 +31,23 @@ public final class JobReads {
   /// @throws KubernetesClientException if the caller should retry
   public void reread(JobFacts seen) {
     api.get(Ref.job(namespace, seen.name()))
-        .ifPresentOrElse(caches.get().jobs()::answered, () -> gone(seen));
+        .ifPresentOrElse(caches.get().jobs()::putResponse, () -> markDeleted(seen));
   }
 
   /// Caches all Jobs that have not succeeded.
-  public void incomplete() {
+  public void cacheIncomplete() {
     api.forEach(
         Query.in(namespace, Job.class).withLabel(Keys.NAME).withField("status.successful", "0"),
-        caches.get().jobs()::answered);
+        caches.get().jobs()::putResponse);
   }
 
   /// Drops a deleted Job from the cache. An unfinished Job stays until its remaining pods are
   /// cached, because they may still be running its stage.
   ///
   /// @throws KubernetesClientException if the caller should retry
-  public void gone(JobFacts seen) {
+  public void markDeleted(JobFacts seen) {
     if (!LiveReadRequests.mayVanish(seen)) {
-      LeftPods.unseen(left(seen), pod -> caches.get().attempts().view(pod).isPresent())
+      LeftPods.unseen(remainingPods(seen), pod -> caches.get().attempts().view(pod).isPresent())
           .ifPresent(
               pod -> {
                 throw new KubernetesClientException(
@@ -55,10 +55,10 @@ public final class JobReads {
                         .formatted(seen.name(), pod));
               });
     }
-    caches.get().jobs().answeredGone(seen.name(), seen.uid());
+    caches.get().jobs().markDeleted(seen.name(), seen.uid());
   }
 
-  private List<Pod> left(JobFacts job) {
+  private List<Pod> remainingPods(JobFacts job) {
     // The API server indexes pods by node.
     return api.list(
         Query.in(namespace, Pod.class)

@@ -16,33 +16,33 @@ public final class LiveReads {
 
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final Scheduler scheduler;
-  private final Runnable found;
+  private final Runnable afterRead;
   private int running;
 
-  /// @param found called after each successful read
-  public LiveReads(Scheduler scheduler, Runnable found) {
+  /// @param afterRead called after each successful read
+  public LiveReads(Scheduler scheduler, Runnable afterRead) {
     this.scheduler = scheduler;
-    this.found = found;
+    this.afterRead = afterRead;
   }
 
   /// Runs `read` in the background, again each time it throws [KubernetesClientException].
   public void submit(Runnable read) {
-    scheduler.spawn(() -> untilAnswered(read));
+    scheduler.spawn(() -> runWithRetries(read));
   }
 
-  private void untilAnswered(Runnable read) {
+  private void runWithRetries(Runnable read) {
     if (!startOrQueue(read)) {
       return;
     }
     try {
       read.run();
     } catch (KubernetesClientException e) {
-      scheduler.after(PAUSE, () -> untilAnswered(read));
+      scheduler.after(PAUSE, () -> runWithRetries(read));
       return;
     } finally {
       finish().ifPresent(this::submit);
     }
-    found.run();
+    afterRead.run();
   }
 
   private synchronized boolean startOrQueue(Runnable read) {

@@ -44,7 +44,7 @@ public final class MaintenancePolicyCache {
   private final TrimmedCache<MaintenancePolicy, MaintenancePolicyView> cache;
   private final AtomicLong listedInTerm = new AtomicLong(-1);
   private final AtomicBoolean watching = new AtomicBoolean();
-  private final SeenPolicies seen;
+  private final SeenPolicies markers;
 
   /// Placeholders for the known policies while listing them is forbidden. Unless empty, they
   /// replace the cached views.
@@ -54,13 +54,13 @@ public final class MaintenancePolicyCache {
   /// @param changed called after any change, including our own writes
   public MaintenancePolicyCache(
       KubeApi api, Scheduler scheduler, String namespace, LongSupplier term, Runnable changed) {
-    seen = new SeenPolicies(api, namespace);
+    markers = new SeenPolicies(api, namespace);
     this.api = api;
     this.scheduler = scheduler;
     this.term = term;
     this.changed = changed;
     liveReads = new LiveReads(scheduler, () -> {});
-    cache = new TrimmedCache<>(new PolicyKind(), new Changes());
+    cache = new TrimmedCache<>(new PolicyMapper(), new ChangeListener());
   }
 
   /// Lists the policies at the start of a term: the watch may still show slots that the last leader
@@ -82,8 +82,8 @@ public final class MaintenancePolicyCache {
 
   /// Stores a view's status by compare-and-swap, and caches the response.
   public void writeStatus(MaintenancePolicyView policy) {
-    seen.mark(policy);
-    cache.answered(
+    markers.mark(policy);
+    cache.putResponse(
         api.patch(ref(policy).status(), PatchType.JSON, MaintenancePolicies.statusPatch(policy)));
   }
 
@@ -126,21 +126,21 @@ public final class MaintenancePolicyCache {
   private void listAndWatch(boolean store) {
     List<MaintenancePolicy> listed = api.list(ALL);
     if (store) {
-      listed.forEach(cache::answered);
+      listed.forEach(cache::putResponse);
     }
     if (watching.compareAndSet(false, true)) {
       api.watch(ALL, cache, cache::listed);
     }
     if (!synced() && !listed.isEmpty()) {
-      seen.read();
+      markers.read();
     }
-    cache.views().values().forEach(seen::mark);
+    cache.views().values().forEach(markers::mark);
   }
 
   private SortedMap<String, MaintenancePolicyView> known(String error) {
-    SortedSet<String> names = seen.read();
+    SortedSet<String> names = markers.read();
     cache.views().values().stream()
-        .filter(each -> !seen.wasMarked(each))
+        .filter(each -> !markers.wasMarked(each))
         .forEach(each -> names.add(each.name()));
     SortedMap<String, MaintenancePolicyView> views = new TreeMap<>();
     names.forEach(name -> views.put(name, MaintenancePolicyView.unreadable(name, error)));
@@ -156,7 +156,7 @@ public final class MaintenancePolicyCache {
                 : "MaintenancePolicies can no longer be listed, so no node is disrupted; run helm upgrade to restore the RBAC rules");
   }
 
-  private final class Changes implements TrimmedCache.Listener<MaintenancePolicyView> {
+  private final class ChangeListener implements TrimmedCache.Listener<MaintenancePolicyView> {
     @Override
     public void changed(ViewChange<MaintenancePolicyView> change, Origin origin) {
       changed.run();
@@ -168,8 +168,8 @@ public final class MaintenancePolicyCache {
     }
   }
 
-  private static final class PolicyKind
-      implements ViewKind<MaintenancePolicy, MaintenancePolicyView> {
+  private static final class PolicyMapper
+      implements ViewMapper<MaintenancePolicy, MaintenancePolicyView> {
     @Override
     public MaintenancePolicy empty() {
       return new MaintenancePolicy();
@@ -184,7 +184,7 @@ public final class MaintenancePolicyCache {
     public Difference difference(MaintenancePolicyView before, MaintenancePolicyView now) {
       return before.resourceVersion().equals(now.resourceVersion())
           ? Difference.NONE
-          : Difference.MEANING;
+          : Difference.CONTENT;
     }
 
     /// An incomplete list must not lift a policy's limits, so a live read has to confirm the

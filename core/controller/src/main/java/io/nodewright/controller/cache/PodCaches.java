@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// Watches workload pods on demand, with a cache for each watch.
 public final class PodCaches implements PodWatches {
   private final KubeApi api;
-  private final PodKind kind;
+  private final PodMapper mapper;
 
   public PodCaches(KubeApi api, String namespace) {
     this.api = api;
-    this.kind = new PodKind(new PodViews(namespace));
+    this.mapper = new PodMapper(new PodViews(namespace));
   }
 
   @Override
@@ -33,7 +33,7 @@ public final class PodCaches implements PodWatches {
   }
 
   private PodWatch watch(Query<Pod> query, Runnable changed) {
-    TrimmedCache<Pod, PodView> cache = new TrimmedCache<>(kind, (_, _) -> changed.run());
+    TrimmedCache<Pod, PodView> cache = new TrimmedCache<>(mapper, (_, _) -> changed.run());
     AtomicBoolean listed = new AtomicBoolean();
     KubeApi.Watch watch =
         api.watch(
@@ -61,7 +61,7 @@ public final class PodCaches implements PodWatches {
     };
   }
 
-  private record PodKind(PodViews views) implements ViewKind<Pod, PodView> {
+  private record PodMapper(PodViews views) implements ViewMapper<Pod, PodView> {
     @Override
     public Pod empty() {
       return new Pod();
@@ -80,7 +80,7 @@ public final class PodCaches implements PodWatches {
 
     @Override
     public Difference difference(PodView before, PodView now) {
-      return Caches.ofAll(before, now);
+      return Caches.compareViews(before, now);
     }
   }
 }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.api.maintenance.PolicyMarkers;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
@@ -43,7 +43,7 @@ final class SeenPolicies {
     try {
       api.create(PolicyMarkers.of(policy, namespace));
       marked.add(policy.uid());
-    } catch (FenceClosed e) {
+    } catch (NotLeaderException e) {
       LOG.debug("did not record a MaintenancePolicy: not the leader");
     } catch (KubernetesClientException e) {
       if (e.getCode() == ALREADY_EXISTS) {

@@ -31,13 +31,13 @@ public final class SnapshotReader {
   /// @param busyNodes must be read before this call, so that the snapshot has all writes to the
   ///   other nodes
   /// @param refusals rejected creates
-  /// @param told by NodeWright, the events that its last decision had already emitted
+  /// @param emittedEvents by NodeWright, the events that its last decision had already emitted
   public FleetSnapshot read(
       SortedMap<String, String> busyNodes,
       Map<JobKey, Refusal> refusals,
-      Map<String, SortedMap<String, String>> told) {
+      Map<String, SortedMap<String, String>> emittedEvents) {
     pods.guard(caches.nodeWrights().views().values());
-    return snapshot(busyNodes, refusals, pods.seen(), told);
+    return snapshot(busyNodes, refusals, pods.seen(), emittedEvents);
   }
 
   /// Takes a snapshot for slot allocation, which needs no pods. Safe to call during a reconcile.
@@ -49,7 +49,7 @@ public final class SnapshotReader {
       SortedMap<String, String> busyNodes,
       Map<JobKey, Refusal> refusals,
       PodsSeen podsSeen,
-      Map<String, SortedMap<String, String>> told) {
+      Map<String, SortedMap<String, String>> emittedEvents) {
     return new FleetSnapshot(
         settings,
         caches.nodes().views(),
@@ -61,7 +61,7 @@ public final class SnapshotReader {
         refusals,
         busyNodes,
         podsSeen,
-        new TreeMap<>(told),
+        new TreeMap<>(emittedEvents),
         policies.views());
   }
 }

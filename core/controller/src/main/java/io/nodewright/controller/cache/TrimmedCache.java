@@ -40,7 +40,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     default void missing(V view) {}
   }
 
-  private final ViewKind<T, V> kind;
+  private final ViewMapper<T, V> mapper;
   private final Consumer<ViewChange<V>> index;
   private final Listener<V> listener;
   private final Queue<Runnable> notifications = new ConcurrentLinkedQueue<>();
@@ -52,14 +52,14 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   private @Nullable SortedMap<String, V> views;
 
-  public TrimmedCache(ViewKind<T, V> kind, Listener<V> listener) {
-    this(kind, _ -> {}, listener);
+  public TrimmedCache(ViewMapper<T, V> mapper, Listener<V> listener) {
+    this(mapper, _ -> {}, listener);
   }
 
   /// @param index updates a secondary index under the cache's lock, so it must not call other
   ///   components
-  TrimmedCache(ViewKind<T, V> kind, Consumer<ViewChange<V>> index, Listener<V> listener) {
-    this.kind = kind;
+  TrimmedCache(ViewMapper<T, V> mapper, Consumer<ViewChange<V>> index, Listener<V> listener) {
+    this.mapper = mapper;
     this.index = index;
     this.listener = listener;
   }
@@ -80,21 +80,21 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   /// Stores an API response, unless something newer is cached.
-  public void answered(T object) {
+  public void putResponse(T object) {
     storeResponse(object);
     notifyListener();
   }
 
   private synchronized void storeResponse(T object) {
     accept(object, Origin.ANSWERED);
-    CacheEntry<V> now = entries.get(kind.key(object));
+    CacheEntry<V> now = entries.get(mapper.key(object));
     if (now != null && now.missing() && now.uid().equals(object.getMetadata().getUid())) {
-      entries.put(kind.key(object), now.missing(false));
+      entries.put(mapper.key(object), now.missing(false));
     }
   }
 
   /// Records that the object with this UID is deleted. Another object of the same name stays.
-  public void answeredGone(String name, String uid) {
+  public void markDeleted(String name, String uid) {
     storeNotFound(name, uid);
     notifyListener();
   }
@@ -104,11 +104,11 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     if (before == null || !before.uid().equals(uid)) {
       return;
     }
-    if (before.seen() && !before.missing()) {
+    if (before.watched() && !before.missing()) {
       // Events in flight may still show the object, so keep the entry until the watch catches up.
       entries.put(name, before.gone());
     } else {
-      end(name, before.gone());
+      removeEntry(name, before.gone());
     }
     report(name, before.view(), null, Origin.ANSWERED);
   }
@@ -118,7 +118,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   /// @param uid of the cached object, which is dropped if nothing is found
   public Optional<T> refresh(KubeApi api, Ref<T> ref, String uid) {
     Optional<T> live = api.get(ref);
-    live.ifPresentOrElse(this::answered, () -> answeredGone(ref.name(), uid));
+    live.ifPresentOrElse(this::putResponse, () -> markDeleted(ref.name(), uid));
     return live;
   }
 
@@ -133,13 +133,13 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     long listed = number(version);
     List<Map.Entry<String, CacheEntry<V>>> lost =
         entries.entrySet().stream()
-            .filter(each -> !each.getValue().seen() && each.getValue().version() <= listed)
+            .filter(each -> !each.getValue().watched() && each.getValue().version() <= listed)
             .map(each -> Map.entry(each.getKey(), each.getValue()))
             .toList();
-    lost.forEach(each -> notShown(each.getKey(), each.getValue()));
+    lost.forEach(each -> dropOrVerify(each.getKey(), each.getValue()));
   }
 
-  private void end(String name, CacheEntry<V> last) {
+  private void removeEntry(String name, CacheEntry<V> last) {
     entries.remove(name);
     tombstones.add(name, last.uid(), last.version(), last.confirmedGone());
   }
@@ -148,7 +148,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   @Override
   public String getKey(T object) {
-    return kind.key(object);
+    return mapper.key(object);
   }
 
   @Override
@@ -164,9 +164,9 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     CacheEntry<V> now = entries.get(key);
     ObjectMeta meta = object.getMetadata();
     if (now != null) {
-      entries.put(key, now.seenAs(meta.getUid(), meta.getResourceVersion()));
+      entries.put(key, now.watchedAs(meta.getUid(), meta.getResourceVersion()));
     }
-    return before == null || !before.seen() ? null : skeleton(key, before);
+    return before == null || !before.watched() ? null : skeleton(key, before);
   }
 
   @Override
@@ -178,26 +178,26 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   private synchronized @Nullable T dropWatched(String key) {
     CacheEntry<V> before = entries.get(key);
-    if (before == null || !before.seen()) {
+    if (before == null || !before.watched()) {
       return null;
     }
-    if (before.uid().equals(before.seenUid())) {
-      if (!notShown(key, before)) {
+    if (before.uid().equals(before.watchedUid())) {
+      if (!dropOrVerify(key, before)) {
         return null;
       }
     } else {
       // The deletion is of an older object; the watch has yet to deliver the one we created since.
-      entries.put(key, before.seenAs("", ""));
+      entries.put(key, before.watchedAs("", ""));
     }
     return skeleton(key, before);
   }
 
   /// Handles an object that the watch no longer shows. Drops its entry and returns true, or
   /// requests a live read first.
-  private boolean notShown(String key, CacheEntry<V> entry) {
+  private boolean dropOrVerify(String key, CacheEntry<V> entry) {
     V view = entry.view();
-    if (view == null || kind.mayVanish(view)) {
-      end(key, entry);
+    if (view == null || mapper.mayVanish(view)) {
+      removeEntry(key, entry);
       report(key, view, null, Origin.WATCHED);
       return true;
     }
@@ -211,7 +211,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   @Override
   public synchronized Stream<String> keySet() {
     return entries.entrySet().stream()
-        .filter(each -> each.getValue().seen())
+        .filter(each -> each.getValue().watched())
         .map(Map.Entry::getKey)
         .toList()
         .stream();
@@ -220,7 +220,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   @Override
   public synchronized Stream<T> values() {
     return entries.entrySet().stream()
-        .filter(each -> each.getValue().seen())
+        .filter(each -> each.getValue().watched())
         .map(each -> skeleton(each.getKey(), each.getValue()))
         .toList()
         .stream();
@@ -228,13 +228,13 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   @Override
   public synchronized int size() {
-    return (int) entries.values().stream().filter(CacheEntry::seen).count();
+    return (int) entries.values().stream().filter(CacheEntry::watched).count();
   }
 
   @Override
   public synchronized @Nullable T get(String key) {
     CacheEntry<V> entry = entries.get(key);
-    return entry == null || !entry.seen() ? null : skeleton(key, entry);
+    return entry == null || !entry.watched() ? null : skeleton(key, entry);
   }
 
   /// Only views are stored, not whole objects.
@@ -245,32 +245,32 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   private void accept(T object, Origin origin) {
     ObjectMeta meta = object.getMetadata();
-    String key = kind.key(object);
+    String key = mapper.key(object);
     long version = number(meta.getResourceVersion());
     CacheEntry<V> before = entries.get(key);
     if (before == null
         ? tombstones.supersede(key, meta.getUid(), version)
-        : before.outranks(meta.getUid(), version)) {
+        : before.supersedes(meta.getUid(), version)) {
       return;
     }
     V old = before == null || !before.uid().equals(meta.getUid()) ? null : before.view();
-    V now = kind.view(object).orElse(null);
-    ViewKind.Difference difference =
-        old == null || now == null ? ViewKind.Difference.MEANING : kind.difference(old, now);
-    V kept = difference == ViewKind.Difference.NONE ? old : now;
-    String seenUid = before == null ? "" : before.seenUid();
-    String seenVersion = before == null ? "" : before.seenVersion();
+    V now = mapper.view(object).orElse(null);
+    ViewMapper.Difference difference =
+        old == null || now == null ? ViewMapper.Difference.CONTENT : mapper.difference(old, now);
+    V kept = difference == ViewMapper.Difference.NONE ? old : now;
+    String watchedUid = before == null ? "" : before.watchedUid();
+    String watchedVersion = before == null ? "" : before.watchedVersion();
     entries.put(
-        key, new CacheEntry<>(meta.getUid(), version, seenUid, seenVersion, false, false, kept));
+        key, new CacheEntry<>(meta.getUid(), version, watchedUid, watchedVersion, false, false, kept));
     V replaced = before == null ? null : before.view();
-    if (difference == ViewKind.Difference.MEANING) {
+    if (difference == ViewMapper.Difference.CONTENT) {
       report(key, replaced, kept, origin);
-    } else if (difference == ViewKind.Difference.VERSION) {
-      keep(key, kept);
+    } else if (difference == ViewMapper.Difference.VERSION) {
+      storeView(key, kept);
     }
   }
 
-  private void keep(String name, @Nullable V view) {
+  private void storeView(String name, @Nullable V view) {
     views = null;
     if (view == null) {
       live.remove(name);
@@ -280,7 +280,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   private void report(String name, @Nullable V before, @Nullable V now, Origin origin) {
-    keep(name, now);
+    storeView(name, now);
     if (before != null && now != null) {
       changed(new ViewChange.Changed<>(before, now), origin);
     } else if (now != null) {
@@ -302,11 +302,11 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   private T skeleton(String name, CacheEntry<V> entry) {
-    T object = kind.empty();
+    T object = mapper.empty();
     ObjectMeta meta = new ObjectMeta();
     meta.setName(name);
-    meta.setUid(entry.seenUid());
-    meta.setResourceVersion(entry.seenVersion());
+    meta.setUid(entry.watchedUid());
+    meta.setResourceVersion(entry.watchedVersion());
     object.setMetadata(meta);
     return object;
   }

@@ -9,7 +9,7 @@ import io.nodewright.api.node.LabelPatches;
 import io.nodewright.api.pod.OperatorPodViews;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
@@ -84,7 +84,7 @@ public final class NodeLabelLoop {
     boolean succeeded = false;
     try {
       succeeded = snapshots.get().map(this::round).orElse(true);
-    } catch (FenceClosed e) {
+    } catch (NotLeaderException e) {
       succeeded = true; // the next leader starts over
     } catch (KubernetesClientException e) {
       LOG.atWarn()
@@ -102,12 +102,12 @@ public final class NodeLabelLoop {
   }
 
   /// Returns whether no write was denied.
-  private boolean round(FleetSnapshot seen) {
+  private boolean round(FleetSnapshot snapshot) {
     boolean succeeded = true;
-    for (String name : seen.nodes().keySet()) {
-      succeeded &= summarize(seen, name);
+    for (String name : snapshot.nodes().keySet()) {
+      succeeded &= summarize(snapshot, name);
     }
-    if (seen.nodes().values().stream().anyMatch(OperatorFallback::isOn)) {
+    if (snapshot.nodes().values().stream().anyMatch(OperatorFallback::isOn)) {
       succeeded &= stopFallbacks();
       wake(); // poll, because the operator's pods are not watched
     }
@@ -122,41 +122,41 @@ public final class NodeLabelLoop {
     }
     return snapshots
         .get()
-        .flatMap(seen -> summary(seen, name).map(edit -> patch(seen, name, edit)))
+        .flatMap(snapshot -> summary(snapshot, name).map(edit -> patch(snapshot, name, edit)))
         .orElse(true);
   }
 
-  private Optional<NodeEdit.Relabel> summary(FleetSnapshot seen, String name) {
-    return Optional.ofNullable(seen.nodes().get(name))
-        .filter(_ -> !seen.busyNodes().containsKey(name))
-        .flatMap(node -> NodeLabels.summary(seen, node, Map.of(), scheduler.instant()));
+  private Optional<NodeEdit.Relabel> summary(FleetSnapshot snapshot, String name) {
+    return Optional.ofNullable(snapshot.nodes().get(name))
+        .filter(_ -> !snapshot.busyNodes().containsKey(name))
+        .flatMap(node -> NodeLabels.summary(snapshot, node, Map.of(), scheduler.instant()));
   }
 
   private boolean stopFallbacks() {
     List<Pod> pods = api.list(operatorPods);
     List<OperatorFallback.Replica> replicas = OperatorPodViews.replicas(pods);
-    FleetSnapshot seen = snapshots.get().orElse(null);
-    if (seen == null) {
+    FleetSnapshot snapshot = snapshots.get().orElse(null);
+    if (snapshot == null) {
       return true;
     }
     boolean succeeded = true;
-    for (NodeView node : seen.nodes().values()) {
+    for (NodeView node : snapshot.nodes().values()) {
       // A Deployment without pods was scaled to zero, which must stop the operator.
       if (OperatorFallback.isOn(node)
-          && !seen.busyNodes().containsKey(node.name())
-          && (pods.isEmpty() || !OperatorFallback.needed(seen, node, replicas))) {
-        succeeded &= patch(seen, node.name(), OperatorFallback.stop(scheduler.instant()));
+          && !snapshot.busyNodes().containsKey(node.name())
+          && (pods.isEmpty() || !OperatorFallback.needed(snapshot, node, replicas))) {
+        succeeded &= patch(snapshot, node.name(), OperatorFallback.stop(scheduler.instant()));
       }
     }
     return succeeded;
   }
 
-  private boolean patch(FleetSnapshot seen, String name, NodeEdit.Relabel edit) {
+  private boolean patch(FleetSnapshot snapshot, String name, NodeEdit.Relabel edit) {
     JsonPatch patch =
         LabelPatches.of(
-            Objects.requireNonNull(seen.nodes().get(name)), edit, seen.nodeWrights().keySet());
+            Objects.requireNonNull(snapshot.nodes().get(name)), edit, snapshot.nodeWrights().keySet());
     try {
-      caches.nodes().answered(api.patch(Ref.node(name), PatchType.JSON, patch.json()));
+      caches.nodes().putResponse(api.patch(Ref.node(name), PatchType.JSON, patch.json()));
       written.run();
       return true;
     } catch (KubernetesClientException e) {

@@ -49,7 +49,7 @@ public final class HealthMonitor {
   /// Failure messages by node name, then by policy name.
   private final Map<String, Map<String, String>> nodeFailures = new ConcurrentSkipListMap<>();
 
-  private final CheckTrials trials;
+  private final NodeCheckTrials trials;
   private long lastPoll;
 
   /// @param queue enqueues all NodeWrights if a live read was ahead of the watch
@@ -60,7 +60,7 @@ public final class HealthMonitor {
     this.scheduler = scheduler;
     this.caches = caches;
     this.probe = probe;
-    this.trials = new CheckTrials(api, scheduler, probe);
+    this.trials = new NodeCheckTrials(api, scheduler, probe);
     lastPoll = scheduler.nanoTime();
   }
 
@@ -77,7 +77,7 @@ public final class HealthMonitor {
       queryFailures.clear();
       SortedSet<String> returned = returnedNodes(policies);
       nodeFailures.keySet().retainAll(returned);
-      Parallel.forEach(scheduler, returned, node -> read(node, policies));
+      ParallelCalls.forEach(scheduler, returned, node -> read(node, policies));
     }
     List<String> queries =
         policies.stream()
@@ -85,7 +85,7 @@ public final class HealthMonitor {
             .distinct()
             .filter(query -> !queryFailures.containsKey(query))
             .toList();
-    Parallel.forEach(
+    ParallelCalls.forEach(
         scheduler, queries, query -> queryFailures.put(query, probe.query(query).orElse("")));
     if (due) {
       lastPoll = scheduler.nanoTime();
@@ -100,7 +100,7 @@ public final class HealthMonitor {
   /// Reads and checks nodes live, and returns whether their availability is as in the snapshot.
   boolean confirm(List<String> nodes, FleetSnapshot seen) throws InterruptedException {
 
-    Parallel.forEach(scheduler, nodes, node -> read(node, seen.maintenancePolicies().values()));
+    ParallelCalls.forEach(scheduler, nodes, node -> read(node, seen.maintenancePolicies().values()));
     return nodes.stream()
         .allMatch(
             node ->
@@ -116,7 +116,7 @@ public final class HealthMonitor {
     Ref<Node> node = Ref.node(seen.name());
     JsonPatch patch = NodePatches.unverified(seen, policies);
     try {
-      caches.nodes().answered(api.patch(node, PatchType.JSON, patch.json()));
+      caches.nodes().putResponse(api.patch(node, PatchType.JSON, patch.json()));
       queue.enqueueAll();
       return true;
     } catch (KubernetesClientException e) {

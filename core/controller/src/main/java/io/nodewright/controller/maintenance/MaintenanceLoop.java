@@ -3,7 +3,7 @@ package io.nodewright.controller.maintenance;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.MaintenancePolicyCache;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.Decision;
@@ -100,7 +100,7 @@ public final class MaintenanceLoop {
     try {
       wakeAfter(allocate());
       return PACE;
-    } catch (FenceClosed e) {
+    } catch (NotLeaderException e) {
       LOG.debug("slot allocation stopped: not the leader");
     } catch (KubernetesClientException e) {
       LOG.atWarn()
@@ -126,14 +126,14 @@ public final class MaintenanceLoop {
     // Read the requests before the snapshot. If a request has ended because its node was cordoned,
     // the snapshot then shows that cordon.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
-    FleetSnapshot seen = snapshots.get().orElse(null);
-    if (seen == null || !seen.maintenancePolicies().equals(checked)) {
+    FleetSnapshot snapshot = snapshots.get().orElse(null);
+    if (snapshot == null || !snapshot.maintenancePolicies().equals(checked)) {
       return Duration.ZERO;
     }
     requested.keySet().stream()
-        .filter(name -> !seen.nodeWrights().containsKey(name))
+        .filter(name -> !snapshot.nodeWrights().containsKey(name))
         .forEach(wanted::remove);
-    Allocation allocation = confirmed(seen, requested).orElse(null);
+    Allocation allocation = confirmed(snapshot, requested).orElse(null);
     if (allocation == null) {
       return Duration.ZERO;
     }
@@ -141,7 +141,7 @@ public final class MaintenanceLoop {
       store(Objects.requireNonNull(checked.get(update.name())), update);
     }
     if (!allocation.unverified().isEmpty()) {
-      return mark(seen, allocation.unverified()) ? Duration.ZERO : BACK_OFF;
+      return mark(snapshot, allocation.unverified()) ? Duration.ZERO : BACK_OFF;
     }
     Instant now = scheduler.instant();
     return allocation.requeueAt().isBefore(now.plus(health.untilDue()))
@@ -151,15 +151,15 @@ public final class MaintenanceLoop {
 
   /// Returns whether every node was patched.
   private boolean mark(
-      FleetSnapshot seen, SortedMap<String, SortedMap<String, Verification>> unverified)
+      FleetSnapshot snapshot, SortedMap<String, SortedMap<String, Verification>> unverified)
       throws InterruptedException {
     AtomicInteger failures = new AtomicInteger();
-    Parallel.forEach(
+    ParallelCalls.forEach(
         scheduler,
         unverified.keySet(),
         name -> {
           if (!health.markUnverified(
-              Objects.requireNonNull(seen.nodes().get(name)),
+              Objects.requireNonNull(snapshot.nodes().get(name)),
               Objects.requireNonNull(unverified.get(name)))) {
             failures.incrementAndGet();
           }
@@ -169,14 +169,14 @@ public final class MaintenanceLoop {
 
   /// An allocation that agrees with live reads; empty if the snapshot is outdated. Returning nodes
   /// often fail a check at first, so a new result reallocates without reading any node twice.
-  private Optional<Allocation> confirmed(FleetSnapshot seen, Map<String, List<String>> requested)
+  private Optional<Allocation> confirmed(FleetSnapshot snapshot, Map<String, List<String>> requested)
       throws InterruptedException {
-    var all = seen.maintenancePolicies().values();
+    var all = snapshot.maintenancePolicies().values();
     Set<String> read = new HashSet<>();
     while (true) {
       Map<String, HealthFacts> facts = health.results(all);
-      Allocation allocation = Engine.allocate(seen, requested, facts, scheduler.instant());
-      if (!health.confirm(allocation.confirm().stream().filter(read::add).toList(), seen)) {
+      Allocation allocation = Engine.allocate(snapshot, requested, facts, scheduler.instant());
+      if (!health.confirm(allocation.confirm().stream().filter(read::add).toList(), snapshot)) {
         return Optional.empty();
       }
       if (facts.equals(health.results(all))) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// as node-problem-detector, as they were until the component runs again.
 final class StaleConditions {
   /// The network plugin or cloud controller sets this condition once, and need not refresh it.
-  private static final String NEVER_REPEATED = "NetworkUnavailable";
+  private static final String NEVER_REFRESHED = "NetworkUnavailable";
 
   private StaleConditions() {}
 
@@ -23,7 +23,7 @@ final class StaleConditions {
       return Optional.empty();
     }
     return NullDefaults.list(node.getStatus().getConditions()).stream()
-        .filter(each -> names(expression, each) && !NEVER_REPEATED.equals(each.getType()))
+        .filter(each -> names(expression, each) && !NEVER_REFRESHED.equals(each.getType()))
         .filter(
             each ->
                 Times.parse(each.getLastHeartbeatTime())

@@ -8,24 +8,24 @@ import java.util.function.LongSupplier;
 public final class WriteFence {
 
   private final LongSupplier nanoTime;
-  private final Duration goodFor;
+  private final Duration renewDeadline;
   private final boolean alwaysOpen;
   private boolean renewed;
   private long closesAt;
   private long term;
 
-  private WriteFence(LongSupplier nanoTime, Duration goodFor, boolean alwaysOpen) {
+  private WriteFence(LongSupplier nanoTime, Duration renewDeadline, boolean alwaysOpen) {
     this.nanoTime = nanoTime;
-    this.goodFor = goodFor;
+    this.renewDeadline = renewDeadline;
     this.alwaysOpen = alwaysOpen;
   }
 
   /// A fence that is closed until the first lease renewal.
   ///
   /// @param nanoTime a monotonic clock, such as `System::nanoTime`
-  /// @param goodFor the renew deadline: how long writes may begin after a renewal was sent
-  public static WriteFence closed(LongSupplier nanoTime, Duration goodFor) {
-    return new WriteFence(nanoTime, goodFor, false);
+  /// @param renewDeadline the renew deadline: how long writes may begin after a renewal was sent
+  public static WriteFence closed(LongSupplier nanoTime, Duration renewDeadline) {
+    return new WriteFence(nanoTime, renewDeadline, false);
   }
 
   /// A fence that is always open, for a process without leader election.
@@ -40,13 +40,13 @@ public final class WriteFence {
 
   /// Records a successful lease renewal.
   ///
-  /// @param askedAt the monotonic time *before* the request was sent, because the API server may
+  /// @param sentAt the monotonic time *before* the request was sent, because the API server may
   ///   have processed it at any time since
   /// @return whether this renewal opened the fence
-  public synchronized boolean renewed(long askedAt) {
+  public synchronized boolean renewed(long sentAt) {
     boolean wasOpen = isOpen();
     renewed = true;
-    closesAt = askedAt + goodFor.toNanos();
+    closesAt = sentAt + renewDeadline.toNanos();
     boolean opened = !wasOpen && isOpen();
     if (opened) {
       term++;
@@ -70,7 +70,7 @@ public final class WriteFence {
   /// @throws FenceClosed if this replica may not write
   public void check() {
     if (!isOpen()) {
-      throw new FenceClosed();
+      throw new NotLeaderException();
     }
   }
 }

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.TokenBucket;
@@ -36,13 +36,13 @@ public final class EventWriter {
   private static final double BURST = 200;
 
   /// In bytes of UTF-8. The API server rejects the whole event if a field is longer.
-  private static final int LONGEST_NOTE = 1_024;
+  private static final int MAX_NOTE_BYTES = 1_024;
 
-  private static final int LONGEST_WORD = 128;
-  private static final int LONGEST_NAME = 253;
+  private static final int MAX_INSTANCE_BYTES = 128;
+  private static final int MAX_NAME_BYTES = 253;
 
   /// Trailing characters that would make a truncated object name invalid.
-  private static final Pattern SEAM = Pattern.compile("[-.]+$");
+  private static final Pattern TRAILING_SEPARATORS = Pattern.compile("[-.]+$");
 
   private static final String NAMESPACE = "default";
   private static final DateTimeFormatter MICROS =
@@ -113,9 +113,9 @@ public final class EventWriter {
 
   private void write(Action.Event event) throws InterruptedException {
     try {
-      api.create(stored(event, instance, unique.getAsLong()));
+      api.create(toKubernetesEvent(event, instance, unique.getAsLong()));
       repeats.recorded(event);
-    } catch (FenceClosed e) {
+    } catch (NotLeaderException e) {
       failed(event, Failure.NOT_LEADING);
     } catch (KubernetesClientException e) {
       failed(event, Failure.of(e));
@@ -137,12 +137,12 @@ public final class EventWriter {
   }
 
   /// Builds the Kubernetes Event, truncating fields to the API server's limits.
-  static Event stored(Action.Event event, String instance, long unique) {
+  static Event toKubernetesEvent(Action.Event event, String instance, long unique) {
     ObjectReference regarding = reference(event.regarding());
     String suffix = "." + Long.toHexString(unique);
     String subject = regarding.getName();
     String name =
-        SEAM.matcher(Utf8.cut(subject, LONGEST_NAME - suffix.length())).replaceAll("") + suffix;
+        TRAILING_SEPARATORS.matcher(Utf8.cut(subject, MAX_NAME_BYTES - suffix.length())).replaceAll("") + suffix;
     EventBuilder stored =
         new EventBuilder()
             .withNewMetadata()
@@ -151,11 +151,11 @@ public final class EventWriter {
             .endMetadata()
             .withEventTime(new MicroTime(MICROS.format(event.at())))
             .withReportingController(Keys.REPORTING_CONTROLLER)
-            .withReportingInstance(Utf8.cut(instance, LONGEST_WORD))
+            .withReportingInstance(Utf8.cut(instance, MAX_INSTANCE_BYTES))
             .withAction(event.action())
             .withReason(event.reason())
             .withType(event.warning() ? "Warning" : "Normal")
-            .withNote(Utf8.shorten(event.note(), LONGEST_NOTE))
+            .withNote(Utf8.shorten(event.note(), MAX_NOTE_BYTES))
             .withRegarding(regarding);
     return switch (event.related()) {
       case Action.Subject.Nobody _ -> stored.build();

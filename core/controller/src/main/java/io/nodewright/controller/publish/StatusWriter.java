@@ -7,7 +7,7 @@ import io.nodewright.api.resource.Statuses;
 import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.FenceClosed;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.Scheduler;
@@ -30,7 +30,7 @@ public final class StatusWriter {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /// The pause after a write, as a multiple of the write's duration.
-  private static final int REST = 9;
+  private static final int PAUSE_FACTOR = 9;
 
   /// The maximum age to aim for in a stored status: the sum of its own write, the pause and the
   /// next write.
@@ -48,7 +48,7 @@ public final class StatusWriter {
   private final Enqueuer queue;
   private final Scheduler scheduler;
 
-  private final Map<String, Held> held = new HashMap<>();
+  private final Map<String, DeferredWrite> deferred = new HashMap<>();
   private final Map<String, Long> nextAt = new HashMap<>();
   private final Map<String, Long> sentAt = new ConcurrentHashMap<>();
   private final Map<String, String> refused = new HashMap<>();
@@ -76,7 +76,7 @@ public final class StatusWriter {
   /// @throws KubernetesClientException if the request fails
   public boolean write(NodeWrightView seen, PublishedStatus status) {
     synchronized (this) {
-      held.remove(seen.name()); // this write supersedes any deferred one
+      deferred.remove(seen.name()); // this write supersedes any deferred one
     }
     return send(seen, status);
   }
@@ -84,9 +84,9 @@ public final class StatusWriter {
   /// Writes a status later, unless a newer one replaces it first. Until then it is not even
   /// encoded.
   public synchronized void writeSoon(NodeWrightView seen, PublishedStatus status) {
-    boolean waiting = held.put(seen.name(), new Held(seen, status)) != null;
+    boolean waiting = deferred.put(seen.name(), new DeferredWrite(seen, status)) != null;
     if (!waiting) {
-      scheduler.after(untilNext(seen.name()), () -> sendHeld(seen.name()));
+      scheduler.after(untilNext(seen.name()), () -> sendDeferred(seen.name()));
     }
   }
 
@@ -106,18 +106,18 @@ public final class StatusWriter {
   }
 
   /// Drops the state of all NodeWrights except the given ones.
-  public synchronized void only(Set<String> nodeWrights) {
-    held.keySet().retainAll(nodeWrights);
+  public synchronized void retain(Set<String> nodeWrights) {
+    deferred.keySet().retainAll(nodeWrights);
     nextAt.keySet().retainAll(nodeWrights);
     refused.keySet().retainAll(nodeWrights);
     late.retainAll(nodeWrights);
     awaited.retainAll(nodeWrights);
   }
 
-  private void sendHeld(String nodeWright) {
-    Held latest;
+  private void sendDeferred(String nodeWright) {
+    DeferredWrite latest;
     synchronized (this) {
-      latest = held.remove(nodeWright);
+      latest = deferred.remove(nodeWright);
       // A status that was decided during a write would conflict with it.
       if (latest == null || writing(nodeWright)) {
         return;
@@ -126,17 +126,17 @@ public final class StatusWriter {
     }
     try {
       boolean written = send(latest.seen, latest.status);
-      landed(nodeWright, written);
-    } catch (FenceClosed e) {
+      finishWrite(nodeWright, written);
+    } catch (NotLeaderException e) {
       LOG.atDebug()
           .addKeyValue("nodewright", nodeWright)
           .log("skipping status update: not the leader");
-      landed(nodeWright, true);
+      finishWrite(nodeWright, true);
     } catch (KubernetesClientException e) {
       Failure failure = Failure.of(e);
       if (failure.kind() == Failure.Kind.REFUSED) {
         refused(nodeWright, failure.message());
-        landed(nodeWright, true);
+        finishWrite(nodeWright, true);
         return;
       }
       LOG.atDebug()
@@ -182,7 +182,7 @@ public final class StatusWriter {
   /// Ends a deferred write, and enqueues the NodeWright if needed.
   ///
   /// @param changed whether the next snapshot may differ
-  private void landed(String nodeWright, boolean changed) {
+  private void finishWrite(String nodeWright, boolean changed) {
     boolean reconcileWaits;
     synchronized (this) {
       inFlight.remove(nodeWright);
@@ -196,7 +196,7 @@ public final class StatusWriter {
   private void readAgain(NodeWrightView seen) {
     try {
       store.reread(seen);
-      landed(seen.name(), true);
+      finishWrite(seen.name(), true);
     } catch (KubernetesClientException e) {
       scheduler.after(PAUSE, () -> readAgain(seen));
     }
@@ -218,7 +218,7 @@ public final class StatusWriter {
       long now = scheduler.nanoTime();
       long took = now - before;
       long pause =
-          Math.max(PAUSE.toNanos(), Math.min(REST * took, TARGET_AGE.toNanos() - 2 * took));
+          Math.max(PAUSE.toNanos(), Math.min(PAUSE_FACTOR * took, TARGET_AGE.toNanos() - 2 * took));
       nextAt.put(seen.name(), now + pause);
       refused.remove(seen.name());
       wasLate = late.remove(seen.name());
@@ -242,7 +242,7 @@ public final class StatusWriter {
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  private record Held(NodeWrightView seen, PublishedStatus status) {}
+  private record DeferredWrite(NodeWrightView seen, PublishedStatus status) {}
 
   /// Access to the stored statuses, which tests replace.
   interface Store {
@@ -258,7 +258,7 @@ public final class StatusWriter {
     public void put(NodeWrightView seen, PublishedStatus status) {
       caches
           .nodeWrights()
-          .answered(
+          .putResponse(
               api.patch(
                   Ref.nodeWright(seen.name()).status(),
                   PatchType.JSON,

@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 /// Truncates strings whose length the API server counts in UTF-8 bytes.
 public final class Utf8 {
 
-  private static final String MORE = "…";
+  private static final String ELLIPSIS = "…";
 
   private Utf8() {}
 
   /// The text if it fits in `bytes`, otherwise a prefix and an ellipsis.
   public static String shorten(String text, int bytes) {
-    return length(text) <= bytes ? text : cut(text, bytes - length(MORE)) + MORE;
+    return length(text) <= bytes ? text : cut(text, bytes - length(ELLIPSIS)) + ELLIPSIS;
   }
 
   /// The longest prefix that fits in `bytes`, without splitting a character.

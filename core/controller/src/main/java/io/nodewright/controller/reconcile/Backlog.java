@@ -26,7 +26,7 @@ public record Backlog(int limit) {
   /// How many more nodes may start.
   ///
   /// @param writing the nodes with requests queued or in flight
-  int room(
+  int capacity(
       Collection<List<JobFacts>> jobsByNode, String nodeWright, Set<String> writing, Instant now) {
     Set<String> waiting = new HashSet<>(writing);
     for (List<JobFacts> jobs : jobsByNode) {

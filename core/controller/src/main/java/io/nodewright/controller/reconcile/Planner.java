@@ -10,5 +10,5 @@ import java.time.Instant;
 public interface Planner {
   /// Decides what to do about one NodeWright.
   Decision decide(
-      FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache memory, int maxStarts);
+      FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache cache, int maxStarts);
 }

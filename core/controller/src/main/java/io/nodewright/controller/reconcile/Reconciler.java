@@ -2,12 +2,12 @@ package io.nodewright.controller.reconcile;
 
 import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.controller.action.ActionRunner;
-import io.nodewright.controller.action.Refusals;
+import io.nodewright.controller.action.RejectedCreates;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.SnapshotReader;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.publish.EventWriter;
-import io.nodewright.controller.publish.OrphanEvents;
+import io.nodewright.controller.publish.OrphanedCordonEvents;
 import io.nodewright.controller.publish.StatusWriter;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.DecisionCache;
@@ -32,32 +32,32 @@ public final class Reconciler {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-  private static final Duration LONGEST_RETRY = Duration.ofSeconds(60);
+  private static final Duration MAX_RETRY = Duration.ofSeconds(60);
 
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final Planner planner;
   private final Backlog backlog;
-  private DecisionCache memory = new DecisionCache();
+  private DecisionCache decisionCache = new DecisionCache();
   private final Caches caches;
   private final SnapshotReader reader;
   private final ActionRunner runner;
-  private final Refusals refusals;
+  private final RejectedCreates refusals;
   private final WatchedPods pods;
   private final EventWriter events;
-  private final OrphanEvents orphans;
+  private final OrphanedCordonEvents orphans;
   private final StatusWriter statuses;
   private final ReconcileHooks hooks;
   private final Consumer<Decision> slotRequests;
-  private final ReconcilePace pace;
+  private final ReconcileThrottle throttle;
   private final Watchdog watchdog;
   private final BooleanSupplier mayDecide;
   private final Scheduler clock;
-  private final Map<String, Integer> bugs = new HashMap<>();
+  private final Map<String, Integer> internalErrors = new HashMap<>();
   private final Map<String, PublishedStatus> lastStatus = new HashMap<>();
 
   /// By NodeWright, the events that were already emitted for ongoing situations. After a restart
   /// they are emitted again.
-  private final Map<String, SortedMap<String, String>> told = new HashMap<>();
+  private final Map<String, SortedMap<String, String>> emittedEvents = new HashMap<>();
 
   /// @param mayDecide whether this replica leads and its caches have synced
   public Reconciler(
@@ -66,7 +66,7 @@ public final class Reconciler {
       Caches caches,
       SnapshotReader reader,
       ActionRunner runner,
-      Refusals refusals,
+      RejectedCreates refusals,
       WatchedPods pods,
       EventWriter events,
       StatusWriter statuses,
@@ -84,11 +84,11 @@ public final class Reconciler {
     this.refusals = refusals;
     this.pods = pods;
     this.events = events;
-    this.orphans = new OrphanEvents(events::record, clock);
+    this.orphans = new OrphanedCordonEvents(events::record, clock);
     this.statuses = statuses;
     this.hooks = hooks;
     this.slotRequests = slotRequests;
-    this.pace = queue.pace();
+    this.throttle = queue.throttle();
     this.watchdog = watchdog;
     this.mayDecide = mayDecide;
     this.clock = clock;
@@ -113,7 +113,7 @@ public final class Reconciler {
         return Optional.of(decide(nodeWright));
       } finally {
         Duration took = Duration.ofNanos(clock.nanoTime() - begun);
-        pace.reconcileTook(took);
+        throttle.reconcileTook(took);
         hooks.reconciled(took);
       }
     } finally {
@@ -129,17 +129,17 @@ public final class Reconciler {
       // Read the busy nodes before the caches: an action sequence caches its writes before it
       // releases its node.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
-      FleetSnapshot seen = reader.read(busy, refusals.current(caches::mayStillBe), told);
-      forgetAllBut(seen.nodeWrights().keySet());
-      int room = room(seen, nodeWright, now);
-      Decision decision = planner.decide(seen, nodeWright, now, memory, room);
+      FleetSnapshot snapshot = reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
+      forgetAllBut(snapshot.nodeWrights().keySet());
+      int maxStarts = maxStarts(snapshot, nodeWright, now);
+      Decision decision = planner.decide(snapshot, nodeWright, now, decisionCache, maxStarts);
       if (reporting && actsOnDroppedMember(decision)) {
         return FIRST_RETRY;
       }
 
-      told.put(nodeWright, decision.emittedEvents());
+      emittedEvents.put(nodeWright, decision.emittedEvents());
       pods.want(nodeWright, decision.podsWanted());
-      orphans.scan(seen);
+      orphans.scan(snapshot);
       runner.startNodes(decision);
       // Actions on the NodeWright would conflict with the status write in flight, so skip them. The
       // NodeWright is requeued when that write ends.
@@ -149,21 +149,21 @@ public final class Reconciler {
         lastStatus.put(nodeWright, decision.status());
         runner.startOwn(decision);
       }
-      hooks.decided(seen, decision);
+      hooks.decided(snapshot, decision);
       slotRequests.accept(decision);
-      bugs.remove(nodeWright);
+      internalErrors.remove(nodeWright);
       Duration pause = Duration.between(now, decision.requeueAt());
-      return pause.compareTo(ReconcilePace.SHORTEST) < 0 ? ReconcilePace.SHORTEST : pause;
-    } catch (RuntimeException bug) {
-      return afterBug(nodeWright, bug);
+      return pause.compareTo(ReconcileThrottle.MIN_INTERVAL) < 0 ? ReconcileThrottle.MIN_INTERVAL : pause;
+    } catch (RuntimeException error) {
+      return afterInternalError(nodeWright, error);
     }
   }
 
   /// How many nodes may start. Fewer do during a slow status write, which competes with their
   /// requests.
-  private int room(FleetSnapshot seen, String nodeWright, Instant now) {
+  private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
     Backlog allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
-    return allowed.room(seen.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
+    return allowed.capacity(snapshot.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }
 
   /// Whether the decision acts on a node that the status write in flight removes from the batch.
@@ -181,22 +181,22 @@ public final class Reconciler {
   /// Drops the state of deleted NodeWrights. Uses the snapshot, because a delete event can race
   /// with the response to our last write.
   private void forgetAllBut(Set<String> nodeWrights) {
-    told.keySet().retainAll(nodeWrights);
-    bugs.keySet().retainAll(nodeWrights);
+    emittedEvents.keySet().retainAll(nodeWrights);
+    internalErrors.keySet().retainAll(nodeWrights);
     lastStatus.keySet().retainAll(nodeWrights);
-    statuses.only(nodeWrights);
+    statuses.retain(nodeWrights);
   }
 
   /// Logs an internal error once and backs off. Other NodeWrights are unaffected.
-  private Duration afterBug(String nodeWright, RuntimeException bug) {
-    int times = bugs.merge(nodeWright, 1, Integer::sum);
-    memory = new DecisionCache(); // the failed reconcile may have corrupted the cache
+  private Duration afterInternalError(String nodeWright, RuntimeException error) {
+    int times = internalErrors.merge(nodeWright, 1, Integer::sum);
+    decisionCache = new DecisionCache(); // the failed reconcile may have corrupted the cache
     (times == 1 ? LOG.atError() : LOG.atDebug())
         .addKeyValue("nodewright", nodeWright)
-        .setCause(bug)
+        .setCause(error)
         .log("reconcile failed with an internal error; retrying with back-off");
-    hooks.internalError(bug);
+    hooks.internalError(error);
     Duration retry = FIRST_RETRY.multipliedBy(1L << Math.min(times - 1, 6));
-    return retry.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : retry;
+    return retry.compareTo(MAX_RETRY) > 0 ? MAX_RETRY : retry;
   }
 }

@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Batches reconcile requests into rounds, paced by [ReconcilePace]. A request is never lost: it
+/// Batches reconcile requests into rounds, paced by [ReconcileThrottle]. A request is never lost: it
 /// belongs to a round that starts after it. Holds no lock, so any thread can call it safely.
 public final class WorkQueue implements Enqueuer {
 
-  private final ReconcilePace pace;
+  private final ReconcileThrottle throttle;
   private final Scheduler scheduler;
   private final Watchdog watchdog;
   private final NavigableSet<String> waiting = new ConcurrentSkipListSet<>();
@@ -27,18 +27,18 @@ public final class WorkQueue implements Enqueuer {
 
   private record Target(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
 
-  WorkQueue(ReconcilePace pace, Scheduler scheduler, Watchdog watchdog) {
-    this.pace = pace;
+  WorkQueue(ReconcileThrottle throttle, Scheduler scheduler, Watchdog watchdog) {
+    this.throttle = throttle;
     this.scheduler = scheduler;
     this.watchdog = watchdog;
   }
 
   public WorkQueue(Scheduler scheduler, Watchdog watchdog) {
-    this(new ReconcilePace(scheduler::nanoTime), scheduler, watchdog);
+    this(new ReconcileThrottle(scheduler::nanoTime), scheduler, watchdog);
   }
 
-  ReconcilePace pace() {
-    return pace;
+  ReconcileThrottle throttle() {
+    return throttle;
   }
 
   /// Connects the queue to the reconciler.
@@ -74,17 +74,17 @@ public final class WorkQueue implements Enqueuer {
 
   private void schedule() {
     if (scheduled.compareAndSet(false, true)) {
-      scheduler.after(pace.untilNext(), this::round);
+      scheduler.after(throttle.untilNext(), this::round);
     }
   }
 
   private void round() {
     scheduled.set(false);
-    if (pace.untilNext().isPositive()) {
+    if (throttle.untilNext().isPositive()) {
       schedule(); // the previous round ran longer than expected, which extends the pause
       return;
     }
-    pace.roundBegins();
+    throttle.roundBegins();
     watchdog.workQueued();
     Set<String> due = new TreeSet<>();
     for (String name = waiting.pollFirst(); name != null; name = waiting.pollFirst()) {

@@ -1,7 +1,7 @@
 package io.nodewright.controller.action;
 
 import static io.nodewright.controller.action.TestActions.aDecision;
-import static io.nodewright.controller.action.TestActions.aList;
+import static io.nodewright.controller.action.TestActions.aSequence;
 import static io.nodewright.controller.action.TestActions.anAction;
 import static io.nodewright.controller.action.TestActions.anOwnDecision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,53 +25,53 @@ import org.junit.jupiter.api.Timeout;
 class ActionRunnerTest {
 
   private final FakePerformer cluster = new FakePerformer();
-  private final BlockingQueue<String> woken = new LinkedBlockingQueue<>();
-  private final List<Duration> pauses = Collections.synchronizedList(new ArrayList<>());
+  private final BlockingQueue<String> enqueued = new LinkedBlockingQueue<>();
+  private final List<Duration> sleeps = Collections.synchronizedList(new ArrayList<>());
   private final BlockingQueue<RuntimeException> errors = new LinkedBlockingQueue<>();
   private final ActionRunner runner =
       new ActionRunner(
           cluster,
-          TestSchedulers.recordingSleeps(pauses),
+          TestSchedulers.recordingSleeps(sleeps),
           new Enqueuer() {
             @Override
             public void enqueue(String nodeWright) {
-              woken.add(nodeWright);
+              enqueued.add(nodeWright);
             }
 
             @Override
             public void enqueueAll() {
-              woken.add("all");
+              enqueued.add("all");
             }
           },
           errors::add);
 
   @Test
-  void aNodeIsBusyUntilItsListEndsAndThenAllAreWoken() throws InterruptedException {
-    CountDownLatch answer = held("slow");
+  void aNodeIsBusyUntilItsSequenceEndsAndThenAllAreEnqueued() throws InterruptedException {
+    CountDownLatch answer = blockAction("slow");
 
-    runner.startNodes(aDecision(aList("n1", anAction("slow")), aList("n2", anAction("quick"))));
+    runner.startNodes(aDecision(aSequence("n1", anAction("slow")), aSequence("n2", anAction("quick"))));
 
-    assertEquals("all", woken.take()); // n2 has finished
+    assertEquals("all", enqueued.take()); // n2 has finished
     assertEquals(Map.of("n1", "tuning"), runner.busyNodes());
     answer.countDown();
-    assertEquals("all", woken.take());
+    assertEquals("all", enqueued.take());
     assertEquals(Map.of(), runner.busyNodes());
   }
 
   @Test
-  void aSecondListForABusyNodeIsDropped() throws InterruptedException {
-    CountDownLatch answer = held("slow");
-    runner.startNodes(aDecision(aList("n1", anAction("slow"))));
+  void aSecondSequenceForABusyNodeIsDropped() throws InterruptedException {
+    CountDownLatch answer = blockAction("slow");
+    runner.startNodes(aDecision(aSequence("n1", anAction("slow"))));
 
-    runner.startNodes(aDecision(aList("n1", anAction("second"))));
+    runner.startNodes(aDecision(aSequence("n1", anAction("second"))));
     answer.countDown();
-    woken.take();
+    enqueued.take();
 
-    assertEquals(List.of("slow"), cluster.asked());
+    assertEquals(List.of("slow"), cluster.calls());
   }
 
   @Test
-  void whatFailsOnOneNodeStaysThere() throws InterruptedException {
+  void aFailureOnOneNodeDoesNotAffectOthers() throws InterruptedException {
     cluster.answers(
         "broken",
         () -> {
@@ -80,17 +80,17 @@ class ActionRunnerTest {
 
     runner.startNodes(
         aDecision(
-            aList("n1", anAction("broken"), anAction("rest")), aList("n2", anAction("fine"))));
-    woken.take();
-    woken.take();
+            aSequence("n1", anAction("broken"), anAction("rest")), aSequence("n2", anAction("fine"))));
+    enqueued.take();
+    enqueued.take();
 
     assertEquals("our bug", errors.remove().getMessage());
-    assertEquals(List.of("broken", "fine"), cluster.asked().stream().sorted().toList());
+    assertEquals(List.of("broken", "fine"), cluster.calls().stream().sorted().toList());
     assertEquals(Map.of(), runner.busyNodes());
   }
 
   @Test
-  void theFirstFailureIsFollowedAtOnceAndFurtherOnesEverLater() throws InterruptedException {
+  void theFirstFailureIsRetriedImmediatelyAndLaterOnesBackOff() throws InterruptedException {
     cluster.answers(
         "record",
         () -> {
@@ -98,52 +98,52 @@ class ActionRunnerTest {
         });
 
     for (int i = 0; i < 4; i++) {
-      runner.startNodes(aDecision(aList("n1", anAction("record"))));
-      woken.take();
+      runner.startNodes(aDecision(aSequence("n1", anAction("record"))));
+      enqueued.take();
     }
 
-    assertEquals(3, pauses.size());
+    assertEquals(3, sleeps.size());
     assertEquals(
         true,
-        pauses.get(0).toMillis() >= 1000
-            && pauses.get(1).toMillis() >= 2000
-            && pauses.get(2).toMillis() >= 4000,
-        pauses::toString);
+        sleeps.get(0).toMillis() >= 1000
+            && sleeps.get(1).toMillis() >= 2000
+            && sleeps.get(2).toMillis() >= 4000,
+        sleeps::toString);
   }
 
   @Test
   void aSuccessEndsTheBackOff() throws InterruptedException {
-    FakePerformer.Answer fails =
+    FakePerformer.ScriptedOutcome fails =
         () -> {
           throw new KubernetesClientException("the test failed", 409, null);
         };
     cluster.answers("record", fails, () -> Outcome.DONE, fails, () -> Outcome.DONE);
 
     for (int i = 0; i < 4; i++) {
-      runner.startNodes(aDecision(aList("n1", anAction("record"))));
-      woken.take();
+      runner.startNodes(aDecision(aSequence("n1", anAction("record"))));
+      enqueued.take();
     }
 
-    assertEquals(List.of(), pauses);
+    assertEquals(List.of(), sleeps);
   }
 
   @Test
-  void anOwnListThatChangesNothingWakesOnlyWhoWaitsForIt() throws InterruptedException {
-    CountDownLatch answer = held("status", Outcome.UNCHANGED);
+  void aNoOpSequenceEnqueuesOnlyItsNodeWright() throws InterruptedException {
+    CountDownLatch answer = blockAction("status", Outcome.UNCHANGED);
     runner.startOwn(anOwnDecision(anAction("status")));
 
     assertEquals(true, runner.ownSequenceRunning("tuning"));
     answer.countDown();
 
-    assertEquals("tuning", woken.take());
+    assertEquals("tuning", enqueued.take());
     assertEquals(false, runner.ownSequenceRunning("tuning"));
   }
 
   @Test
-  void stopsWhenRequestsInFlightEnded() throws InterruptedException {
-    CountDownLatch answer = held("slow");
-    runner.startNodes(aDecision(aList("n1", anAction("slow"), anAction("rest"))));
-    while (cluster.asked().isEmpty()) {
+  void stopWaitsForRequestsInFlight() throws InterruptedException {
+    CountDownLatch answer = blockAction("slow");
+    runner.startNodes(aDecision(aSequence("n1", anAction("slow"), anAction("rest"))));
+    while (cluster.calls().isEmpty()) {
       Thread.onSpinWait();
     }
     Thread stopping = Thread.currentThread();
@@ -158,16 +158,16 @@ class ActionRunnerTest {
 
     runner.stop(Duration.ofSeconds(10));
 
-    assertEquals(List.of("slow"), cluster.asked());
-    runner.startNodes(aDecision(aList("n2", anAction("late"))));
+    assertEquals(List.of("slow"), cluster.calls());
+    runner.startNodes(aDecision(aSequence("n2", anAction("late"))));
     assertEquals(Map.of(), runner.busyNodes());
   }
 
-  private CountDownLatch held(String name) {
-    return held(name, Outcome.DONE);
+  private CountDownLatch blockAction(String name) {
+    return blockAction(name, Outcome.DONE);
   }
 
-  private CountDownLatch held(String name, Outcome then) {
+  private CountDownLatch blockAction(String name, Outcome then) {
     CountDownLatch latch = new CountDownLatch(1);
     cluster.answers(
         name,

@@ -22,29 +22,29 @@ import org.junit.jupiter.api.Test;
 class ActionSequenceTest {
 
   private final FakePerformer cluster = new FakePerformer();
-  private final List<Duration> pauses = new ArrayList<>();
+  private final List<Duration> sleeps = new ArrayList<>();
   private final AtomicBoolean stopping = new AtomicBoolean();
 
   @Test
   void runsInOrder() throws InterruptedException {
     assertEquals(new ActionSequence.Result.Completed(true), run("record", "metadata", "job"));
-    assertEquals(List.of("record", "metadata", "job"), cluster.asked());
+    assertEquals(List.of("record", "metadata", "job"), cluster.calls());
   }
 
   @Test
-  void aFailedPreconditionDropsTheRestAndReadsAnew() throws InterruptedException {
+  void aFailedPreconditionDropsTheRestAndRereads() throws InterruptedException {
     cluster.answers("metadata", failing(422, "the test failed"));
 
     ActionSequence.Result result = run("record", "metadata", "job");
 
     assertEquals(Failure.Kind.PRECONDITION, failureOf(result).kind());
-    assertEquals(List.of("record", "metadata", "read metadata"), cluster.asked());
-    assertEquals(List.of(), pauses);
+    assertEquals(List.of("record", "metadata", "read metadata"), cluster.calls());
+    assertEquals(List.of(), sleeps);
   }
 
   @Test
   @DisplayName("requests to a busy API server are retried with exponential back-off")
-  void aBusyServerIsAskedAgainAfterEverLongerPauses() throws InterruptedException {
+  void aBusyServerIsRetriedWithBackOff() throws InterruptedException {
     cluster.answers(
         "record",
         failing(429, "slow down"),
@@ -53,55 +53,55 @@ class ActionSequenceTest {
         () -> Outcome.DONE);
 
     assertEquals(new ActionSequence.Result.Completed(true), run("record"));
-    assertEquals(4, cluster.asked().size());
-    assertEquals(3, pauses.size());
+    assertEquals(4, cluster.calls().size());
+    assertEquals(3, sleeps.size());
     assertEquals(
         true,
-        pauses.get(0).toMillis() <= 200
-            && pauses.get(1).toMillis() >= 200
-            && pauses.get(2).toMillis() >= 400,
-        pauses::toString);
+        sleeps.get(0).toMillis() <= 200
+            && sleeps.get(1).toMillis() >= 200
+            && sleeps.get(2).toMillis() >= 400,
+        sleeps::toString);
   }
 
   @Test
-  void aPauseThatTheServerAsksForIsKept() throws InterruptedException {
+  void retryAfterIsHonored() throws InterruptedException {
     cluster.answers("record", retryAfter(7), () -> Outcome.DONE);
 
     run("record");
 
-    assertEquals(List.of(Duration.ofSeconds(7)), pauses);
+    assertEquals(List.of(Duration.ofSeconds(7)), sleeps);
   }
 
   @Test
-  void aServerThatStaysBusyEndsTheList() throws InterruptedException {
+  void aServerThatStaysBusyEndsTheSequence() throws InterruptedException {
     cluster.answers("record", failing(503, "down"));
 
     assertEquals(Failure.Kind.BUSY, failureOf(run("record", "job")).kind());
-    assertEquals(0, Stream.of("job").filter(cluster.asked()::contains).count());
-    assertEquals("read record", cluster.asked().getLast());
+    assertEquals(0, Stream.of("job").filter(cluster.calls()::contains).count());
+    assertEquals("read record", cluster.calls().getLast());
   }
 
   @Test
-  void withoutAnAnswerItReadsForAsLongAsItTakes() throws InterruptedException {
+  void afterATimeoutTheRereadIsRetriedUntilItSucceeds() throws InterruptedException {
     cluster.answers("record", unanswered());
     cluster.rereadsOf("record", unanswered(), failing(503, "starting"), () -> Outcome.DONE);
 
     assertEquals(Failure.Kind.UNANSWERED, failureOf(run("record", "job")).kind());
-    assertEquals(List.of("record", "read record", "read record", "read record"), cluster.asked());
+    assertEquals(List.of("record", "read record", "read record", "read record"), cluster.calls());
   }
 
   @Test
-  void aRefusalIsNotTriedAgainNorReadAnew() throws InterruptedException {
+  void aRejectionIsNeitherRetriedNorReread() throws InterruptedException {
     cluster.answers("record", failing(403, "forbidden"));
 
     Failure failure = failureOf(run("record", "job"));
 
     assertEquals(new Failure(Failure.Kind.REFUSED, "forbidden", Duration.ZERO), failure);
-    assertEquals(List.of("record"), cluster.asked());
+    assertEquals(List.of("record"), cluster.calls());
   }
 
   @Test
-  void aClosedFenceEndsTheListBeforeAnythingIsSent() throws InterruptedException {
+  void losingLeadershipEndsTheSequence() throws InterruptedException {
     cluster.answers(
         "record",
         () -> {
@@ -110,19 +110,19 @@ class ActionSequenceTest {
         });
 
     assertEquals(Failure.Kind.NOT_LEADING, failureOf(run("record", "job")).kind());
-    assertEquals(List.of("record"), cluster.asked());
+    assertEquals(List.of("record"), cluster.calls());
   }
 
   @Test
-  void aRefusalThatIsRememberedHoldsTheList() throws InterruptedException {
-    cluster.answers("job", () -> new Outcome.Ended("quota"));
+  void anEndedOutcomeSkipsTheRestOfTheSequence() throws InterruptedException {
+    cluster.answers("job", () -> new Outcome.Deferred("quota"));
 
-    assertInstanceOf(ActionSequence.Result.Held.class, run("job", "event"));
-    assertEquals(List.of("job"), cluster.asked());
+    assertInstanceOf(ActionSequence.Result.Deferred.class, run("job", "event"));
+    assertEquals(List.of("job"), cluster.calls());
   }
 
   @Test
-  void beginsNothingWhileTheProcessStops() throws InterruptedException {
+  void startsNoActionDuringShutdown() throws InterruptedException {
     cluster.answers(
         "record",
         () -> {
@@ -132,14 +132,14 @@ class ActionSequenceTest {
 
     run("record", "job");
 
-    assertEquals(List.of("record"), cluster.asked());
+    assertEquals(List.of("record"), cluster.calls());
   }
 
   private ActionSequence.Result run(String... names) throws InterruptedException {
     return new ActionSequence(
             cluster,
-            RequestGate.standard(new SystemScheduler()),
-            TestSchedulers.recordingSleeps(pauses),
+            RequestLimiter.standard(new SystemScheduler()),
+            TestSchedulers.recordingSleeps(sleeps),
             stopping::get,
             new Priority(Priority.Level.IN_PROGRESS, 0),
             Stream.of(names).map(TestActions::anAction).toList())
@@ -150,20 +150,20 @@ class ActionSequenceTest {
     return assertInstanceOf(ActionSequence.Result.Failed.class, result).failure();
   }
 
-  private static FakePerformer.Answer failing(int code, String message) {
+  private static FakePerformer.ScriptedOutcome failing(int code, String message) {
     return () -> {
       throw new KubernetesClientException(
           message, code, new StatusBuilder().withCode(code).withMessage(message).build());
     };
   }
 
-  private static FakePerformer.Answer unanswered() {
+  private static FakePerformer.ScriptedOutcome unanswered() {
     return () -> {
       throw new KubernetesClientException("timed out", new IOException("timed out"));
     };
   }
 
-  private static FakePerformer.Answer retryAfter(int seconds) {
+  private static FakePerformer.ScriptedOutcome retryAfter(int seconds) {
     return () -> {
       throw new KubernetesClientException(
           "slow down",

@@ -39,7 +39,7 @@ class DroppedFieldsTest {
   @DisplayName("Job fields that the API server drops are logged only once")
   void droppedFieldsAreNamedOnce() {
     Job stripped =
-        new JobBuilder(whole())
+        new JobBuilder(intactJob())
             .editSpec()
             .withPodFailurePolicy(null)
             .withPodReplacementPolicy(null)
@@ -47,8 +47,8 @@ class DroppedFieldsTest {
             .endSpec()
             .build();
 
-    fields.check(whole(), stripped);
-    fields.check(whole(), stripped);
+    fields.check(intactJob(), stripped);
+    fields.check(intactJob(), stripped);
 
     assertEquals(1, warned().lines().count(), warned());
     for (String field : new String[] {"podReplacementPolicy", "podFailurePolicy", "suspend"}) {
@@ -58,8 +58,8 @@ class DroppedFieldsTest {
 
   @Test
   @DisplayName("nothing is logged if the API server keeps every field")
-  void aWholeJobIsSilent() {
-    fields.check(whole(), new JobBuilder(whole()).editSpec().withSuspend(false).endSpec().build());
+  void anIntactJobLogsNothing() {
+    fields.check(intactJob(), new JobBuilder(intactJob()).editSpec().withSuspend(false).endSpec().build());
 
     assertEquals("", warned());
   }
@@ -70,7 +70,7 @@ class DroppedFieldsTest {
         .collect(Collectors.joining("\n"));
   }
 
-  private static Job whole() {
+  private static Job intactJob() {
     return new JobBuilder()
         .withNewMetadata()
         .withName("stage")

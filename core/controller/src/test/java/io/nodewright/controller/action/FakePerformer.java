@@ -13,34 +13,34 @@ import java.util.Map;
 final class FakePerformer implements Performer {
 
   /// A scripted outcome, which may throw or block.
-  interface Answer {
-    Outcome give();
+  interface ScriptedOutcome {
+    Outcome get();
   }
 
-  private final List<String> asked = new ArrayList<>();
-  private final Map<String, Deque<Answer>> answers = new HashMap<>();
-  private final Map<String, Deque<Answer>> rereads = new HashMap<>();
+  private final List<String> calls = new ArrayList<>();
+  private final Map<String, Deque<ScriptedOutcome>> answers = new HashMap<>();
+  private final Map<String, Deque<ScriptedOutcome>> rereads = new HashMap<>();
 
-  synchronized void answers(String name, Answer... inOrder) {
+  synchronized void answers(String name, ScriptedOutcome... inOrder) {
     answers.put(name, new ArrayDeque<>(List.of(inOrder)));
   }
 
-  synchronized void rereadsOf(String name, Answer... inOrder) {
+  synchronized void rereadsOf(String name, ScriptedOutcome... inOrder) {
     rereads.put(name, new ArrayDeque<>(List.of(inOrder)));
   }
 
-  synchronized List<String> asked() {
-    return List.copyOf(asked);
+  synchronized List<String> calls() {
+    return List.copyOf(calls);
   }
 
   @Override
   public Outcome perform(Action action, SequenceContext context) {
-    return next(answers, name(action), name(action)).give();
+    return next(answers, name(action), name(action)).get();
   }
 
   @Override
   public void reread(Action action) {
-    next(rereads, name(action), "read " + name(action)).give();
+    next(rereads, name(action), "read " + name(action)).get();
   }
 
   @Override
@@ -48,9 +48,9 @@ final class FakePerformer implements Performer {
     return true;
   }
 
-  private synchronized Answer next(Map<String, Deque<Answer>> from, String name, String line) {
-    asked.add(line);
-    Deque<Answer> left = from.getOrDefault(name, new ArrayDeque<>());
+  private synchronized ScriptedOutcome next(Map<String, Deque<ScriptedOutcome>> from, String name, String line) {
+    calls.add(line);
+    Deque<ScriptedOutcome> left = from.getOrDefault(name, new ArrayDeque<>());
     if (left.size() > 1) {
       return left.removeFirst();
     }

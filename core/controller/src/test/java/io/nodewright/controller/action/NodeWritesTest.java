@@ -43,11 +43,11 @@ class NodeWritesTest {
 
   @Test
   @DisplayName("a node that exists but is not cached is added to the cache and ends the sequence")
-  void thereAllTheSame() {
+  void existsButIsNotCached() {
     server.answers("GET /api/v1/nodes/n2", node("n2"));
 
     assertEquals(
-        new Outcome.Ended("nodes missing from the cache: n2"),
+        new Outcome.Deferred("nodes missing from the cache: n2"),
         writes.confirmGone(confirm("n1", "n2")));
     assertTrue(caches.nodes().view("n2").isPresent());
     assertEquals(false, caches.nodes().view("n1").isPresent());
@@ -55,7 +55,7 @@ class NodeWritesTest {
 
   @Test
   @DisplayName("a failed read does not confirm that a node is gone")
-  void noAnswer() {
+  void failedRead() {
     server.refuses("GET /api/v1/nodes/n1", new StatusBuilder().withCode(503));
 
     assertThrows(KubernetesClientException.class, () -> writes.confirmGone(confirm("n1")));
@@ -63,7 +63,7 @@ class NodeWritesTest {
 
   @Test
   @DisplayName("an unchanged node is confirmed")
-  void asItWasSeen() {
+  void unchangedNode() {
     server.answers("GET /api/v1/nodes/n1", node("n1"));
 
     assertEquals(Outcome.UNCHANGED, writes.confirm(confirmAsSeen()));
@@ -71,33 +71,33 @@ class NodeWritesTest {
 
   @Test
   @DisplayName("a changed node updates the cache and ends the sequence")
-  void carryingSomethingElse() {
+  void changedNode() {
     Node now = node("n1");
     now.getMetadata().setAnnotations(Map.of(Keys.PREFIX + "status_tuning", "complete"));
     server.answers("GET /api/v1/nodes/n1", now);
 
     assertEquals(
-        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+        new Outcome.Deferred("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
     assertEquals("complete", caches.nodes().view("n1").orElseThrow().record("tuning").statusText());
   }
 
   @Test
   @DisplayName("a deleted or recreated node ends the sequence")
-  void noLongerThatNode() {
+  void deletedOrRecreatedNode() {
     assertEquals(
-        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+        new Outcome.Deferred("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
 
     Node another = node("n1");
     another.getMetadata().setUid("another");
     server.answers("GET /api/v1/nodes/n1", another);
     assertEquals(
-        new Outcome.Ended("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+        new Outcome.Deferred("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
   }
 
   @Test
   @DisplayName("a deleted node is patched only once and then removed from the cache")
-  void deletedMeanwhile() {
-    caches.nodes().answered(node("n1"));
+  void deletedBeforeThePatch() {
+    caches.nodes().putResponse(node("n1"));
 
     var failed = assertThrows(KubernetesClientException.class, this::taint);
     assertEquals(Failure.Kind.PRECONDITION, Failure.of(failed).kind());
@@ -130,7 +130,7 @@ class NodeWritesTest {
 
   @Test
   @DisplayName("a failed JSON Patch test is not a rejection and emits no event")
-  void aTestThatFailed() {
+  void failedPatchTest() {
     server.refuses(
         PATCH,
         new StatusBuilder()

@@ -40,8 +40,8 @@ class PodWritesTest {
   private static final Clock NOW = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
 
   private final FakeKubeApi server = new FakeKubeApi();
-  private final OneWatch watches = new OneWatch();
-  private final WatchedPods watched = new WatchedPods(watches, new NobodySleeps(), NOW);
+  private final FakePodWatches watches = new FakePodWatches();
+  private final WatchedPods watched = new WatchedPods(watches, new NoOpEnqueuer(), NOW);
   private final EventWriter events = new EventWriter(server, TestSchedulers.inline(), "operator-0");
   private final PodWrites writes = new PodWrites(server, "nodewright", watched, events, NOW);
 
@@ -134,7 +134,7 @@ class PodWritesTest {
     assertEquals(1, watches.started);
 
     assertInstanceOf(
-        Outcome.Ended.class, writes.confirm(new Action.ConfirmPods("n1", new TreeSet<>())));
+        Outcome.Deferred.class, writes.confirm(new Action.ConfirmPods("n1", new TreeSet<>())));
     assertEquals(2, watches.started, "the watch is restarted");
     assertEquals("{spec.nodeName=n1} {}", server.requests().getFirst().body());
   }
@@ -169,11 +169,11 @@ class PodWritesTest {
   }
 
   /// Counts the watches that are started. Each one always reports the same pod.
-  private static final class OneWatch implements PodWatches {
+  private static final class FakePodWatches implements PodWatches {
     private int started;
 
     @Override
-    public PodWatch ofNode(String node, Runnable news) {
+    public PodWatch ofNode(String node, Runnable onChange) {
       started++;
       return new PodWatch() {
         @Override
@@ -192,12 +192,12 @@ class PodWritesTest {
     }
 
     @Override
-    public PodWatch ofSelector(LabelSelector selector, Runnable news) {
+    public PodWatch ofSelector(LabelSelector selector, Runnable onChange) {
       throw new AssertionError("unexpected watch by selector");
     }
   }
 
-  private static final class NobodySleeps implements Enqueuer {
+  private static final class NoOpEnqueuer implements Enqueuer {
     @Override
     public void enqueue(String nodeWright) {}
 

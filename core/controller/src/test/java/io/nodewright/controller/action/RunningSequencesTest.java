@@ -1,7 +1,7 @@
 package io.nodewright.controller.action;
 
 import static io.nodewright.controller.action.TestActions.aDecision;
-import static io.nodewright.controller.action.TestActions.aList;
+import static io.nodewright.controller.action.TestActions.aSequence;
 import static io.nodewright.controller.action.TestActions.aNodeWright;
 import static io.nodewright.controller.action.TestActions.anAction;
 import static io.nodewright.controller.action.TestActions.anOwnDecision;
@@ -73,10 +73,10 @@ class RunningSequencesTest {
         () -> {
           throw new KubernetesClientException("denied", code, null);
         });
-    runner.startNodes(aDecision(aList("n1", anAction("denied"))));
+    runner.startNodes(aDecision(aSequence("n1", anAction("denied"))));
     tasks.removeFirst().run();
 
-    runner.startNodes(aDecision(aList("n1", anAction("denied")), aList("n2", anAction("fine"))));
+    runner.startNodes(aDecision(aSequence("n1", anAction("denied")), aSequence("n2", anAction("fine"))));
 
     assertEquals(counts ? Set.of("n1", "n2") : Set.of("n2"), runner.writingNodes("tuning"));
   }

@@ -65,11 +65,11 @@ final class TestActions {
         Instant.EPOCH);
   }
 
-  static NodeActions aList(String node, Action... actions) {
+  static NodeActions aSequence(String node, Action... actions) {
     return new NodeActions(node, true, List.of(actions));
   }
 
-  static NodeActions aNewList(String node, Action... actions) {
+  static NodeActions aNewSequence(String node, Action... actions) {
     return new NodeActions(node, false, List.of(actions));
   }
 }

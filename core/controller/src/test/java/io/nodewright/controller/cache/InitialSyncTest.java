@@ -23,7 +23,7 @@ class InitialSyncTest {
   private final Caches caches = TestCaches.empty();
   private final Deque<Runnable> later = new ArrayDeque<>();
   private final AtomicLong term = new AtomicLong(1);
-  private final InitialSync look =
+  private final InitialSync sync =
       new InitialSync(
           new JobReads(server, "nodewright", () -> caches),
           new LiveReads(TestSchedulers.manual((_, task) -> later.add(task), () -> 0), () -> {}),
@@ -34,45 +34,45 @@ class InitialSyncTest {
   void jobsThatNoWatchHasShown() {
     server.answers(
         JOBS,
-        new JobListBuilder().withMetadata(new ListMeta()).withItems(SeenJobs.job("")).build());
-    look.begin();
-    assertEquals(false, look.done());
+        new JobListBuilder().withMetadata(new ListMeta()).withItems(TestJobs.job("")).build());
+    sync.begin();
+    assertEquals(false, sync.done());
 
     later.remove().run();
 
-    assertEquals(true, look.done());
+    assertEquals(true, sync.done());
     assertTrue(caches.jobs().view("job").isPresent());
     assertTrue(server.requests().getLast().body().contains("status.successful=0"));
   }
 
   @Test
   @DisplayName("a failed list is retried, and each leadership term needs its own list")
-  void rebased() {
+  void retriesAndNewTerm() {
     server.refuses(JOBS, new StatusBuilder().withCode(403));
-    look.begin();
+    sync.begin();
     later.remove().run();
-    assertEquals(false, look.done());
+    assertEquals(false, sync.done());
 
     server.answers(JOBS, new JobListBuilder().withMetadata(new ListMeta()).build());
     later.remove().run();
-    assertEquals(true, look.done());
+    assertEquals(true, sync.done());
 
     term.incrementAndGet();
-    assertEquals(false, look.done());
+    assertEquals(false, sync.done());
   }
 
   @Test
   @DisplayName("a late response from an earlier leadership term changes nothing")
   void answeredLate() {
     server.answers(JOBS, new JobListBuilder().withMetadata(new ListMeta()).build());
-    look.begin();
+    sync.begin();
     term.incrementAndGet();
-    look.begin();
+    sync.begin();
     later.removeLast().run();
-    assertEquals(true, look.done());
+    assertEquals(true, sync.done());
 
     later.removeLast().run();
 
-    assertEquals(true, look.done());
+    assertEquals(true, sync.done());
   }
 }

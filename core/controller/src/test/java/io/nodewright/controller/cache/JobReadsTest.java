@@ -24,18 +24,18 @@ class JobReadsTest {
 
   @BeforeEach
   void aJobWasSeen() {
-    caches.jobs().put("job", SeenJobs.job(""));
+    caches.jobs().put("job", TestJobs.job(""));
   }
 
   @Test
   @DisplayName("a deleted Job stays cached until its running pod is cached")
   void aPodThatIsNotSeen() {
-    server.answers(PODS, new PodListBuilder().withItems(SeenJobs.pod("Running")).build());
+    server.answers(PODS, new PodListBuilder().withItems(TestJobs.pod("Running")).build());
 
     assertThrows(KubernetesClientException.class, () -> reads.reread(seen()));
     assertTrue(caches.jobs().view("job").isPresent());
 
-    caches.attempts().put("pod", SeenJobs.pod("Running"));
+    caches.attempts().put("pod", TestJobs.pod("Running"));
     reads.reread(seen());
     assertEquals(List.of("pod"), namesOnTheNode(), "the pod appears as a lost Job");
   }
@@ -43,7 +43,7 @@ class JobReadsTest {
   @Test
   @DisplayName("finished pods do not keep a deleted Job cached")
   void aPodThatHasEnded() {
-    server.answers(PODS, new PodListBuilder().withItems(SeenJobs.pod("Failed")).build());
+    server.answers(PODS, new PodListBuilder().withItems(TestJobs.pod("Failed")).build());
 
     reads.reread(seen());
 
@@ -56,7 +56,7 @@ class JobReadsTest {
   @Test
   @DisplayName("a finished Job is removed without listing its pods")
   void aJobThatHadFinished() {
-    caches.jobs().put("job", SeenJobs.job("Complete"));
+    caches.jobs().put("job", TestJobs.job("Complete"));
 
     reads.reread(seen());
 

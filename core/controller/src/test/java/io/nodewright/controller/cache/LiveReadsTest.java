@@ -16,41 +16,41 @@ import org.junit.jupiter.api.Test;
 class LiveReadsTest {
 
   private final Deque<Runnable> later = new ArrayDeque<>();
-  private final List<String> told = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
   private final LiveReads liveReads =
       new LiveReads(
           TestSchedulers.manual(
               (delay, task) -> {
-                told.add("in " + delay);
+                log.add("in " + delay);
                 later.add(task);
               },
               () -> 0),
-          () -> told.add("found"));
+          () -> log.add("found"));
 
   @Test
-  void nothingIsAskedInTheThreadThatDoubts() {
-    liveReads.submit(() -> told.add("asked"));
+  void aReadDoesNotRunOnTheSubmittingThread() {
+    liveReads.submit(() -> log.add("asked"));
 
-    assertEquals(List.of("in PT0S"), told);
+    assertEquals(List.of("in PT0S"), log);
     later.remove().run();
-    assertEquals(List.of("in PT0S", "asked", "found"), told);
+    assertEquals(List.of("in PT0S", "asked", "found"), log);
   }
 
   @Test
-  void withoutAnAnswerItIsAskedAgain() {
+  void aFailedReadIsRetried() {
     Deque<Runnable> answers = new ArrayDeque<>();
     answers.add(
         () -> {
           throw new KubernetesClientException("away", 503, null);
         });
-    answers.add(() -> told.add("asked"));
+    answers.add(() -> log.add("asked"));
     liveReads.submit(() -> answers.remove().run());
 
     later.remove().run();
-    assertEquals(List.of("in PT0S", "in PT1S"), told);
+    assertEquals(List.of("in PT0S", "in PT1S"), log);
     later.remove().run();
 
-    assertEquals(List.of("in PT0S", "in PT1S", "asked", "found"), told);
+    assertEquals(List.of("in PT0S", "in PT1S", "asked", "found"), log);
   }
 
   @Test
@@ -59,10 +59,10 @@ class LiveReadsTest {
       liveReads.submit(
           () -> later.remove().run()); // the next read starts while this one is in flight
     }
-    liveReads.submit(() -> told.add("ninth"));
+    liveReads.submit(() -> log.add("ninth"));
     later.remove().run();
-    assertFalse(told.contains("ninth"));
+    assertFalse(log.contains("ninth"));
     later.remove().run();
-    assertTrue(told.contains("ninth"));
+    assertTrue(log.contains("ninth"));
   }
 }

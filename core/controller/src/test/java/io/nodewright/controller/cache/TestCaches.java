@@ -13,10 +13,10 @@ public final class TestCaches {
 
   /// Empty caches that never enqueue a reconcile or request a live read.
   public static Caches empty() {
-    return new Caches(new NobodySleeps(), new NothingLost());
+    return new Caches(new NoOpEnqueuer(), new NoOpLiveReadRequests());
   }
 
-  private static final class NobodySleeps implements Enqueuer {
+  private static final class NoOpEnqueuer implements Enqueuer {
     @Override
     public void enqueue(String nodeWright) {}
 
@@ -24,7 +24,7 @@ public final class TestCaches {
     public void enqueueAll() {}
   }
 
-  private static final class NothingLost implements LiveReadRequests {
+  private static final class NoOpLiveReadRequests implements LiveReadRequests {
     @Override
     public void nodeWright(NodeWrightView lost) {}
 

@@ -16,21 +16,21 @@ import org.junit.jupiter.api.Test;
 /// How the cache merges watch events, lists and API responses that arrive out of order.
 class TrimmedCacheTest {
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> notifications = new ArrayList<>();
   private final TrimmedCache<ConfigMap, String> cache =
       new TrimmedCache<>(
-          new Words(),
+          new StringViewKind(),
           new TrimmedCache.Listener<>() {
             @Override
             public void changed(ViewChange<String> change, Origin origin) {
               assertUnlocked();
-              told.add(origin + " " + change);
+              notifications.add(origin + " " + change);
             }
 
             @Override
             public void missing(String view) {
               assertUnlocked();
-              told.add("missing " + view);
+              notifications.add("missing " + view);
             }
           });
 
@@ -39,50 +39,50 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void keepsAViewAndTellsOfIt() {
+  void storesAViewAndNotifiesTheListener() {
     watched(anObject("10", "a"));
 
     assertEquals(Optional.of("a"), cache.view("name"));
-    assertEquals(List.of("WATCHED Appeared[now=a]"), told);
+    assertEquals(List.of("WATCHED Appeared[now=a]"), notifications);
   }
 
   @Test
-  void aVersionWithoutMeaningTellsNothingAndKeepsTheViewItself() {
+  void anIrrelevantChangeKeepsTheViewAndNotifiesNobody() {
     watched(anObject("10", "a"));
     var before = cache.views();
-    told.clear();
+    notifications.clear();
 
     watched(anObject("11", "a"));
 
     assertSame(before, cache.views());
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), notifications);
   }
 
   @Test
   void aStaleEventNeverOverwritesAnOwnWrite() {
     watched(anObject("10", "a"));
-    cache.answered(anObject("12", "ours"));
-    told.clear();
+    cache.putResponse(anObject("12", "ours"));
+    notifications.clear();
 
     watched(anObject("11", "theirs, before ours"));
     assertEquals(Optional.of("ours"), cache.view("name"));
     watched(anObject("12", "ours"));
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), notifications);
 
     watched(anObject("13", "theirs, after ours"));
     assertEquals(Optional.of("theirs, after ours"), cache.view("name"));
   }
 
   @Test
-  void anAnswerOlderThanTheWatchChangesNothing() {
+  void aResponseOlderThanTheWatchChangesNothing() {
     watched(anObject("12", "newer"));
-    cache.answered(anObject("11", "older"));
+    cache.putResponse(anObject("11", "older"));
 
     assertEquals(Optional.of("newer"), cache.view("name"));
   }
 
   @Test
-  void versionsAreNumbers() {
+  void resourceVersionsAreComparedNumerically() {
     watched(anObject("9", "older"));
     watched(anObject("10", "newer"));
 
@@ -90,18 +90,18 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void aDeletionGoesWithWhatTheWatchSaw() {
+  void aDeletionReportsTheLastView() {
     watched(anObject("10", "a"));
     cache.remove("name");
 
     assertEquals(Optional.empty(), cache.view("name"));
-    assertEquals("WATCHED Gone[before=a]", told.getLast());
+    assertEquals("WATCHED Gone[before=a]", notifications.getLast());
   }
 
   @Test
   void aDeletionOfAnOlderObjectLeavesTheOneCreatedUnderItsName() {
     watched(anObject("10", "old"));
-    cache.answered(withUid(anObject("20", "new"), "second"));
+    cache.putResponse(withUid(anObject("20", "new"), "second"));
 
     cache.remove("name"); // the watch reports the deletion of the first object
 
@@ -113,9 +113,9 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void anObjectThatTheApiServerDoesNotKnowStaysGone() {
+  void aConfirmedDeletionIgnoresEventsInFlight() {
     watched(anObject("10", "a"));
-    cache.answeredGone("name", "first");
+    cache.markDeleted("name", "first");
 
     watched(anObject("11", "an event that was on its way"));
     assertEquals(Optional.empty(), cache.view("name"));
@@ -126,7 +126,7 @@ class TrimmedCacheTest {
 
   /// A lagging API server can replay events from before the deletion.
   @Test
-  void whatWentDoesNotComeBackByAnOlderEvent() {
+  void anOlderEventDoesNotRestoreADeletedObject() {
     watched(anObject("12", "a"));
     cache.remove("name");
 
@@ -138,9 +138,9 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void whatTheApiServerSaidIsGoneDoesNotComeBackAtAll() {
+  void noEventRestoresAnObjectWhoseDeletionWasConfirmed() {
     watched(anObject("10", "a"));
-    cache.answeredGone("name", "first");
+    cache.markDeleted("name", "first");
     cache.remove("name");
 
     watched(anObject("11", "replayed"));
@@ -150,17 +150,17 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void gonenessIsOfOneObjectNotOfItsName() {
+  void aConfirmedDeletionAppliesOnlyToThatUid() {
     watched(withUid(anObject("10", "a"), "second"));
-    cache.answeredGone("name", "first");
+    cache.markDeleted("name", "first");
 
     assertEquals(Optional.of("a"), cache.view("name"));
   }
 
   @Test
-  void aListEndsWhatWasCreatedBeforeAndIsNotInIt() {
-    cache.answered(anObject("10", "created, then deleted by others"));
-    cache.answered(named(anObject("30", "created after the list"), "later"));
+  void aListRemovesOlderObjectsThatItOmits() {
+    cache.putResponse(anObject("10", "created, then deleted by others"));
+    cache.putResponse(named(anObject("30", "created after the list"), "later"));
 
     cache.listed("20");
 
@@ -169,66 +169,66 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void whatNoWatchHasShownYetIsAskedForTooWhenAListComesWithoutIt() {
-    cache.answered(anObject("10", "held"));
-    told.clear();
+  void anObjectKnownOnlyFromAResponseGetsALiveReadIfAListOmitsIt() {
+    cache.putResponse(anObject("10", "held"));
+    notifications.clear();
 
     cache.listed("20");
     cache.listed("21");
 
     assertEquals(Optional.of("held"), cache.view("name"));
-    assertEquals(List.of("missing held"), told);
-    cache.answeredGone("name", "first");
+    assertEquals(List.of("missing held"), notifications);
+    cache.markDeleted("name", "first");
     assertEquals(Optional.empty(), cache.view("name"));
   }
 
   @Test
-  void whatMayNotVanishStaysUntilTheApiServerWasAsked() {
+  void anObjectThatMayNotVanishStaysUntilALiveRead() {
     watched(anObject("10", "held"));
-    told.clear();
+    notifications.clear();
 
     assertNull(cache.remove("name")); // null, so that the informer reports no deletion
     cache.remove("name");
 
     assertEquals(Optional.of("held"), cache.view("name"));
     assertEquals(List.of("name"), cache.keySet().toList());
-    assertEquals(List.of("missing held"), told);
+    assertEquals(List.of("missing held"), notifications);
   }
 
   @Test
-  void whatIsThereWhenAskedIsDoubtedAnewTheNextTime() {
+  void anObjectFoundByALiveReadIsReadAgainWhenNextMissing() {
     watched(anObject("10", "held"));
     cache.remove("name");
-    cache.answered(anObject("10", "held"));
+    cache.putResponse(anObject("10", "held"));
     assertEquals(Optional.of("held"), cache.view("name"));
-    told.clear();
+    notifications.clear();
 
     cache.remove("name");
 
-    assertEquals(List.of("missing held"), told);
+    assertEquals(List.of("missing held"), notifications);
   }
 
   @Test
-  void whatTheWatchShowsAgainIsDoubtedAnewTheNextTime() {
+  void anObjectRestoredByTheWatchIsReadAgainWhenNextMissing() {
     watched(anObject("10", "held"));
     cache.remove("name");
     watched(anObject("10", "held"));
-    told.clear();
+    notifications.clear();
 
     cache.remove("name");
 
-    assertEquals(List.of("missing held"), told);
+    assertEquals(List.of("missing held"), notifications);
   }
 
   @Test
-  void whatIsGoneWhenAskedLeavesNothingBehind() {
+  void aConfirmedDeletionRemovesTheEntry() {
     watched(anObject("10", "held"));
     cache.remove("name");
-    told.clear();
+    notifications.clear();
 
-    cache.answeredGone("name", "first");
+    cache.markDeleted("name", "first");
 
-    assertEquals(List.of("ANSWERED Gone[before=held]"), told);
+    assertEquals(List.of("ANSWERED Gone[before=held]"), notifications);
     assertEquals(0, cache.size());
     watched(withUid(anObject("30", "another"), "second"));
     assertEquals(Optional.of("another"), cache.view("name"));
@@ -236,7 +236,7 @@ class TrimmedCacheTest {
 
   @Test
   void theInformerFindsOnlyWhatItPut() {
-    cache.answered(anObject("10", "ours alone"));
+    cache.putResponse(anObject("10", "ours alone"));
     assertEquals(List.of(), cache.keySet().toList());
     assertEquals(0, cache.size());
 
@@ -248,12 +248,12 @@ class TrimmedCacheTest {
   }
 
   @Test
-  void anObjectThatIsNoneOfOursIsOnlyBookkeeping() {
+  void anObjectWithoutAViewIsCountedButNotReported() {
     watched(anObject("10", ""));
 
     assertEquals(1, cache.size());
     assertEquals(Optional.empty(), cache.view("name"));
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), notifications);
   }
 
   private void watched(ConfigMap object) {
@@ -283,7 +283,7 @@ class TrimmedCacheTest {
 
   /// The view of a ConfigMap is its `word` value. An empty value has no view, and the value `held`
   /// needs a live read before it is dropped.
-  private static final class Words implements ViewKind<ConfigMap, String> {
+  private static final class StringViewKind implements ViewMapper<ConfigMap, String> {
     @Override
     public ConfigMap empty() {
       return new ConfigMap();
@@ -301,7 +301,7 @@ class TrimmedCacheTest {
 
     @Override
     public Difference difference(String before, String now) {
-      return before.equals(now) ? Difference.NONE : Difference.MEANING;
+      return before.equals(now) ? Difference.NONE : Difference.CONTENT;
     }
   }
 }

@@ -62,12 +62,12 @@ class FailureTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("answers")
-  void anAnswerMeans(String rule, Status answer, Kind expected) {
-    assertEquals(expected, Failure.of(new KubernetesClientException(answer)).kind(), rule);
+  void classifiesTheResponse(String title, Status answer, Kind expected) {
+    assertEquals(expected, Failure.of(new KubernetesClientException(answer)).kind(), title);
   }
 
   @Test
-  void withoutAnAnswerNobodyKnows() {
+  void aTimeoutIsClassifiedAsUnanswered() {
     Failure failure =
         Failure.of(new KubernetesClientException("no answer", new IOException("timed out")));
 
@@ -75,7 +75,7 @@ class FailureTest {
   }
 
   @Test
-  void aPauseThatTheServerAsksForIsRead() {
+  void retryAfterIsRead() {
     Status status =
         new StatusBuilder(code(429)).withNewDetails().withRetryAfterSeconds(7).endDetails().build();
 

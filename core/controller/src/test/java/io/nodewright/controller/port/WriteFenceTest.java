@@ -21,7 +21,7 @@ class WriteFenceTest {
   }
 
   @Test
-  void closesByItselfTenSecondsAfterTheRenewalWasAskedFor() {
+  void closesTenSecondsAfterTheRenewalWasRequested() {
     long asked = clock.get();
     clock.addAndGet(3 * SECOND); // a slow response
 
@@ -33,14 +33,14 @@ class WriteFenceTest {
   }
 
   @Test
-  void saysOnlyOnceThatItOpened() {
+  void onlyTheRenewalThatOpensItReturnsTrue() {
     assertEquals(true, fence.renewed(clock.get()));
     clock.addAndGet(2 * SECOND);
     assertEquals(false, fence.renewed(clock.get()));
   }
 
   @Test
-  void countsTheTimesThatItOpened() {
+  void theTermIncreasesEachTimeItOpens() {
     fence.renewed(clock.get());
     fence.renewed(clock.get());
     assertEquals(1, fence.term());
@@ -50,7 +50,7 @@ class WriteFenceTest {
   }
 
   @Test
-  void staysClosedWhenTheAnswerCameTooLate() {
+  void staysClosedIfTheResponseIsTooLate() {
     long asked = clock.get();
     clock.addAndGet(11 * SECOND);
 
@@ -59,7 +59,7 @@ class WriteFenceTest {
   }
 
   @Test
-  void closesAtOnceWhenTheLeaseIsGivenBack() {
+  void closesImmediatelyWhenTheLeaseIsReleased() {
     fence.renewed(clock.get());
     fence.close();
 

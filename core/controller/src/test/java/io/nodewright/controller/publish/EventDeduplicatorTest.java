@@ -18,7 +18,7 @@ class EventDeduplicatorTest {
 
   @Test
   @DisplayName("a warning that repeats every two seconds for an hour is recorded six times")
-  void forHours() {
+  void repeatedForAnHour() {
     int recorded = 0;
     for (int second = 0; second < 3_600; second += 2) {
       if (!repeats.repeats(event(second, "refused"))) {
@@ -31,7 +31,7 @@ class EventDeduplicatorTest {
 
   @Test
   @DisplayName("an event is a duplicate only if one with the same note was recently recorded")
-  void others() {
+  void differentNotes() {
     repeats.recorded(event(0, "refused"));
     assertFalse(repeats.repeats(event(2, "refused otherwise")));
     assertFalse(repeats.repeats(event(4, "refused otherwise")));

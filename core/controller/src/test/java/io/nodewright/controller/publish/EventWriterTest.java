@@ -19,9 +19,9 @@ class EventWriterTest {
   private static final Instant AT = Instant.parse("2026-03-04T10:15:00.123456789Z");
 
   @Test
-  void isOnOneAndNamesTheOther() {
+  void setsTheRegardingAndRelatedObjects() {
     Event event =
-        EventWriter.stored(
+        EventWriter.toKubernetesEvent(
             new Action.Event(
                 new Subject.OfNode("gpu1", "node-uid"),
                 new Subject.OfNodeWright("tuning", "nw-uid"),
@@ -46,7 +46,7 @@ class EventWriterTest {
   }
 
   @Test
-  void hasABoundedNameAndPerhapsNoOther() {
+  void limitsTheNameAndMayOmitTheRelatedObject() {
     Event event = about("n".repeat(253), "why", "operator-0");
 
     assertEquals(253, event.getMetadata().getName().length());
@@ -58,7 +58,7 @@ class EventWriterTest {
   /// too long.
   @ParameterizedTest(name = "a long note of \"{0}\" characters is truncated to {1} bytes")
   @CsvSource({"x, 1024", "ä, 1023", "€, 1023", "😀, 1023"})
-  void hasANoteThatIsTaken(String character, int bytes) {
+  void truncatesALongNote(String character, int bytes) {
     String note = about("gpu1", character.repeat(2000), "operator-0").getNote();
 
     assertEquals(bytes, note.getBytes(StandardCharsets.UTF_8).length);
@@ -74,19 +74,19 @@ class EventWriterTest {
 
   @Test
   @DisplayName("reportingInstance is truncated to 128 bytes")
-  void hasAnInstanceThatIsTaken() {
+  void truncatesALongInstance() {
     assertEquals(128, about("gpu1", "why", "o".repeat(200)).getReportingInstance().length());
   }
 
   @Test
   @DisplayName("a truncated name does not end in a dot or a dash")
-  void hasANameThatIsTaken() {
+  void truncatesToAValidName() {
     String node = "n".repeat(247) + "-.node";
     assertEquals("n".repeat(247) + ".abc", about(node, "why", "o").getMetadata().getName());
   }
 
   private static Event about(String node, String note, String instance) {
-    return EventWriter.stored(
+    return EventWriter.toKubernetesEvent(
         new Action.Event(
             new Subject.OfNode(node, "node-uid"),
             new Subject.Nobody(),

@@ -30,18 +30,18 @@ import org.slf4j.LoggerFactory;
 class StatusWriterTest {
 
   private long now;
-  private Duration takes = Duration.ZERO;
+  private Duration writeDuration = Duration.ZERO;
   private boolean conflict;
   private boolean busy;
   private Optional<String> refusal = Optional.empty();
   private final Deque<Runnable> delayed = new ArrayDeque<>();
   private final List<Duration> delays = new ArrayList<>();
   private final List<String> written = new ArrayList<>();
-  private final List<String> woken = new ArrayList<>();
+  private final List<String> enqueued = new ArrayList<>();
   private final StatusWriter writer =
       new StatusWriter(
-          new Store(),
-          new Woken(),
+          new FakeStore(),
+          new RecordingEnqueuer(),
           TestSchedulers.manual(
               (delay, task) -> {
                 delays.add(delay);
@@ -56,7 +56,7 @@ class StatusWriterTest {
   }
 
   @Test
-  void whatIsStoredIsNotWrittenAgain() {
+  void anUnchangedStatusIsNotWritten() {
     NodeWrightView seen = anObject(aStatus("1/3"));
 
     assertEquals(false, writer.write(seen, aStatus("1/3")));
@@ -64,11 +64,11 @@ class StatusWriterTest {
     runNext();
 
     assertEquals(List.of(), written);
-    assertEquals(List.of(), woken); // otherwise each reconcile would request the same write again
+    assertEquals(List.of(), enqueued); // otherwise each reconcile would request the same write again
   }
 
   @Test
-  void whatNobodyWaitsForIsWrittenOncePerSecondAndTheLatestWins() {
+  void nonUrgentWritesAreCoalescedToOnePerSecond() {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     writer.writeSoon(seen, aStatus("0/3"));
     runNext();
@@ -85,9 +85,9 @@ class StatusWriterTest {
   /// Writes are spaced to take a tenth of the time, unless the status would get too stale.
   @ParameterizedTest
   @CsvSource({"1, 9", "5, 5", "25, 1"})
-  void whereAWriteTakesLongTheNextOneWaitsLonger(int seconds, int pause) {
+  void aSlowWriteDelaysTheNextOne(int seconds, int pause) {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
-    takes = Duration.ofSeconds(seconds);
+    writeDuration = Duration.ofSeconds(seconds);
     writer.writeSoon(seen, aStatus("0/3"));
     runNext();
 
@@ -97,7 +97,7 @@ class StatusWriterTest {
   }
 
   @Test
-  void whatCouldNotBeStoredIsReadAnewAndSaidOnce() {
+  void failedWritesAreRereadAndLoggedOnce() {
     ListAppender<ILoggingEvent> logged = new ListAppender<>();
     logged.start();
     Logger logger = (Logger) LoggerFactory.getLogger(StatusWriter.class);
@@ -127,7 +127,7 @@ class StatusWriterTest {
   }
 
   @Test
-  void anUrgentStatusTakesTheOlderOnesPlace() {
+  void anUrgentStatusReplacesAPendingOne() {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     writer.writeSoon(seen, aStatus("1/3"));
     writer.write(seen, aStatus("2/3"));
@@ -137,28 +137,28 @@ class StatusWriterTest {
   }
 
   @Test
-  void aConflictIsReadAnewAndDecidedAgain() {
+  void aConflictRereadsAndRequeues() {
     conflict = true;
     writer.writeSoon(anObject(PublishedStatus.NONE), aStatus("1/3"));
     runNext(); // the write
     assertEquals(true, writer.writing("tuning"));
-    assertEquals(List.of(), woken);
+    assertEquals(List.of(), enqueued);
     runNext(); // the reread, after a back-off
     assertEquals(false, writer.writing("tuning"));
 
     assertEquals(List.of("read"), written);
-    assertEquals(List.of("tuning"), woken);
+    assertEquals(List.of("tuning"), enqueued);
   }
 
   @Test
-  void aRefusedCopyHoldsNothingAndIsTriedAgainLater() {
+  void aRejectedWriteBlocksNothingAndIsRetriedLater() {
     refusal = Optional.of("NodeWright \"tuning\" is invalid");
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     writer.writeSoon(seen, aStatus("1/3"));
     runNext();
 
     assertEquals(false, writer.writing("tuning"));
-    assertEquals(List.of("tuning"), woken);
+    assertEquals(List.of("tuning"), enqueued);
     writer.writeSoon(seen, aStatus("2/3")); // as the enqueued reconcile would
     assertEquals(List.of(Duration.ZERO, Duration.ofSeconds(30)), delays);
     refusal = Optional.empty();
@@ -179,13 +179,13 @@ class StatusWriterTest {
     runNext();
 
     assertEquals(List.of("read"), written);
-    assertEquals(List.of("tuning"), woken);
+    assertEquals(List.of("tuning"), enqueued);
   }
 
   @Test
   void aWriteThatFailedIsNoLongerSlow() {
     busy = true;
-    takes = Duration.ofSeconds(35);
+    writeDuration = Duration.ofSeconds(35);
     writer.writeSoon(anObject(PublishedStatus.NONE), aStatus("1/3"));
     runNext();
 
@@ -238,10 +238,10 @@ class StatusWriterTest {
         none.compartments());
   }
 
-  private final class Store implements StatusWriter.Store {
+  private final class FakeStore implements StatusWriter.Store {
     @Override
     public void put(NodeWrightView seen, PublishedStatus status) {
-      now += takes.toNanos();
+      now += writeDuration.toNanos();
       if (busy) {
         throw new KubernetesClientException("the server has too many requests", 503, null);
       }
@@ -269,15 +269,15 @@ class StatusWriterTest {
     }
   }
 
-  private final class Woken implements Enqueuer {
+  private final class RecordingEnqueuer implements Enqueuer {
     @Override
     public void enqueue(String nodeWright) {
-      woken.add(nodeWright);
+      enqueued.add(nodeWright);
     }
 
     @Override
     public void enqueueAll() {
-      woken.add("all");
+      enqueued.add("all");
     }
   }
 }

@@ -32,29 +32,29 @@ class BacklogTest {
   void onlyARecentUnrecordedSuccessCounts(Attempt.Phase phase, int seconds, int room) {
     assertEquals(
         room,
-        backlog.room(List.of(List.of(job(phase))), "nw", Set.of(), START.plusSeconds(seconds)));
+        backlog.capacity(List.of(List.of(job(phase))), "nw", Set.of(), START.plusSeconds(seconds)));
   }
 
   @Test
   void aJobWithoutAPodCountsForItsOwnNodeWrightUntilItIsStuck() {
     var jobs = List.of(List.of(job(Attempt.Phase.PENDING).withAttempts(List.of())));
 
-    assertEquals(1, backlog.room(jobs, "nw", Set.of(), START));
-    assertEquals(2, backlog.room(jobs, "other", Set.of(), START));
-    assertEquals(2, backlog.room(jobs, "nw", Set.of(), START.plusSeconds(61)));
+    assertEquals(1, backlog.capacity(jobs, "nw", Set.of(), START));
+    assertEquals(2, backlog.capacity(jobs, "other", Set.of(), START));
+    assertEquals(2, backlog.capacity(jobs, "nw", Set.of(), START.plusSeconds(61)));
   }
 
   @Test
   void eachNodeCountsOnce() {
     var jobs = List.of(List.of(job(Attempt.Phase.SUCCEEDED)));
 
-    assertEquals(1, backlog.room(jobs, "nw", Set.of("n1"), START));
-    assertEquals(0, backlog.room(jobs, "nw", Set.of("n2", "n3"), START));
+    assertEquals(1, backlog.capacity(jobs, "nw", Set.of("n1"), START));
+    assertEquals(0, backlog.capacity(jobs, "nw", Set.of("n2", "n3"), START));
   }
 
   @Test
   void aReducedLimitStillStartsANode() {
-    assertEquals(1, backlog.reduced().room(List.of(), "nw", Set.of(), START));
+    assertEquals(1, backlog.reduced().capacity(List.of(), "nw", Set.of(), START));
   }
 
   private static JobFacts job(Attempt.Phase phase) {

@@ -13,7 +13,7 @@ class WatchdogTest {
   private final Watchdog watchdog = new Watchdog(clock::get, Duration.ofMinutes(10));
 
   @Test
-  void noticesAPassThatHangsAndNoOther() {
+  void detectsOnlyAReconcileThatHangs() {
     watchdog.reconcileStarted();
     clock.addAndGet(Duration.ofMinutes(10).toNanos());
     assertEquals(true, watchdog.healthy());

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class WorkQueueTest {
 
   private long now;
-  private final Deque<Delayed> delayed = new ArrayDeque<>();
+  private final Deque<DelayedTask> delayed = new ArrayDeque<>();
   private final List<String> reconciled = new ArrayList<>();
-  private final ReconcilePace pace = new ReconcilePace(() -> now);
+  private final ReconcileThrottle pace = new ReconcileThrottle(() -> now);
   private final Watchdog watchdog = new Watchdog(() -> now, Duration.ofMinutes(2));
   private final WorkQueue queue =
       new WorkQueue(
           pace,
-          TestSchedulers.manual((delay, task) -> delayed.add(new Delayed(delay, task)), () -> now),
+          TestSchedulers.manual((delay, task) -> delayed.add(new DelayedTask(delay, task)), () -> now),
           watchdog);
 
   @BeforeEach
@@ -32,7 +32,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void aSingleAlarmIsHandledAtOnce() {
+  void aSingleEnqueueIsHandledImmediately() {
     queue.enqueue("a");
 
     assertEquals(Duration.ZERO, runNext());
@@ -40,7 +40,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void alarmsThatComeTogetherAreOneRound() {
+  void simultaneousEnqueuesAreCoalesced() {
     queue.enqueue("a");
     queue.enqueue("a");
     queue.enqueueAll();
@@ -52,7 +52,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void denseAlarmsWaitTwentyMillisecondsAtLeast() {
+  void roundsAreAtLeastTwentyMillisecondsApart() {
     queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(1));
@@ -63,7 +63,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void aRoundThatTookLongIsFollowedAfterTenTimesAsLong() {
+  void theDelayIsTenTimesTheLastRoundsDuration() {
     queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(30));
@@ -75,7 +75,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void noPauseIsLongerThanTwoSeconds() {
+  void theDelayIsCappedAtTwoSeconds() {
     queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofSeconds(9));
@@ -85,7 +85,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void aRoundWaitsForPassesThatWereNotKnownWhenItWasSet() {
+  void aScheduledRoundIsPostponedByAReconcileThatEndsLater() {
     queue.enqueue("a");
     runNext();
     queue.enqueue("b"); // scheduled with a delay of 20 ms
@@ -98,7 +98,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void anAlarmAfterAPauseIsNotHeld() {
+  void anEnqueueAfterAnIdlePeriodIsNotDelayed() {
     queue.enqueue("a");
     runNext();
     pace.reconcileTook(Duration.ofMillis(100));
@@ -130,11 +130,11 @@ class WorkQueueTest {
 
   /// Advances the clock by the next task's delay, runs the task and returns the delay.
   private Duration runNext() {
-    Delayed next = delayed.removeFirst();
+    DelayedTask next = delayed.removeFirst();
     now += next.delay.toNanos();
     next.task.run();
     return next.delay;
   }
 
-  private record Delayed(Duration delay, Runnable task) {}
+  private record DelayedTask(Duration delay, Runnable task) {}
 }

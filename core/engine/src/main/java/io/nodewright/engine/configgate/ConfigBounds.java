@@ -8,9 +8,9 @@ import java.util.SortedMap;
 /// affects any node.
 public final class ConfigBounds {
 
-  static final int MOST_BYTES = 1024 * 1024;
+  static final int MAX_BYTES = 1024 * 1024;
 
-  private static final int LONGEST_KEY = 253;
+  private static final int MAX_KEY_LENGTH = 253;
 
   private ConfigBounds() {}
 
@@ -23,14 +23,14 @@ public final class ConfigBounds {
       }
       bytes += bytes(entry.getValue());
     }
-    return bytes > MOST_BYTES
-        ? Optional.of("configMap has %d bytes; the limit is %d".formatted(bytes, MOST_BYTES))
+    return bytes > MAX_BYTES
+        ? Optional.of("configMap has %d bytes; the limit is %d".formatted(bytes, MAX_BYTES))
         : Optional.empty();
   }
 
   private static boolean legal(String key) {
     return !key.isEmpty()
-        && key.length() <= LONGEST_KEY
+        && key.length() <= MAX_KEY_LENGTH
         && !key.equals(".")
         && !key.startsWith("..")
         && key.chars().allMatch(ConfigBounds::legal);

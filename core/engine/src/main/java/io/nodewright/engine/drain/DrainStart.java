@@ -9,7 +9,7 @@ import java.util.Optional;
 /// Reads and writes the annotation `drainStart_<nw>`, an RFC 3339 time in UTC.
 public final class DrainStart {
 
-  private static final int SHORTEST = "2026-01-01T00:00Z".length();
+  private static final int MIN_LENGTH = "2026-01-01T00:00Z".length();
 
   private DrainStart() {}
 
@@ -26,7 +26,7 @@ public final class DrainStart {
   /// which case the drain's timeout starts again.
   public static Optional<Instant> read(String text) {
     // The annotation is usually absent, so avoid the cost of an exception.
-    if (text.length() < SHORTEST) {
+    if (text.length() < MIN_LENGTH) {
       return Optional.empty();
     }
     try {

@@ -157,14 +157,14 @@ public sealed interface DrainStep {
   /// Decides the next step. The settings are read in every reconcile, so edits apply to a drain in
   /// progress.
   static DrainStep of(Facts facts, String nodeWright, DrainSettings settings, Instant now) {
-    PodsToGo pods = PodsToGo.of(facts.pods(), settings);
+    PodsToRemove pods = PodsToRemove.of(facts.pods(), settings);
     if (pods.remaining().isEmpty()) {
       return new Drained();
     }
     Instant since = DrainStart.read(facts.startText()).orElse(DrainStart.of(now));
-    List<DrainBlocker> standing = pods.standing(facts, nodeWright);
+    List<DrainBlocker> unresolved = pods.unresolvedBlockers(facts, nodeWright);
     List<DrainBlocker> all = new ArrayList<>(pods.blocks());
-    all.addAll(standing);
+    all.addAll(unresolved);
     all.sort(Comparator.naturalOrder());
     if (settings.bounded() && !since.plus(settings.timeout()).isAfter(now)) {
       return new TimedOut(since, pods.remaining(), all);
@@ -173,11 +173,11 @@ public sealed interface DrainStep {
       return new Held(since, all);
     }
     Optional<Instant> until = facts.pausesUntil(now);
-    if (!standing.isEmpty() && until.isPresent()) {
-      return new Pauses(since, standing, until.get());
+    if (!unresolved.isEmpty() && until.isPresent()) {
+      return new Pauses(since, unresolved, until.get());
     }
     return pods.evict().isEmpty() && pods.delete().isEmpty()
         ? new Awaits(since, pods.awaited())
-        : new Call(since, pods.evict(), pods.delete(), pods.awaited(), standing);
+        : new Call(since, pods.evict(), pods.delete(), pods.awaited(), unresolved);
   }
 }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 public final class DrainTexts {
 
   /// The most names that a message lists.
-  private static final int LISTED = 10;
+  private static final int MAX_LISTED = 10;
 
   private static final String NAMES_CUT = "(list truncated; see controller logs)";
   private static final String DETAIL_CUT = "(additional detail truncated; see controller logs)";
@@ -56,8 +56,8 @@ public final class DrainTexts {
                                 .formatted(
                                     blocker.namespace(), blocker.name(), node, blocker.detail()))));
     String detail =
-        String.join("; ", items.stream().limit(LISTED).toList())
-            + (items.size() > LISTED ? " " + DETAIL_CUT : "");
+        String.join("; ", items.stream().limit(MAX_LISTED).toList())
+            + (items.size() > MAX_LISTED ? " " + DETAIL_CUT : "");
     return "%d/%d nodes blocked draining %s; %s"
         .formatted(blockers.size(), inScope, names(new TreeSet<>(blockers.keySet())), detail);
   }
@@ -111,16 +111,16 @@ public final class DrainTexts {
     List<String> shown =
         blockers.stream()
             .sorted()
-            .limit(LISTED)
+            .limit(MAX_LISTED)
             .map(each -> each.namespace() + "/" + each.name() + ": " + each.detail())
             .toList();
-    return String.join("; ", shown) + (blockers.size() > LISTED ? " " + DETAIL_CUT : "");
+    return String.join("; ", shown) + (blockers.size() > MAX_LISTED ? " " + DETAIL_CUT : "");
   }
 
   /// Lists up to ten pods, and notes if the list is truncated.
   public static String pods(Collection<PodRef> pods) {
-    List<String> shown = pods.stream().sorted().limit(LISTED).map(PodRef::shown).toList();
-    return String.join(", ", shown) + (pods.size() > LISTED ? " " + NAMES_CUT : "");
+    List<String> shown = pods.stream().sorted().limit(MAX_LISTED).map(PodRef::shown).toList();
+    return String.join(", ", shown) + (pods.size() > MAX_LISTED ? " " + NAMES_CUT : "");
   }
 
   /// Formats a duration like `1h` or `1m30s`.
@@ -136,6 +136,6 @@ public final class DrainTexts {
   }
 
   private static String names(SortedSet<String> names) {
-    return names.size() > LISTED ? NAMES_CUT : "(" + String.join(", ", names) + ")";
+    return names.size() > MAX_LISTED ? NAMES_CUT : "(" + String.join(", ", names) + ")";
   }
 }

@@ -4,19 +4,19 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
-import io.nodewright.engine.internal.cache.Validity;
-import io.nodewright.engine.internal.facts.Deletion;
+import io.nodewright.engine.internal.cache.DecisionValidity;
+import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.RequeueAfter;
 import io.nodewright.engine.internal.plan.cleanup.NodeCleanup;
 import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.NodeOrders;
-import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.TaintWork;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
@@ -44,9 +44,9 @@ import java.util.TreeSet;
 public final class Reconcile {
   private final ReconcileContext context;
   private final CachingPlanner planner;
-  private final Scope scope;
+  private final NodeScope scope;
   private final StartLimit startLimit;
-  private final NodeCleanup departures;
+  private final NodeCleanup cleanup;
   private final NodeOrders orders;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
@@ -64,14 +64,14 @@ public final class Reconcile {
       SortedSet<String> podsWanted,
       SortedMap<String, String> emitted,
       List<String> slotsWanted,
-      Validity validity) {}
+      DecisionValidity validity) {}
 
   public Reconcile(ReconcileContext context, PlanCache cache, int maxStarts) {
     this.startLimit = new StartLimit(maxStarts);
     this.context = context;
     this.planner = cache.planner(context);
     this.scope = planner.scope();
-    this.departures = new NodeCleanup(scope);
+    this.cleanup = new NodeCleanup(scope);
     this.orders = new NodeOrders(context);
     this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
   }
@@ -84,7 +84,7 @@ public final class Reconcile {
       }
       return result(view.status(), NodePlans.NONE, false);
     }
-    if (new Deletion(scope).readyToRelease()) {
+    if (new DeletionReadiness(scope).readyToRelease()) {
       return result(finishDeletion(), NodePlans.NONE, false);
     }
 
@@ -95,21 +95,21 @@ public final class Reconcile {
     Batches batches = planner.admit(checks);
     AdmissionCheck.Requests requests = new AdmissionCheck.Requests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
-    ConfigGates gates = new ConfigGates(context, scope);
-    NodePlans plans = planner.plan(batches, startLimit, new SharedState(gates, orders), verdicts);
+    ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
+    NodePlans plans = planner.plan(batches, startLimit, new SharedPlanState(configDelivery, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
-    verdicts.addAll(gates.verdicts());
+    verdicts.addAll(configDelivery.verdicts());
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
     nodeActions.addAll(TaintWork.newNodes(context, verdicts));
-    nodeActions.addAll(departures.outOfScope(scope.outside()));
+    nodeActions.addAll(cleanup.outOfScope(scope.outside()));
     if (!view.deletingDependents()) {
       own.addAll(new OwnedConfigMaps(context, scope).actions());
     }
-    own.addAll(gates.actions());
-    own.addAll(orders.confirmClaims(gates));
+    own.addAll(configDelivery.actions());
+    own.addAll(orders.confirmClaims(configDelivery));
 
-    StatusReport report = new StatusReport(scope, planner.order(), plans, batches, gates);
-    return result(report.publish(verdicts.build(), own), plans, gates.anyHeld());
+    StatusReport report = new StatusReport(scope, planner.order(), plans, batches, configDelivery);
+    return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
   }
 
   /// Whether the status was lost while a write that may cordon a node is in flight. A pending
@@ -119,7 +119,7 @@ public final class Reconcile {
         && scope.nodes().values().stream()
             .anyMatch(
                 node ->
-                    context.name().equals(context.seen().busyNodes().get(node.name()))
+                    context.name().equals(context.snapshot().busyNodes().get(node.name()))
                         && node.record().touched()
                         && node.drain().needed());
   }
@@ -127,13 +127,13 @@ public final class Reconcile {
   /// Releases every node, then removes the finalizer.
   private PublishedStatus finishDeletion() {
     // A write in flight may still add a cordon or Job that has to be released.
-    boolean released = !context.seen().busyNodes().containsValue(context.name());
-    for (NodeContext node : departures.touchedAnywhere(scope).values()) {
-      departures.releaseNode(node).ifPresent(nodeActions::add);
-      released &= departures.released(node);
-      departures.blockingJob(node).ifPresent(verdicts::add);
+    boolean released = !context.snapshot().busyNodes().containsValue(context.name());
+    for (NodeContext node : cleanup.touchedAnywhere(scope).values()) {
+      cleanup.releaseNode(node).ifPresent(nodeActions::add);
+      released &= cleanup.released(node);
+      cleanup.blockingJob(node).ifPresent(verdicts::add);
     }
-    nodeActions.addAll(departures.outOfScope(List.of()));
+    nodeActions.addAll(cleanup.outOfScope(List.of()));
     if (released) {
 
       own.addAll(new OwnedConfigMaps(context, scope).deleteOrphans());
@@ -147,7 +147,7 @@ public final class Reconcile {
     nodeActions.sort(
         Comparator.comparing((NodeActions each) -> !each.inProgress())
             .thenComparing(NodeActions::node));
-    SortedMap<String, String> emitted = new TreeMap<>(orders.memory());
+    SortedMap<String, String> emitted = new TreeMap<>(orders.carriedOver());
     for (PlannedNode each : plans.individual()) {
       emitted.putAll(each.plan().emittedEvents());
       if (each.plan().podsWanted()) {
@@ -155,12 +155,12 @@ public final class Reconcile {
       }
     }
     Instant now = context.now();
-    Validity validity =
-        new Validity(
-            context.seen(), now, RequeueAfter.at(scope, plans, poll, startLimit.reached()));
+    DecisionValidity validity =
+        new DecisionValidity(
+            context.snapshot(), now, RequeueAfter.at(scope, plans, poll, startLimit.reached()));
     return new Result(
         nodeActions,
-        confirmed(own),
+        confirmMissingNodes(own),
         verdicts.build(),
         status,
         validity.requeueAt(now),
@@ -168,20 +168,20 @@ public final class Reconcile {
         emitted,
         slotsWanted,
         // A decision that polls has no fixed deadline, so it must not be reused.
-        poll || startLimit.reached() ? new Validity(context.seen(), now, now) : validity);
+        poll || startLimit.reached() ? new DecisionValidity(context.snapshot(), now, now) : validity);
   }
 
   /// Prepends a live read of the nodes that are in the stored status but missing from the cache. An
   /// incomplete node list must not deliver a config edit, drop a batch member or remove the
   /// finalizer.
-  private List<Action> confirmed(List<Action> actions) {
+  private List<Action> confirmMissingNodes(List<Action> actions) {
     if (actions.isEmpty()) {
       return actions;
     }
     SortedSet<String> missing = new TreeSet<>();
     PublishedStatus before = context.view().status();
-    notSeen(before.nodePriority(), missing);
-    notSeen(before.nodeBootIds(), missing);
+    collectMissing(before.nodePriority(), missing);
+    collectMissing(before.nodeBootIds(), missing);
     if (missing.isEmpty()) {
       return actions;
     }
@@ -191,13 +191,13 @@ public final class Reconcile {
     return all;
   }
 
-  private void notSeen(SortedMap<String, ?> names, SortedSet<String> missing) {
-    ByName<?> there = scope.index().nodes();
-    if (there.placesOf(names).cardinality() == names.size()) {
+  private void collectMissing(SortedMap<String, ?> names, SortedSet<String> missing) {
+    ByName<?> present = scope.index().nodes();
+    if (present.placesOf(names).cardinality() == names.size()) {
       return; // fast path: no node is missing
     }
     for (String name : names.keySet()) {
-      if (!there.containsKey(name)) {
+      if (!present.containsKey(name)) {
         missing.add(name);
       }
     }

@@ -30,12 +30,12 @@ public final class InterruptId {
 
   /// The ID to retry with, if all of the records began this same interrupt.
   ///
-  /// @param lane `interrupt` or `uninstall-interrupt`
+  /// @param stage `interrupt` or `uninstall-interrupt`
   public static Optional<String> ofRetry(
-      Collection<PackageRecord> covered, Stage lane, Interrupt.Of interrupt) {
+      Collection<PackageRecord> covered, Stage stage, Interrupt.Of interrupt) {
     List<String> ids =
         covered.stream()
-            .map(each -> each.stage() == lane ? each.pending().interruptId() : "")
+            .map(each -> each.stage() == stage ? each.pending().interruptId() : "")
             .distinct()
             .toList();
     // The agent marks finished service restarts by position, so a different list of services needs

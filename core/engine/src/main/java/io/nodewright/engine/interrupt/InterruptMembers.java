@@ -26,7 +26,7 @@ public final class InterruptMembers {
   private final Map<PackageRef, PackageRecord> entries;
   private final Map<String, List<String>> changedKeys;
   private final boolean deleting;
-  private final Predicate<PackageRecord> failedForGood;
+  private final Predicate<PackageRecord> failedPermanently;
   private final Collection<JobFacts> jobs;
 
   /// Takes the state of one node.
@@ -35,77 +35,77 @@ public final class InterruptMembers {
   /// @param entries the node's package records
   /// @param changedKeys by package name, changed config keys that the records do not list
   /// @param deleting whether the NodeWright is being deleted
-  /// @param failedForGood tests whether a record's stage has failed permanently
+  /// @param failedPermanently tests whether a record's stage has failed permanently
   /// @param jobs the NodeWright's Jobs on the node
   public InterruptMembers(
       Map<String, PackageSpec> packages,
       Map<PackageRef, PackageRecord> entries,
       Map<String, List<String>> changedKeys,
       boolean deleting,
-      Predicate<PackageRecord> failedForGood,
+      Predicate<PackageRecord> failedPermanently,
       Collection<JobFacts> jobs) {
     this.packages = packages;
     this.entries = entries;
     this.changedKeys = changedKeys;
     this.deleting = deleting;
-    this.failedForGood = failedForGood;
+    this.failedPermanently = failedPermanently;
     this.jobs = jobs;
   }
 
   /// The packages that need an interrupt at this stage.
   ///
-  /// @param lane `interrupt` or `uninstall-interrupt`
-  public List<Member> of(Stage lane) {
+  /// @param interruptStage `interrupt` or `uninstall-interrupt`
+  public List<Member> of(Stage interruptStage) {
     List<Member> members = new ArrayList<>();
     for (PackageSpec spec : packages.values()) {
-      member(spec, lane).ifPresent(members::add);
+      member(spec, interruptStage).ifPresent(members::add);
     }
     return members;
   }
 
-  private Optional<Member> member(PackageSpec spec, Stage lane) {
+  private Optional<Member> member(PackageSpec spec, Stage interruptStage) {
     Optional<PackageRecord> entry = Optional.ofNullable(entries.get(spec.ref()));
     boolean uninstall = PackageProgress.uninstallRequested(spec, deleting);
     NextStage next =
         NextStage.of(
             spec,
             entries,
-            entry.filter(failedForGood).isPresent(),
+            entry.filter(failedPermanently).isPresent(),
             uninstall,
             changedKeys.getOrDefault(spec.name(), List.of()));
     return switch (next) {
       case NextStage.Nothing _, NextStage.TimedOut _, NextStage.Remove _ -> Optional.empty();
-      case NextStage.Begin(PackageRecord record) -> standing(spec, record, lane, uninstall);
-      case NextStage.Continue(PackageRecord record) -> standing(spec, record, lane, uninstall);
-      case NextStage.Cancel(PackageRecord record) -> standing(spec, record, lane, uninstall);
+      case NextStage.Begin(PackageRecord record) -> memberAtStage(spec, record, interruptStage, uninstall);
+      case NextStage.Continue(PackageRecord record) -> memberAtStage(spec, record, interruptStage, uninstall);
+      case NextStage.Cancel(PackageRecord record) -> memberAtStage(spec, record, interruptStage, uninstall);
       case NextStage.OwesInterrupt(PackageRecord record) ->
-          owing(spec, record, lane, Standing.READY);
+          memberIfPending(spec, record, interruptStage, Standing.READY);
     };
   }
 
-  private Optional<Member> standing(
-      PackageSpec spec, PackageRecord record, Stage lane, boolean uninstall) {
+  private Optional<Member> memberAtStage(
+      PackageSpec spec, PackageRecord record, Stage interruptStage, boolean uninstall) {
     return switch (record.stage()) {
       case UNINSTALL ->
-          goesBehind(spec) ? Optional.empty() : owing(spec, record, lane, Standing.BUSY);
+          waitsForDependents(spec) ? Optional.empty() : memberIfPending(spec, record, interruptStage, Standing.BUSY);
       case UNINSTALL_INTERRUPT ->
           covered(spec.ref(), record.stage())
               ? Optional.empty()
-              : owing(spec, record, lane, Standing.READY);
+              : memberIfPending(spec, record, interruptStage, Standing.READY);
       case APPLY, UPGRADE, CONFIG ->
-          uninstall ? Optional.empty() : owing(spec, record, lane, Standing.BUSY);
+          uninstall ? Optional.empty() : memberIfPending(spec, record, interruptStage, Standing.BUSY);
       case INTERRUPT ->
           covered(spec.ref(), record.stage())
               ? Optional.empty()
-              : owing(spec, record, lane, Standing.BEGUN);
+              : memberIfPending(spec, record, interruptStage, Standing.BEGUN);
       case POST_INTERRUPT -> Optional.empty();
     };
   }
 
-  private Optional<Member> owing(
-      PackageSpec spec, PackageRecord record, Stage lane, Standing standing) {
+  private Optional<Member> memberIfPending(
+      PackageSpec spec, PackageRecord record, Stage interruptStage, Standing standing) {
     boolean uninstalls = record.stage().isUninstall();
-    if (uninstalls != (lane == Stage.UNINSTALL_INTERRUPT) || (!uninstalls && waits(spec, record))) {
+    if (uninstalls != (interruptStage == Stage.UNINSTALL_INTERRUPT) || (!uninstalls && waits(spec, record))) {
       return Optional.empty();
     }
     return switch (OwedInterrupt.of(
@@ -125,7 +125,7 @@ public final class InterruptMembers {
   }
 
   /// Whether the package's uninstall waits for packages that depend on it.
-  private boolean goesBehind(PackageSpec spec) {
+  private boolean waitsForDependents(PackageSpec spec) {
     return !DependencyGraph.dependentsToGoFirst(spec, packages, entries, deleting).isEmpty();
   }
 
@@ -134,10 +134,10 @@ public final class InterruptMembers {
   private boolean covered(PackageRef ref, Stage stage) {
     return jobs.stream()
         .filter(job -> job.key().stage() == stage && job.covers().contains(ref))
-        .anyMatch(this::stands);
+        .anyMatch(this::stillCovers);
   }
 
-  private boolean stands(JobFacts job) {
+  private boolean stillCovers(JobFacts job) {
     if (job.unfinished() || job.awaitsProcessing()) {
       return true;
     }
@@ -145,6 +145,6 @@ public final class InterruptMembers {
     return job.phase() instanceof JobPhase.Failed
         && host != null
         && host.stage() == job.key().stage()
-        && failedForGood.test(host);
+        && failedPermanently.test(host);
   }
 }

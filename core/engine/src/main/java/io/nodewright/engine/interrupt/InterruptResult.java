@@ -101,7 +101,7 @@ public final class InterruptResult {
   }
 
   private static JobResult erroring(
-      JobFacts job, Map<PackageRef, PackageRecord> entries, int restarts, boolean forGood) {
+      JobFacts job, Map<PackageRef, PackageRecord> entries, int restarts, boolean permanently) {
     PackageRecord host = entries.get(job.key().ref());
     if (host == null || !host.openAt(job.key().stage())) {
       return JobResult.NOTHING;
@@ -111,6 +111,6 @@ public final class InterruptResult {
     if (!failed.equals(host)) {
       put.put(failed.ref(), failed);
     }
-    return new JobResult(put, new TreeSet<>(), forGood);
+    return new JobResult(put, new TreeSet<>(), permanently);
   }
 }

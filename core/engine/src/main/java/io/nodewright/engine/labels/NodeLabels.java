@@ -45,29 +45,29 @@ public final class NodeLabels {
   ///
   /// @param changing statuses that the same patch sets, by NodeWright
   public static Optional<NodeEdit.Relabel> summary(
-      FleetSnapshot seen, NodeView node, Map<String, Status> changing, Instant now) {
+      FleetSnapshot snapshot, NodeView node, Map<String, Status> changing, Instant now) {
     // Nothing is written to a node before a NodeWright has reported on it, as during a migration
     // hold.
     if (changing.isEmpty() && node.records().isEmpty() && !node.labels().containsKey(STATUS)) {
       return Optional.empty();
     }
     SortedMap<String, String> labels = new TreeMap<>();
-    Optional<Status> status = status(seen, node, changing);
+    Optional<Status> status = status(snapshot, node, changing);
     String word = status.map(Status::word).orElse(NodeRecord.ABSENT);
     if (!word.equals(node.labels().getOrDefault(STATUS, NodeRecord.ABSENT))) {
       labels.put(STATUS, word);
     }
     if (status.equals(Optional.of(Status.COMPLETE))
         && !"true".equals(node.labels().get(BOOTSTRAPPED))
-        && !gated(seen, node)) {
+        && !awaitsTaintRemoval(snapshot, node)) {
       labels.put(BOOTSTRAPPED, "true");
     }
     return labels.isEmpty() ? Optional.empty() : Optional.of(new NodeEdit.Relabel(labels, now));
   }
 
   /// The node's status; empty if no enabled NodeWright selects it.
-  static Optional<Status> status(FleetSnapshot seen, NodeView node, Map<String, Status> changing) {
-    return seen.nodeWrights().values().stream()
+  static Optional<Status> status(FleetSnapshot snapshot, NodeView node, Map<String, Status> changing) {
+    return snapshot.nodeWrights().values().stream()
         .filter(each -> selects(each, node) && !selectsByStatus(each.spec().nodeSelector()))
         .flatMap(each -> statusOf(each, node, changing).stream())
         .min(Comparator.comparingInt(PRECEDENCE::indexOf));
@@ -83,11 +83,11 @@ public final class NodeLabels {
   /// Whether [#BOOTSTRAPPED] has to wait for the removal of the runtime-required taint. Otherwise a
   /// NodeWright that selects only nodes without the label would lose the node too early, and skip
   /// `runtimeRequiredCordonAfter`.
-  private static boolean gated(FleetSnapshot seen, NodeView node) {
+  private static boolean awaitsTaintRemoval(FleetSnapshot snapshot, NodeView node) {
     RuntimeTaint taint =
-        new RuntimeTaint(seen.settings().runtimeRequiredTaint(), seen.settings().legacyEnabled());
+        new RuntimeTaint(snapshot.settings().runtimeRequiredTaint(), snapshot.settings().legacyEnabled());
     return !taint.recognised(node.taints()).isEmpty()
-        && seen.nodeWrights().values().stream()
+        && snapshot.nodeWrights().values().stream()
             .anyMatch(
                 each -> each.spec().runtimeRequired() && !each.disabled() && selects(each, node));
   }

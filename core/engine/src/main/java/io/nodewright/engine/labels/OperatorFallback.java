@@ -37,23 +37,23 @@ public final class OperatorFallback {
   }
 
   /// Whether the operator could lose its last running replica without the one on this node.
-  public static boolean needed(FleetSnapshot seen, NodeView node, List<Replica> replicas) {
+  public static boolean needed(FleetSnapshot snapshot, NodeView node, List<Replica> replicas) {
     boolean workAhead =
         node.records().values().stream().anyMatch(NodeRecord::cordons)
-            || NodeLabels.status(seen, node, Map.of())
+            || NodeLabels.status(snapshot, node, Map.of())
                 .filter(each -> each != Status.COMPLETE)
                 .isPresent();
     if (node.unschedulable() && workAhead) {
       return replicas.stream().anyMatch(each -> each.node().equals(node.name()))
-          || replicas.stream().noneMatch(each -> each.ready() && schedulable(seen, each.node()));
+          || replicas.stream().noneMatch(each -> each.ready() && schedulable(snapshot, each.node()));
     }
     // On an idle, schedulable node, stop the fallback: it may hold the capacity or ports that a
     // regular replica needs.
     return (node.unschedulable() || workAhead) && replicas.stream().noneMatch(Replica::ready);
   }
 
-  private static boolean schedulable(FleetSnapshot seen, String name) {
-    NodeView node = seen.nodes().get(name);
+  private static boolean schedulable(FleetSnapshot snapshot, String name) {
+    NodeView node = snapshot.nodes().get(name);
     return node != null && !node.unschedulable();
   }
 }

@@ -47,18 +47,18 @@ public record Evidence(
       refused += of == AttemptClass.REFUSED ? 1 : 0;
     }
     int restarts = Math.max(0, job.failedAttempts() - refused);
-    Optional<Trouble> trouble = trouble(job.attempts(), now);
+    Optional<StartFailure> startFailure = startFailure(job.attempts(), now);
     String cause =
-        trouble
-            .map(Trouble::cause)
+        startFailure
+            .map(StartFailure::cause)
             .or(() -> latest(genuine).map(Evidence::causeOf))
             .or(() -> latest(job.attempts()).map(Evidence::causeOf))
             .orElse("");
     return new Evidence(
         !genuine.isEmpty(),
-        trouble.isPresent(),
-        trouble.map(Trouble::pull).orElse(false),
-        trouble.map(Trouble::what).orElse(""),
+        startFailure.isPresent(),
+        startFailure.map(StartFailure::pull).orElse(false),
+        startFailure.map(StartFailure::what).orElse(""),
         Math.max(restarts, genuine.isEmpty() ? 0 : 1),
         cause);
   }
@@ -88,9 +88,9 @@ public record Evidence(
     return false;
   }
 
-  private record Trouble(boolean pull, String what, String cause) {}
+  private record StartFailure(boolean pull, String what, String cause) {}
 
-  private static Optional<Trouble> trouble(List<Attempt> attempts, Instant now) {
+  private static Optional<StartFailure> startFailure(List<Attempt> attempts, Instant now) {
     for (Attempt attempt : attempts) {
       if (!live(attempt)) {
         continue;
@@ -98,10 +98,10 @@ public record Evidence(
       boolean settled = !waitsSince(attempt).plus(SETTLED).isAfter(now);
       for (Attempt.Container container : attempt.containers()) {
         if (waits(container, PULL_REASONS)) {
-          return Optional.of(new Trouble(true, container.image(), waitingText(container)));
+          return Optional.of(new StartFailure(true, container.image(), waitingText(container)));
         }
         if (settled && waits(container, CREATE_REASONS)) {
-          return Optional.of(new Trouble(false, container.name(), waitingText(container)));
+          return Optional.of(new StartFailure(false, container.name(), waitingText(container)));
         }
       }
     }

@@ -26,7 +26,7 @@ public record JobTemplate(
       new JobTemplate(
           List.of(), "", "", List.of(), new Resources.Unset(), Collections.emptySortedSet());
 
-  private static final int LONGEST_CONTAINER_PREFIX = 43;
+  private static final int MAX_CONTAINER_PREFIX = 43;
 
   public JobTemplate {
     initContainers = List.copyOf(initContainers);
@@ -54,7 +54,7 @@ public record JobTemplate(
   /// hyphen before `check`.
   public static List<String> containerNames(String packageName, Stage stage) {
     String prefix =
-        packageName.substring(0, Math.min(packageName.length(), LONGEST_CONTAINER_PREFIX));
+        packageName.substring(0, Math.min(packageName.length(), MAX_CONTAINER_PREFIX));
     return List.of(
         prefix + "-init", prefix + "-" + stage.word(), prefix + "-" + stage.word() + "check");
   }

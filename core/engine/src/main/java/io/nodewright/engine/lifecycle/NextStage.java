@@ -39,13 +39,13 @@ public sealed interface NextStage {
   /// Determines a package's next step.
   ///
   /// @param entries the node's package records
-  /// @param failedForGood whether the recorded stage has failed permanently
+  /// @param failedPermanently whether the recorded stage has failed permanently
   /// @param uninstall whether the package's uninstall is requested
   /// @param changedKeys changed config keys that the record does not list
   static NextStage of(
       PackageSpec spec,
       Map<PackageRef, PackageRecord> entries,
-      boolean failedForGood,
+      boolean failedPermanently,
       boolean uninstall,
       Collection<String> changedKeys) {
     Optional<PackageRecord> current = CurrentRecords.of(entries, spec);
@@ -60,23 +60,23 @@ public sealed interface NextStage {
     }
     if (uninstall) {
       return uninstalling(
-          entry.ref().equals(spec.ref()) ? spec : spec.at(entry.version()), entry, failedForGood);
+          entry.ref().equals(spec.ref()) ? spec : spec.at(entry.version()), entry, failedPermanently);
     }
     return entry.ref().equals(spec.ref())
-        ? installing(spec, entry, failedForGood, changedKeys)
+        ? installing(spec, entry, failedPermanently, changedKeys)
         : new Begin(after(entry, spec));
   }
 
   private static NextStage installing(
       PackageSpec spec,
       PackageRecord entry,
-      boolean failedForGood,
+      boolean failedPermanently,
       Collection<String> changedKeys) {
     if (entry.stage() == Stage.UNINSTALL) {
       return new Cancel(after(entry, spec));
     }
     if (entry.state() != StageState.COMPLETE) {
-      return open(entry, failedForGood);
+      return open(entry, failedPermanently);
     }
     if (entry.configOutdated(spec)) {
       return new Begin(entry.movedTo(Stage.CONFIG, spec));
@@ -93,18 +93,18 @@ public sealed interface NextStage {
   }
 
   private static NextStage uninstalling(
-      PackageSpec spec, PackageRecord entry, boolean failedForGood) {
+      PackageSpec spec, PackageRecord entry, boolean failedPermanently) {
     if (entry.inUninstallCycle()) {
-      return open(entry, failedForGood);
+      return open(entry, failedPermanently);
     }
-    boolean leaves = entry.state() == StageState.COMPLETE || failedForGood;
+    boolean leaves = entry.state() == StageState.COMPLETE || failedPermanently;
     return leaves
         ? new Begin(entry.movedTo(Stage.UNINSTALL, spec))
         : new Continue(entry); // the running stage finishes before the uninstall
   }
 
-  private static NextStage open(PackageRecord entry, boolean failedForGood) {
-    return failedForGood ? new TimedOut(entry) : new Continue(entry);
+  private static NextStage open(PackageRecord entry, boolean failedPermanently) {
+    return failedPermanently ? new TimedOut(entry) : new Continue(entry);
   }
 
   /// The first record of a run that replaces `previous`. It inherits the installed version, the

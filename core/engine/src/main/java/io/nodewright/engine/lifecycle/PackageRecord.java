@@ -147,8 +147,8 @@ public record PackageRecord(
   }
 
   /// A copy with another [#sequence].
-  public PackageRecord inSequence(int place) {
-    return toBuilder().sequence(place).build();
+  public PackageRecord inSequence(int number) {
+    return toBuilder().sequence(number).build();
   }
 
   /// A copy for a stage that runs with the spec's config. The interrupts of the changed keys become

@@ -135,14 +135,14 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
   ///
   /// @param wanted in natural order
   public BitSet placesOfNames(SortedSet<String> wanted) {
-    return found(Places.of(wanted.toArray(String[]::new), names));
+    return found(SortedSearch.indexesOf(wanted.toArray(String[]::new), names));
   }
 
-  private BitSet found(int[] places) {
+  private BitSet found(int[] indexes) {
     BitSet found = new BitSet(names.length);
-    for (int place : places) {
-      if (place >= 0) {
-        found.set(place);
+    for (int index : indexes) {
+      if (index >= 0) {
+        found.set(index);
       }
     }
     return found;
@@ -150,18 +150,18 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
 
   /// For each key of `others`, in order, its index in this map, or -1 if it is absent.
   public int[] eachPlaceOf(ByName<?> others) {
-    return Places.of(others.names, names);
+    return SortedSearch.indexesOf(others.names, names);
   }
 
   /// The key at this index.
-  public String name(int place) {
-    return names[place];
+  public String name(int index) {
+    return names[index];
   }
 
   /// The value at this index.
   @SuppressWarnings("unchecked") // the array holds only values of type V
-  public V value(int place) {
-    return (V) values[place];
+  public V value(int index) {
+    return (V) values[index];
   }
 
   /// The index of a key; negative if it is absent.
@@ -176,8 +176,8 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
 
   @Override
   public @Nullable V get(@Nullable Object key) {
-    int place = key instanceof String name ? place(name) : -1;
-    return place < 0 ? null : value(place);
+    int index = key instanceof String name ? place(name) : -1;
+    return index < 0 ? null : value(index);
   }
 
   @Override
@@ -254,8 +254,8 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
   }
 
   private int atLeast(String name) {
-    int place = place(name);
-    return place < 0 ? -place - 1 : place;
+    int index = place(name);
+    return index < 0 ? -index - 1 : index;
   }
 
   private ByName<V> range(int from, int to) {

@@ -12,7 +12,7 @@ public final class OrderGate {
   /// The value for a NodeWright that waits for no other.
   public static final OrderGate OPEN = new OrderGate(List.of());
 
-  private final List<Closer> closers = new ArrayList<>();
+  private final List<Blocker> blockers = new ArrayList<>();
 
   /// Evaluates the earlier NodeWrights.
   ///
@@ -58,22 +58,22 @@ public final class OrderGate {
   /// One reason to wait, and the nodes that it applies to.
   ///
   /// @param everywhere whether it applies to all nodes, rather than only to those in `where`
-  private record Closer(boolean everywhere, BitSet where, Closed closed) {}
+  private record Blocker(boolean everywhere, BitSet where, Closed closed) {}
 
   private void add(Earlier other) {
     if (other.paused()) {
-      closers.add(closer(other, other.inScope(), " is paused"));
+      blockers.add(blocker(other, other.inScope(), " is paused"));
     }
     if (other.incomplete().isEmpty()) {
       if (other.barrier() && !other.notSeen().isEmpty()) {
-        closers.add(new Closer(true, other.incomplete(), behindUnseen(other)));
+        blockers.add(new Blocker(true, other.incomplete(), behindMissingNode(other)));
       }
       return;
     }
     if (other.barrier()) {
-      closers.add(new Closer(true, other.incomplete(), behindBarrier(other)));
+      blockers.add(new Blocker(true, other.incomplete(), behindBarrier(other)));
     } else {
-      closers.add(closer(other, other.incomplete(), " is not complete on this node"));
+      blockers.add(blocker(other, other.incomplete(), " is not complete on this node"));
     }
   }
 
@@ -81,9 +81,9 @@ public final class OrderGate {
   ///
   /// @param node its index among all nodes
   public Optional<Closed> closedOn(int node) {
-    for (Closer closer : closers) {
-      if (closer.everywhere() || closer.where().get(node)) {
-        return Optional.of(closer.closed());
+    for (Blocker blocker : blockers) {
+      if (blocker.everywhere() || blocker.where().get(node)) {
+        return Optional.of(blocker.closed());
       }
     }
     return Optional.empty();
@@ -92,19 +92,19 @@ public final class OrderGate {
   /// The wait that applies to all nodes: an incomplete NodeWright with `sequencing: all` and a
   /// lower priority number. Empty if there is none.
   public Optional<Closed> barrier() {
-    for (Closer closer : closers) {
-      if (closer.everywhere()) {
-        return Optional.of(closer.closed());
+    for (Blocker blocker : blockers) {
+      if (blocker.everywhere()) {
+        return Optional.of(blocker.closed());
       }
     }
     return Optional.empty();
   }
 
-  private static Closer closer(Earlier other, BitSet where, String what) {
-    return new Closer(false, where, new Closed(other.name(), "NodeWright " + other.name() + what));
+  private static Blocker blocker(Earlier other, BitSet where, String what) {
+    return new Blocker(false, where, new Closed(other.name(), "NodeWright " + other.name() + what));
   }
 
-  private static Closed behindUnseen(Earlier other) {
+  private static Closed behindMissingNode(Earlier other) {
     return new Closed(
         other.name(),
         "NodeWright %s (sequencing: all) has node %s, which is missing from the node list"

@@ -7,14 +7,14 @@ import java.util.TreeSet;
 /// Scores a finished batch against the compartment's thresholds.
 ///
 /// @param state the compartment's state after the batch
-/// @param news the events to emit
-record BatchEvaluation(BatchState state, List<BatchNews> news) {
+/// @param events the events to emit
+record BatchEvaluation(BatchState state, List<BatchNews> events) {
 
   /// The outcomes of the nodes in a batch and in its compartment.
   ///
   /// @param members the size of the batch, of which `complete`, `failed` and `blocked` are parts
   /// @param population the size of the compartment
-  /// @param failedOfAll the failed nodes of the whole compartment
+  /// @param failedInCompartment the failed nodes of the whole compartment
   /// @param progress the percentage of the compartment's nodes that are complete or failed
   record Counts(
       int members,
@@ -22,19 +22,19 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
       int failed,
       int blocked,
       int population,
-      int failedOfAll,
+      int failedInCompartment,
       int progress) {
 
     /// Whether the batch has finished: every member has an outcome, and at least one is complete or
     /// failed.
-    boolean over() {
+    boolean finished() {
       return complete + failed > 0 && complete + failed + blocked == members;
     }
   }
 
   /// Scores the batch if it has finished. Otherwise the state is unchanged.
   static BatchEvaluation of(CompartmentSpec spec, BatchState state, Counts counts) {
-    if (!counts.over() || !spec.hasBatches()) {
+    if (!counts.finished() || !spec.hasBatches()) {
       return new BatchEvaluation(state, List.of());
     }
     Strategy.Thresholds limits = Strategy.Thresholds.of(spec.strategy());
@@ -46,8 +46,8 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
             && limits.failureThreshold() > 0
             && streak >= limits.failureThreshold()
             && counts.progress() < limits.safetyLimit();
-    List<BatchNews> news = new ArrayList<>();
-    news.add(
+    List<BatchNews> events = new ArrayList<>();
+    events.add(
         new BatchNews.Evaluated(
             spec.name(),
             state.currentBatch(),
@@ -57,8 +57,8 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
             score,
             limits.batchThreshold()));
     if (stops) {
-      news.add(
-          new BatchNews.Stopped(spec.name(), streak, counts.failedOfAll(), counts.population()));
+      events.add(
+          new BatchNews.Stopped(spec.name(), streak, counts.failedInCompartment(), counts.population()));
     }
     return new BatchEvaluation(
         new BatchState(
@@ -70,7 +70,7 @@ record BatchEvaluation(BatchState state, List<BatchNews> news) {
             !passed,
             state.shouldStop() || stops,
             new TreeSet<>()),
-        news);
+        events);
   }
 
   /// The size that the next batch grows from. After a reset, all running nodes form the first

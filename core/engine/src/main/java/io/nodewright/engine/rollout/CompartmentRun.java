@@ -21,7 +21,7 @@ final class CompartmentRun {
   private final Tally tally;
   private final SortedSet<String> running = new TreeSet<>();
   private final SortedSet<String> picked = new TreeSet<>();
-  private final List<BatchNews> news = new ArrayList<>();
+  private final List<BatchNews> events = new ArrayList<>();
   private boolean progressing;
   private boolean waiting;
 
@@ -33,7 +33,7 @@ final class CompartmentRun {
       BatchState state,
       SortedSet<String> running,
       SortedSet<String> picked,
-      List<BatchNews> news,
+      List<BatchNews> events,
       Optional<BudgetHold> hold) {}
 
   CompartmentRun(
@@ -67,7 +67,7 @@ final class CompartmentRun {
     }
     boolean held = waiting && !progressing && picked.isEmpty();
     return new Result(
-        state, running, picked, news, held ? slots.hold(size(state)) : Optional.empty());
+        state, running, picked, events, held ? slots.hold(size(state)) : Optional.empty());
   }
 
   private int size(BatchState state) {
@@ -102,7 +102,7 @@ final class CompartmentRun {
   private void resume(BitSet current, int size) {
     // If the batch size has shrunk, the running batch still finishes, but new cordons must fit the
     // new size.
-    int places = Math.max(size, members.countIn(current));
+    int limit = Math.max(size, members.countIn(current));
     List<Integer> eligible =
         population.stream()
             .filter(node -> members.contains(node) && scope.value(node).eligible())
@@ -118,7 +118,7 @@ final class CompartmentRun {
           running.add(scope.name(node));
         }
       } else if (scope.value(node).runs()) {
-        if (resumed < Math.max(1, places) && slots.claim(node, cordons ? size : places)) {
+        if (resumed < Math.max(1, limit) && slots.claim(node, cordons ? size : limit)) {
           running.add(scope.name(node));
           resumed++;
           progressing = true;
@@ -138,7 +138,7 @@ final class CompartmentRun {
   }
 
   private boolean keepsBatchOpen(int node) {
-    return members.contains(node) ? scope.value(node).keepsBatchOpen() : scope.value(node).strays();
+    return members.contains(node) ? scope.value(node).keepsBatchOpen() : scope.value(node).hasStrayPod();
   }
 
   private BatchState evaluate(BitSet current, BatchState state) {
@@ -155,7 +155,7 @@ final class CompartmentRun {
                 tally.nodes(),
                 tally.erroring(),
                 tally.progress()));
-    news.addAll(evaluation.news());
+    events.addAll(evaluation.events());
     return evaluation.state();
   }
 
@@ -171,10 +171,10 @@ final class CompartmentRun {
     if (picked.isEmpty()) {
       return state;
     }
-    news.add(new BatchNews.Started(spec.name(), state.currentBatch(), List.copyOf(picked)));
+    events.add(new BatchNews.Started(spec.name(), state.currentBatch(), List.copyOf(picked)));
     SortedSet<String> inBatch = new TreeSet<>(picked);
     for (String name : state.currentBatchNodes()) {
-      if (scope.value(scope.place(name)).keepsPlace()) {
+      if (scope.value(scope.place(name)).staysInBatch()) {
         inBatch.add(name);
       }
     }

@@ -74,12 +74,12 @@ public final class Compartments {
   /// @param scope the nodes in scope, by name
   public ByName<String> assign(
       ByName<?> scope, Selection selection, SortedMap<String, String> stays) {
-    List<Matching> ranked = new ArrayList<>();
+    List<CompartmentMatches> ranked = new ArrayList<>();
     for (CompartmentSpec spec : named) {
-      ranked.add(new Matching(spec, selection.by(spec.selector())));
+      ranked.add(new CompartmentMatches(spec, selection.by(spec.selector())));
     }
     ranked.sort(
-        Comparator.comparingInt((Matching each) -> risk(each.spec().strategy()))
+        Comparator.comparingInt((CompartmentMatches each) -> risk(each.spec().strategy()))
             .thenComparingInt(each -> each.spec().budget().ceiling(each.nodes().cardinality()))
             .thenComparing(each -> each.spec().name()));
     ByName.Builder<String> assigned = new ByName.Builder<>(scope);
@@ -88,13 +88,13 @@ public final class Compartments {
       String name = scope.name(node);
       String stayed = stay.at(name);
       assigned.add(
-          name, stayed != null && byName.containsKey(stayed) ? stayed : home(node, ranked));
+          name, stayed != null && byName.containsKey(stayed) ? stayed : firstMatch(node, ranked));
     }
     return assigned.build();
   }
 
-  private static String home(int node, List<Matching> ranked) {
-    for (Matching each : ranked) {
+  private static String firstMatch(int node, List<CompartmentMatches> ranked) {
+    for (CompartmentMatches each : ranked) {
       if (each.nodes().get(node)) {
         return each.spec().name();
       }
@@ -103,7 +103,7 @@ public final class Compartments {
   }
 
   /// The indexes of the nodes that a compartment selects.
-  private record Matching(CompartmentSpec spec, BitSet nodes) {}
+  private record CompartmentMatches(CompartmentSpec spec, BitSet nodes) {}
 
   private static int risk(Strategy strategy) {
     return switch (strategy) {

@@ -24,7 +24,7 @@ final class Members {
   private final Instant now;
   private final long maxBytes;
   private boolean nearlyFull;
-  private final BitSet places;
+  private final BitSet contained;
   private final @Nullable Instant[] pickedByNode;
   private ByName<Instant> pickedAt;
   private ByName<Integer> order;
@@ -37,7 +37,7 @@ final class Members {
     this.scope = scope;
     this.now = now;
     this.pickedByNode = new Instant[scope.size()];
-    this.places = new BitSet(scope.size());
+    this.contained = new BitSet(scope.size());
     this.pickedAt = ByName.copyOf(stored.pickedAt());
     this.order = ByName.copyOf(stored.order());
     this.offset = stored.orderOffset();
@@ -56,7 +56,7 @@ final class Members {
     for (int i = 0; i < found.length; i++) {
       if (found[i] >= 0 && scope.value(found[i]).outcome() != Outcome.COMPLETE) {
         kept.add(scope.name(found[i]), pickedAt.value(i)); // ByName is faster with shared keys
-        places.set(found[i]);
+        contained.set(found[i]);
         pickedByNode[found[i]] = pickedAt.value(i);
         bytes += memberBytes(pickedAt.name(i));
       } else {
@@ -92,12 +92,12 @@ final class Members {
         adopted.add(scope.name(node));
       }
     }
-    enter(adopted);
+    add(adopted);
   }
 
   /// Adds nodes with consecutive order numbers, and one admission time that is later than all
   /// existing ones.
-  void enter(SortedSet<String> nodes) {
+  void add(SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       return;
     }
@@ -112,7 +112,7 @@ final class Members {
     for (String node : nodes) {
       numbers.put(node, next++);
       picked.put(node, time);
-      places.set(scope.place(node));
+      contained.set(scope.place(node));
       pickedByNode[scope.place(node)] = time;
     }
     order = ByName.copyOf(numbers);
@@ -139,12 +139,12 @@ final class Members {
   }
 
   boolean contains(int node) {
-    return places.get(node);
+    return contained.get(node);
   }
 
   int countIn(BitSet nodes) {
     BitSet both = (BitSet) nodes.clone();
-    both.and(places);
+    both.and(contained);
     return both.cardinality();
   }
 
@@ -156,7 +156,7 @@ final class Members {
   /// The membership to store.
   ///
   /// @param batches the batch state by compartment
-  Membership with(SortedMap<String, BatchState> batches) {
+  Membership toMembership(SortedMap<String, BatchState> batches) {
     return new Membership(pickedAt, offset, order, batches);
   }
 }

@@ -29,10 +29,10 @@ public final class Rollout {
   private final SortedSet<String> admitted = new TreeSet<>();
   private final SortedMap<String, BudgetHold> holds = new TreeMap<>();
   private final List<String> departed;
-  private final List<BatchNews> news = new ArrayList<>();
+  private final List<BatchNews> events = new ArrayList<>();
 
   private Rollout(
-      Membership memory,
+      Membership membership,
       Compartments compartments,
       ByName<RolloutNode> scope,
       Selection selection,
@@ -47,24 +47,24 @@ public final class Rollout {
     this.scope = scope;
     this.selection = selection;
     this.ignoreStops = ignoreStops;
-    this.members = new Members(memory, scope, maxMemberBytes, now);
+    this.members = new Members(membership, scope, maxMemberBytes, now);
   }
 
   /// Runs the algorithm once.
   ///
-  /// @param memory the stored membership
+  /// @param membership the stored membership
   /// @param scope the nodes in scope, by name
   /// @param ignoreStops whether stopped compartments continue, as they do while the NodeWright is
   ///   being deleted
   public static RolloutStep step(
-      Membership memory,
+      Membership membership,
       Compartments compartments,
       SortedMap<String, RolloutNode> scope,
       boolean ignoreStops,
       Instant now) {
     ByName<RolloutNode> nodes = ByName.copyOf(scope);
     return step(
-        memory,
+        membership,
         compartments,
         nodes,
         Selection.among(nodes.values().stream().map(RolloutNode::labels).toList()),
@@ -75,14 +75,14 @@ public final class Rollout {
   /// Runs the algorithm once, matching selectors with `selection` instead of reading the nodes'
   /// labels.
   public static RolloutStep step(
-      Membership memory,
+      Membership membership,
       Compartments compartments,
       ByName<RolloutNode> scope,
       Selection selection,
       boolean ignoreStops,
       Instant now) {
     return step(
-        memory, compartments, scope, selection, List.of(), Long.MAX_VALUE, ignoreStops, now);
+        membership, compartments, scope, selection, List.of(), Long.MAX_VALUE, ignoreStops, now);
   }
 
   /// Runs the algorithm once, with nodes outside the scope that still count against the budget.
@@ -91,7 +91,7 @@ public final class Rollout {
   ///   their compartment, so they take a slot in each.
   /// @param maxMemberBytes the room for members in the status
   public static RolloutStep step(
-      Membership memory,
+      Membership membership,
       Compartments compartments,
       ByName<RolloutNode> scope,
       Selection selection,
@@ -100,7 +100,7 @@ public final class Rollout {
       boolean ignoreStops,
       Instant now) {
     return step(
-        memory,
+        membership,
         compartments,
         scope,
         selection,
@@ -116,7 +116,7 @@ public final class Rollout {
   ///
   /// @param admits tests a compartment's name and its state after the last batch was evaluated
   public static RolloutStep step(
-      Membership memory,
+      Membership membership,
       Compartments compartments,
       ByName<RolloutNode> scope,
       Selection selection,
@@ -126,7 +126,7 @@ public final class Rollout {
       BiPredicate<String, BatchState> admits,
       Instant now) {
     return new Rollout(
-            memory,
+            membership,
             compartments,
             scope,
             selection,
@@ -135,31 +135,31 @@ public final class Rollout {
             ignoreStops,
             admits,
             now)
-        .run(memory);
+        .run(membership);
   }
 
-  private RolloutStep run(Membership memory) {
+  private RolloutStep run(Membership membership) {
     members.drop();
-    ByName<String> homes = compartments.assign(scope, selection, currentHomes(memory));
+    ByName<String> compartmentOf = compartments.assign(scope, selection, currentCompartments(membership));
     members.adoptWorking();
-    SortedMap<String, BitSet> populations = populations(homes);
+    SortedMap<String, BitSet> populations = populations(compartmentOf);
     compartments
         .byName()
         .forEach(
             (name, spec) ->
-                runCompartment(spec, populations.getOrDefault(name, new BitSet()), memory));
-    memory.batches().keySet().stream()
+                runCompartment(spec, populations.getOrDefault(name, new BitSet()), membership));
+    membership.batches().keySet().stream()
         .filter(name -> !compartments.byName().containsKey(name))
-        .forEach(name -> news.add(new BatchNews.Removed(name)));
-    members.enter(admitted);
-    return new RolloutStep(members.with(batches), running, admitted, homes, news, holds);
+        .forEach(name -> events.add(new BatchNews.Removed(name)));
+    members.add(admitted);
+    return new RolloutStep(members.toMembership(batches), running, admitted, compartmentOf, events, holds);
   }
 
-  private void runCompartment(CompartmentSpec spec, BitSet population, Membership memory) {
+  private void runCompartment(CompartmentSpec spec, BitSet population, Membership membership) {
     // A compartment without a strategy ignores any batch state left by an earlier policy.
     BatchState stored =
         spec.hasBatches()
-            ? memory.batches().getOrDefault(spec.name(), BatchState.FIRST)
+            ? membership.batches().getOrDefault(spec.name(), BatchState.FIRST)
             : BatchState.FIRST;
     boolean thresholdDecides =
         !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
@@ -169,7 +169,7 @@ public final class Rollout {
             .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch));
     running.addAll(result.running());
     admitted.addAll(result.picked());
-    news.addAll(result.news());
+    events.addAll(result.events());
     result.hold().ifPresent(hold -> holds.put(spec.name(), hold));
     if (spec.hasBatches()) {
       batches.put(spec.name(), result.state());
@@ -179,27 +179,27 @@ public final class Rollout {
   /// The compartment of each member of a running batch. A compartment without a strategy keeps no
   /// members: this reconcile drops its old batch state, so the next one would move them to other
   /// compartments, on top of the nodes admitted there meanwhile.
-  private SortedMap<String, String> currentHomes(Membership memory) {
-    SortedMap<String, String> homes = new TreeMap<>();
+  private SortedMap<String, String> currentCompartments(Membership membership) {
+    SortedMap<String, String> compartmentOf = new TreeMap<>();
     if (compartments.byName().size() == 1) {
-      return homes;
+      return compartmentOf;
     }
-    memory
+    membership
         .batches()
         .forEach(
             (name, state) -> {
               CompartmentSpec spec = compartments.byName().get(name);
               if (spec != null && spec.hasBatches()) {
-                state.currentBatchNodes().forEach(node -> homes.put(node, name));
+                state.currentBatchNodes().forEach(node -> compartmentOf.put(node, name));
               }
             });
-    return homes;
+    return compartmentOf;
   }
 
-  private static SortedMap<String, BitSet> populations(ByName<String> homes) {
+  private static SortedMap<String, BitSet> populations(ByName<String> compartmentOf) {
     SortedMap<String, BitSet> populations = new TreeMap<>();
-    for (int node = 0; node < homes.size(); node++) {
-      populations.computeIfAbsent(homes.value(node), _ -> new BitSet()).set(node);
+    for (int node = 0; node < compartmentOf.size(); node++) {
+      populations.computeIfAbsent(compartmentOf.value(node), _ -> new BitSet()).set(node);
     }
     return populations;
   }

@@ -40,12 +40,12 @@ public record RolloutNode(
 
   /// Whether the node has a stray pod, which keeps the batch open although the node is not a
   /// member.
-  boolean strays() {
+  boolean hasStrayPod() {
     return eligible && work == Work.STRAY_POD;
   }
 
   /// Whether it stays in its batch when other nodes are admitted.
-  boolean keepsPlace() {
+  boolean staysInBatch() {
     return switch (outcome) {
       case COMPLETE, ERRORING -> true;
       case NONE -> eligible || disruption.holdsSlot();

@@ -33,9 +33,9 @@ public record RolloutStep(
   }
 
   /// A step that changes nothing: no node runs or is admitted, and no batch is evaluated.
-  public static RolloutStep unchanged(Membership memory) {
+  public static RolloutStep unchanged(Membership membership) {
     return new RolloutStep(
-        memory,
+        membership,
         Collections.emptySortedSet(),
         Collections.emptySortedSet(),
         ByName.empty(),
@@ -51,8 +51,8 @@ public record RolloutStep(
 
   /// @deprecated use [#unchanged]
   @Deprecated
-  public static RolloutStep standing(Membership memory) {
-    return unchanged(memory);
+  public static RolloutStep standing(Membership membership) {
+    return unchanged(membership);
   }
 
   /// @deprecated use [#events]

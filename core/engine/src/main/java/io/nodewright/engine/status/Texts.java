@@ -11,7 +11,7 @@ import java.util.SortedSet;
 /// Messages for conditions. Clients match on their wording.
 public final class Texts {
 
-  private static final int LISTED = 10;
+  private static final int MAX_LISTED = 10;
   private static final int MALFORMED_LISTED = 5;
   private static final int MALFORMED_NAME = 10;
 
@@ -33,7 +33,7 @@ public final class Texts {
     if (names.isEmpty()) {
       return "";
     }
-    return names.size() > LISTED
+    return names.size() > MAX_LISTED
         ? " (list truncated; see controller logs)"
         : " (" + String.join(", ", names) + ")";
   }
@@ -75,7 +75,7 @@ public final class Texts {
   /// @param one the cause, as worded when the nodes are listed
   /// @param many the cause, as worded when there are too many to list
   public static String skipped(SortedSet<String> names, String one, String many) {
-    return names.size() > LISTED
+    return names.size() > MAX_LISTED
         ? names.size() + " nodes have " + many + ". Skipping."
         : "Node [" + String.join(", ", names) + "] has " + one + ". Skipping.";
   }
@@ -104,8 +104,8 @@ public final class Texts {
 
   /// Joins up to ten names, followed by the number of the rest.
   public static String some(Collection<String> names) {
-    List<String> shown = names.stream().limit(LISTED).toList();
-    String more = names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "";
+    List<String> shown = names.stream().limit(MAX_LISTED).toList();
+    String more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";
     return String.join(", ", shown) + more;
   }
 }

@@ -12,27 +12,27 @@ import java.util.RandomAccess;
 public final class Verdicts extends AbstractList<Verdict> implements RandomAccess {
 
   private final List<String> nodes;
-  private final List<Verdict> said;
+  private final List<Verdict> entries;
 
-  private Verdicts(List<String> nodes, List<Verdict> said) {
+  private Verdicts(List<String> nodes, List<Verdict> entries) {
     this.nodes = nodes;
-    this.said = said;
+    this.entries = entries;
   }
 
   /// Collects wait reasons in order.
   public static final class Builder {
     private final List<String> nodes;
-    private final List<Verdict> said;
+    private final List<Verdict> entries;
 
     /// @param expected the initial capacity
     public Builder(int expected) {
       this.nodes = new ArrayList<>(expected);
-      this.said = new ArrayList<>(expected);
+      this.entries = new ArrayList<>(expected);
     }
 
     public void add(Verdict verdict) {
       nodes.add(verdict.node());
-      said.add(verdict);
+      entries.add(verdict);
     }
 
     public void addAll(List<Verdict> verdicts) {
@@ -43,13 +43,13 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
     public void addAll(String node, List<Verdict> ofAnother) {
       for (Verdict verdict : ofAnother) {
         nodes.add(node);
-        said.add(verdict);
+        entries.add(verdict);
       }
     }
 
     /// Returns the list. The builder must not be used afterwards.
     public Verdicts build() {
-      return new Verdicts(nodes, said);
+      return new Verdicts(nodes, entries);
     }
   }
 
@@ -58,7 +58,7 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
   ///
   /// @param verdicts a decision's wait reasons, in which the entries of each node are adjacent
   public static List<Verdict> perNode(List<Verdict> verdicts, Severity minimum) {
-    List<Verdict> shared = verdicts instanceof Verdicts lazy ? lazy.said : verdicts;
+    List<Verdict> shared = verdicts instanceof Verdicts lazy ? lazy.entries : verdicts;
     List<Verdict> worst = new ArrayList<>();
     for (int i = 0; i < shared.size(); i++) {
       Reason reason = shared.get(i).reason();
@@ -88,12 +88,12 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
   }
 
   @Override
-  public Verdict get(int place) {
-    return said.get(place).on(nodes.get(place));
+  public Verdict get(int index) {
+    return entries.get(index).on(nodes.get(index));
   }
 
   @Override
   public int size() {
-    return said.size();
+    return entries.size();
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.engine.Seeded;
+import io.nodewright.engine.SeededInputs;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ class CordonTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("steps")
-  void cordon(String rule, CordonFacts node, CordonStep expected, boolean mayDrain) {
+  void cordon(String title, CordonFacts node, CordonStep expected, boolean mayDrain) {
     assertEquals(expected, CordonStep.of(node));
     assertEquals(mayDrain, expected.holds());
   }
@@ -69,7 +69,7 @@ class CordonTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("releases")
-  void release(String rule, CordonFacts node, CordonRelease expected, String note) {
+  void release(String title, CordonFacts node, CordonRelease expected, String note) {
     CordonRelease release = CordonRelease.of(node);
     assertEquals(expected, release);
     assertEquals(note, DrainTexts.released("nw1", release));
@@ -106,7 +106,7 @@ class CordonTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("persistent")
-  void persistentCordon(String rule, CordonFacts node, boolean asked, PersistentCordon expected) {
+  void persistentCordon(String title, CordonFacts node, boolean asked, PersistentCordon expected) {
     assertEquals(expected, PersistentCordon.of(node, asked));
   }
 
@@ -136,7 +136,7 @@ class CordonTest {
 
   @Test
   void neverUncordonedWhileAnotherHolds() {
-    Seeded.check(
+    SeededInputs.check(
         1000,
         seeded -> {
           boolean unschedulable = seeded.random().nextBoolean();
@@ -157,7 +157,7 @@ class CordonTest {
 
   @Test
   void noDrainUnlessTheCordonIsStored() {
-    Seeded.check(
+    SeededInputs.check(
         1000,
         seeded -> {
           boolean unschedulable = seeded.random().nextBoolean();

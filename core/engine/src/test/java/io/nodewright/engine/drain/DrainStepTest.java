@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.engine.Seeded;
+import io.nodewright.engine.SeededInputs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ class DrainStepTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void step(String rule, Given given, DrainStep expected) {
+  void step(String title, DrainScenario given, DrainStep expected) {
     assertEquals(expected, given.step());
   }
 
@@ -72,7 +72,7 @@ class DrainStepTest {
             new DrainStep.Call(START, List.of(), refs("web"), List.of(), List.of())),
         arguments(
             "without force, a pod with no controller blocks the drain and nothing is evicted",
-            given(aPod("web"), aPod("bare").bare()).started().gentle(),
+            given(aPod("web"), aPod("bare").bare()).started().withoutForce(),
             new DrainStep.Held(START, List.of(BARE_BLOCKED))),
         arguments(
             "after a denied eviction the drain backs off for 30 seconds",
@@ -119,7 +119,7 @@ class DrainStepTest {
             new DrainStep.TimedOut(START, refs("web"), List.of(WEB_BLOCKED))),
         arguments(
             "a pod with no controller is reported as a blocker at the timeout",
-            given(aPod("bare").bare()).started().gentle().timeout(60),
+            given(aPod("bare").bare()).started().withoutForce().timeout(60),
             new DrainStep.TimedOut(START, refs("bare"), List.of(BARE_BLOCKED))),
         arguments(
             "a node without pods is drained even after the timeout",
@@ -136,23 +136,23 @@ class DrainStepTest {
   }
 
   @Test
-  void aPodOnItsWayOutIsNeverGoneAndNeverCalled() {
-    Seeded.check(
+  void aTerminatingPodIsAwaitedAndNeverEvictedAgain() {
+    SeededInputs.check(
         1000,
         seeded -> {
-          int going = seeded.between(0, 4);
-          int there = seeded.between(0, 4);
+          int terminating = seeded.between(0, 4);
+          int running = seeded.between(0, 4);
           List<PodBuilder> pods = new ArrayList<>();
-          for (int i = 0; i < going; i++) {
+          for (int i = 0; i < terminating; i++) {
             pods.add(aPod("going-" + i).terminating());
           }
-          for (int i = 0; i < there; i++) {
+          for (int i = 0; i < running; i++) {
             pods.add(aPod("there-" + i));
           }
           DrainStep step = given(pods.toArray(PodBuilder[]::new)).step();
-          assertEquals(going + there == 0, step instanceof DrainStep.Drained);
+          assertEquals(terminating + running == 0, step instanceof DrainStep.Drained);
           if (step instanceof DrainStep.Call call) {
-            assertEquals(there, call.evict().size());
+            assertEquals(running, call.evict().size());
             assertFalse(call.evict().stream().anyMatch(pod -> pod.name().startsWith("going")));
           }
         });
@@ -160,17 +160,17 @@ class DrainStepTest {
 
   @Test
   void nothingIsDisruptedOnANodeThatCannotProceed() {
-    Seeded.check(
+    SeededInputs.check(
         1000,
         seeded -> {
-          int there = seeded.between(0, 4);
+          int running = seeded.between(0, 4);
           boolean timedOut = seeded.random().nextBoolean();
           List<PodBuilder> pods = new ArrayList<>();
           pods.add(aPod("bare").bare());
-          for (int i = 0; i < there; i++) {
+          for (int i = 0; i < running; i++) {
             pods.add(aPod("there-" + i));
           }
-          Given given = given(pods.toArray(PodBuilder[]::new)).started().gentle();
+          DrainScenario given = given(pods.toArray(PodBuilder[]::new)).started().withoutForce();
           DrainStep step = timedOut ? given.timeout(1).step() : given.step();
           assertEquals(timedOut ? DrainStep.TimedOut.class : DrainStep.Held.class, step.getClass());
         });
@@ -180,56 +180,56 @@ class DrainStepTest {
     return Stream.of(names).map(name -> aPod(name).build().ref()).toList();
   }
 
-  private static Given given(PodBuilder... pods) {
-    return new Given(Stream.of(pods).map(PodBuilder::build).toList());
+  private static DrainScenario given(PodBuilder... pods) {
+    return new DrainScenario(Stream.of(pods).map(PodBuilder::build).toList());
   }
 
   /// The inputs of a drain by the NodeWright `nw`. By default it has not started and uses the
   /// default settings.
-  static final class Given {
+  static final class DrainScenario {
     private final List<PodView> pods;
     private final List<DrainBlocker> recorded = new ArrayList<>();
     private final List<Refused> refused = new ArrayList<>();
     private String start = "";
     private DrainSettings settings = DrainSettings.DEFAULTS;
 
-    Given(List<PodView> pods) {
+    DrainScenario(List<PodView> pods) {
       this.pods = pods;
     }
 
-    Given started() {
+    DrainScenario started() {
       return started(DrainStart.write(START));
     }
 
-    Given started(String text) {
+    DrainScenario started(String text) {
       start = text;
       return this;
     }
 
-    Given recorded(DrainBlocker blocker) {
+    DrainScenario recorded(DrainBlocker blocker) {
       recorded.add(blocker);
       return this;
     }
 
-    Given refused(String pod, String nodeWright, int secondsFromNow) {
+    DrainScenario refused(String pod, String nodeWright, int secondsFromNow) {
       refused.add(
           new Refused(refs(pod).getFirst(), nodeWright, BUDGET, NOW.plusSeconds(secondsFromNow)));
       return this;
     }
 
-    Given gentle() {
+    DrainScenario withoutForce() {
       settings =
           new DrainSettings(false, true, false, true, settings.timeout(), settings.gracePeriod());
       return this;
     }
 
-    Given deleting() {
+    DrainScenario deleting() {
       settings =
           new DrainSettings(true, true, true, true, settings.timeout(), settings.gracePeriod());
       return this;
     }
 
-    Given timeout(int seconds) {
+    DrainScenario timeout(int seconds) {
       settings =
           new DrainSettings(
               settings.disableEviction(),

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PodClassTest {
 
   private static final DrainSettings NORMAL = DrainSettings.DEFAULTS;
-  private static final DrainSettings GENTLE = settings(false, true, false, true);
+  private static final DrainSettings NOT_FORCED = settings(false, true, false, true);
   private static final DrainSettings KEEPS_DATA = settings(false, false, true, true);
   private static final DrainSettings DELETES = settings(true, true, true, true);
   private static final DrainSettings STRICT = settings(true, false, false, false);
@@ -28,18 +28,18 @@ class PodClassTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void classOfPod(String rule, PodBuilder pod, DrainSettings settings, PodClass expected) {
+  void classOfPod(String title, PodBuilder pod, DrainSettings settings, PodClass expected) {
     assertEquals(expected, PodClass.of(pod.build(), settings));
   }
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments("a finished pod does not count", aPod("a").finished().bare(), GENTLE, IGNORED),
-        arguments("a mirror pod stays", aPod("a").mirror().bare(), GENTLE, IGNORED),
+        arguments("a finished pod does not count", aPod("a").finished().bare(), NOT_FORCED, IGNORED),
+        arguments("a mirror pod stays", aPod("a").mirror().bare(), NOT_FORCED, IGNORED),
         arguments(
             "a pod that tolerates everything is neither evicted nor waited for",
             aPod("a").tolerating("", "Exists", "").bare(),
-            GENTLE,
+            NOT_FORCED,
             IGNORED),
         arguments(
             "a pod that tolerates the taint of the cordon stays",
@@ -54,7 +54,7 @@ class PodClassTest {
         arguments(
             "a package pod is left alone without any toleration",
             aPod("a").ofPackage().bare(),
-            GENTLE,
+            NOT_FORCED,
             IGNORED),
         arguments(
             "package labels do not exempt a pod in another namespace",
@@ -79,7 +79,7 @@ class PodClassTest {
         arguments(
             "a pod with no controller blocks the drain unless force is set",
             aPod("a").bare(),
-            GENTLE,
+            NOT_FORCED,
             blocks("UnmanagedPod", "pod has no managing controller")),
         arguments("a pod with no controller is evicted if force is set", aPod("a").bare(), NORMAL, EVICTED),
         arguments(

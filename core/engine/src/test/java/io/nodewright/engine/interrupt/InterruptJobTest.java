@@ -38,16 +38,16 @@ class InterruptJobTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("restartLimits")
-  void verdict(String rule, JobFacts job, RestartVerdict expected) {
+  void restartLimit(String title, JobFacts job, RestartVerdict expected) {
     assertEquals(expected, RestartVerdict.of(job));
   }
 
   static Stream<Arguments> restartLimits() {
-    RestartVerdict goesOn = new RestartVerdict.GoesOn();
+    RestartVerdict continues = new RestartVerdict.GoesOn();
     return Stream.of(
-        arguments("the Job continues after two of three restarts", job(3, 2, BACK_OFF), goesOn),
-        arguments("a running container is not ended at the limit", job(3, 3, RUNNING), goesOn),
-        arguments("a running container is not ended above the limit", job(3, 5, RUNNING), goesOn),
+        arguments("the Job continues after two of three restarts", job(3, 2, BACK_OFF), continues),
+        arguments("a running container is not ended at the limit", job(3, 3, RUNNING), continues),
+        arguments("a running container is not ended above the limit", job(3, 5, RUNNING), continues),
         arguments(
             "the fourth failed run ends the Job", job(3, 3, BACK_OFF), new RestartVerdict.Spent(3)),
         arguments("a terminated container at the limit ends the Job", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
@@ -58,28 +58,28 @@ class InterruptJobTest {
         arguments(
             "a reboot has no restart limit",
             job(-1, 99, BACK_OFF),
-            goesOn),
+            continues),
         arguments(
             "with a limit of 0 the first failed run ends the Job", job(0, 0, ENDED), new RestartVerdict.Spent(0)),
         arguments(
             "a container that is still initializing has not failed",
             job(3, 3, new ContainerState.Waiting("PodInitializing", "")),
-            goesOn),
+            continues),
         arguments(
             "a Job that was already ended is not ended again",
             with(job(3, 3, BACK_OFF), new JobPhase.Unfinished(), true),
-            goesOn));
+            continues));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("results")
-  void result(String rule, JobFacts job, String before, String after, boolean failedForGood) {
+  void result(String title, JobFacts job, String before, String after, boolean failedPermanently) {
     SortedMap<PackageRef, PackageRecord> entries = entries(before);
     var result = InterruptResult.of(job, entries, NOW);
     entries.putAll(result.put());
     entries.keySet().removeAll(result.remove());
-    assertEquals(after, shown(entries));
-    assertEquals(failedForGood, result.failedPermanently());
+    assertEquals(after, format(entries));
+    assertEquals(failedPermanently, result.failedPermanently());
   }
 
   static Stream<Arguments> results() {
@@ -208,19 +208,19 @@ class InterruptJobTest {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
     for (String item : text.split(", ", -1)) {
       String[] words = item.split(" ", -1);
-      String[] place = words[1].split("/", -1);
+      String[] stageAndState = words[1].split("/", -1);
       PackageRecord record =
           PackageRecord.starting(
                   aPackage(words[0], "1.0.0").build(),
-                  Stage.of(place[0]).orElseThrow(),
+                  Stage.of(stageAndState[0]).orElseThrow(),
                   words.length > 2)
-              .with(StageState.of(place[1]).orElseThrow(), 0);
+              .with(StageState.of(stageAndState[1]).orElseThrow(), 0);
       entries.put(record.ref(), record);
     }
     return entries;
   }
 
-  private static String shown(SortedMap<PackageRef, PackageRecord> entries) {
+  private static String format(SortedMap<PackageRef, PackageRecord> entries) {
     return String.join(
         ", ",
         entries.values().stream()

@@ -4,7 +4,7 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.engine.Seeded;
+import io.nodewright.engine.SeededInputs;
 import io.nodewright.engine.interrupt.Member.Standing;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -31,8 +31,8 @@ class MergeTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("requiredInterrupts")
-  void owed(
-      String rule, PackageSpec spec, PackageRecord record, List<String> changed, Interrupt owed) {
+  void requiredInterrupt(
+      String title, PackageSpec spec, PackageRecord record, List<String> changed, Interrupt owed) {
     assertEquals(owed, OwedInterrupt.of(spec, record, changed));
   }
 
@@ -94,7 +94,7 @@ class MergeTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void group(String rule, List<Member> members, InterruptGroup expected) {
+  void group(String title, List<Member> members, InterruptGroup expected) {
     assertEquals(expected, InterruptGroup.of(members));
   }
 
@@ -144,7 +144,7 @@ class MergeTest {
 
   @Test
   void theOrderOfMembersChangesNothing() {
-    Seeded.check(
+    SeededInputs.check(
         1000,
         seeded -> {
           List<Member> members = members(seeded);
@@ -156,8 +156,8 @@ class MergeTest {
   }
 
   @Test
-  void mergingInStepsIsMergingAtOnce() {
-    Seeded.check(
+  void mergingIsAssociative() {
+    SeededInputs.check(
         1000,
         seeded -> {
           List<Interrupt.Of> some = interrupts(seeded);
@@ -236,17 +236,17 @@ class MergeTest {
         spec.uninstallApply());
   }
 
-  private static Interrupt.Of anyInterrupt(Seeded seeded) {
+  private static Interrupt.Of anyInterrupt(SeededInputs seeded) {
     return new Interrupt.Of(
         seeded.oneOf(List.of(Interrupt.Type.values())),
         seeded.list(0, 3, () -> seeded.oneOf(List.of("a", "b", "c"))));
   }
 
-  private static List<Interrupt.Of> interrupts(Seeded seeded) {
+  private static List<Interrupt.Of> interrupts(SeededInputs seeded) {
     return seeded.list(0, 4, () -> anyInterrupt(seeded));
   }
 
-  private static List<Member> members(Seeded seeded) {
+  private static List<Member> members(SeededInputs seeded) {
     return seeded.list(0, 5, () -> seeded.oneOf(List.of("p", "q", "r", "s", "t"))).stream()
         .distinct()
         .map(name -> member(name, anyInterrupt(seeded), seeded.oneOf(List.of(Standing.values()))))

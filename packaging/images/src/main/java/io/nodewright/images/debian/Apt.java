@@ -12,7 +12,7 @@ import java.util.List;
 /// @param options passed to every command; they select the package sources and architecture
 public record Apt(List<String> options) {
   /// Uses this machine's own apt configuration.
-  public static final Apt HERE = new Apt(List.of());
+  public static final Apt SYSTEM = new Apt(List.of());
 
   public Apt {
     options = List.copyOf(options);
@@ -21,7 +21,7 @@ public record Apt(List<String> options) {
   /// Updates the package lists. A user who cannot write the system's lists gets them in `lists`.
   Apt updated(Path lists) throws IOException {
     Apt apt = this;
-    if (equals(HERE) && !Files.isWritable(Path.of("/var/lib/apt/lists"))) {
+    if (equals(SYSTEM) && !Files.isWritable(Path.of("/var/lib/apt/lists"))) {
       Files.createDirectories(lists.resolve("partial"));
       apt =
           new Apt(

@@ -20,7 +20,7 @@ public record DebianPackages(Apt apt, Path cache) {
 
   /// Uses this machine's apt sources.
   public DebianPackages(Path cache) {
-    this(Apt.HERE, cache);
+    this(Apt.SYSTEM, cache);
   }
 
   /// Downloads the packages and their dependencies, without recommended packages.

@@ -14,7 +14,7 @@ import java.util.List;
 /// Assembles a root file system from Debian packages.
 public final class DebianRoot {
   /// Directories that a container does not need. Licenses in `usr/share/doc/*/copyright` are kept.
-  private static final List<String> LEFT_OUT =
+  private static final List<String> EXCLUDED =
       List.of(
           "usr/share/man",
           "usr/share/info",
@@ -67,7 +67,7 @@ public final class DebianRoot {
   /// Deletes files that a container does not need, and lists the packages in
   /// `var/lib/dpkg/status.d` for vulnerability scanners.
   public static void trim(List<DebianPackage> packages, Path folder) throws IOException {
-    for (String name : LEFT_OUT) {
+    for (String name : EXCLUDED) {
       Folders.remove(folder.resolve(name));
     }
     removeDocumentation(folder.resolve("usr/share/doc"));

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Runs an external command to completion.
 public record ChildProcess(List<String> command) {
-  private static final int LAST_WORDS = 2000;
+  private static final int MAX_ERROR_CHARS = 2000;
 
   public ChildProcess {
     command = List.copyOf(command);
@@ -30,7 +30,7 @@ public record ChildProcess(List<String> command) {
                 .formatted(
                     String.join(" ", command),
                     status,
-                    output.substring(Math.max(0, output.length() - LAST_WORDS)).strip()));
+                    output.substring(Math.max(0, output.length() - MAX_ERROR_CHARS)).strip()));
       }
     } catch (InterruptedException e) {
       process.destroyForcibly();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The agent's AOT training run: applies a one-step package to a temporary directory.
-final class AgentTraining implements Program.Training {
+final class AgentTraining implements ImageDefinition.AotTraining {
   private static final String STEP =
       """
       {"name":"a","path":"a.sh","arguments":[],"returncodes":[0],"on_host":true,

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The operator's AOT training run: starts it against an empty fake cluster, waits until it is
 /// ready, and shuts it down.
-final class OperatorTraining implements Program.Training {
+final class OperatorTraining implements ImageDefinition.AotTraining {
   private static final Duration READY_WITHIN = Duration.ofMinutes(3);
   private static final long PAUSE_MILLIS = 100;
 
@@ -43,7 +43,7 @@ final class OperatorTraining implements Program.Training {
       TrainingRun.awaitEnd(process);
       if (!ready) {
         throw new IOException(
-            "the operator did not become ready during AOT training: " + TrainingRun.lastWords(log));
+            "the operator did not become ready during AOT training: " + TrainingRun.logTail(log));
       }
     } finally {
       Folders.remove(folder);

@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 final class TrainingRun {
   private static final int WITHIN_SECONDS = 180;
 
-  private static final int LAST_WORDS = 2000;
+  private static final int MAX_ERROR_CHARS = 2000;
 
   private TrainingRun() {}
 
   /// The end of the log, for an error message.
-  static String lastWords(Path log) throws IOException {
+  static String logTail(Path log) throws IOException {
     String all = Files.readString(log);
-    return all.substring(Math.max(0, all.length() - LAST_WORDS));
+    return all.substring(Math.max(0, all.length() - MAX_ERROR_CHARS));
   }
 
   /// Starts the command with only the given environment, and redirects its output to `log`.

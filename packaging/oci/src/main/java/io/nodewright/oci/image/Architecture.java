@@ -5,7 +5,7 @@ public final class Architecture {
   private Architecture() {}
 
   /// The OCI name of this machine's architecture, such as `amd64`.
-  public static String here() {
+  public static String current() {
     String java = System.getProperty("os.arch");
     return switch (java) {
       case "aarch64" -> "arm64";

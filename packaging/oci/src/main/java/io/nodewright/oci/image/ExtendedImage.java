@@ -48,7 +48,7 @@ record ExtendedImage(ImageLayout base, String architecture) {
     manifest.put("config", made.put(MediaTypes.CONFIG, extended(config, labels, layer)).document());
     manifest.put("layers", layers);
     manifest.put("annotations", labels);
-    return made.naming(name, architecture, made.put(MediaTypes.MANIFEST, manifest));
+    return made.writeIndex(name, architecture, made.put(MediaTypes.MANIFEST, manifest));
   }
 
   private static Map<String, Object> extended(

@@ -1,7 +1,7 @@
 package io.nodewright.oci.image;
 
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,14 +38,14 @@ public record ImageLayout(Path folder) {
     Descriptor configuration = layout.put(MediaTypes.CONFIG, config.document(architecture, layers));
     Descriptor manifest =
         layout.put(MediaTypes.MANIFEST, manifest(configuration, layers, config.labels()));
-    return layout.naming(name, architecture, manifest);
+    return layout.writeIndex(name, architecture, manifest);
   }
 
   /// Writes an `index.json` whose only image is `manifest`. Its blobs must already be in the
   /// layout.
   ///
   /// @param name the image's name and tag
-  public ImageLayout naming(String name, String architecture, Descriptor manifest)
+  public ImageLayout writeIndex(String name, String architecture, Descriptor manifest)
       throws IOException {
     Files.writeString(folder.resolve("oci-layout"), "{\"imageLayoutVersion\":\"1.0.0\"}");
     JSON.writeValue(folder.resolve("index.json").toFile(), index(name, architecture, manifest));
@@ -140,7 +140,7 @@ public record ImageLayout(Path folder) {
 
   Descriptor put(String mediaType, Map<String, Object> document) throws IOException {
     byte[] content = JSON.writeValueAsBytes(document);
-    String digest = Packing.digest(content);
+    String digest = LayerPacker.digest(content);
     Files.write(blob(digest), content);
     return new Descriptor(mediaType, digest, content.length);
   }

@@ -26,7 +26,7 @@ public final class ProxyRules {
     }
     String variable = server.getScheme().toUpperCase(Locale.ROOT) + "_PROXY";
     String found = variable(env, variable);
-    if (found.isEmpty() || spared(server, variable(env, "NO_PROXY"))) {
+    if (found.isEmpty() || bypassesProxy(server, variable(env, "NO_PROXY"))) {
       return Optional.empty();
     }
     return Optional.of(proxy(variable, found.contains("://") ? found : "http://" + found));
@@ -56,7 +56,7 @@ public final class ProxyRules {
   }
 
   /// Whether the server matches the `NO_PROXY` list. Loopback addresses always bypass the proxy.
-  private static boolean spared(URI server, String list) {
+  private static boolean bypassesProxy(URI server, String list) {
     String host = server.getHost().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
     Optional<InetAddress> address = literal(host);
     if (host.equals("localhost") || address.filter(InetAddress::isLoopbackAddress).isPresent()) {

@@ -55,23 +55,23 @@ public final class RegistryHttp {
     try {
       HttpResponse<String> response = client(proxy).send(authorized(request, proxy), body);
       if (response.statusCode() == 407) {
-        throw new UnreachableServer(
+        throw new UnreachableServerException(
             "cannot reach %s%s: it requires credentials; set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT"
                 .formatted(server, via));
       }
       return response;
     } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw new UnreachableServer("cannot reach %s%s: %s".formatted(server, via, why(e)));
+      throw new UnreachableServerException("cannot reach %s%s: %s".formatted(server, via, why(e)));
     } catch (SSLHandshakeException e) {
       if (!caused(e, CertificateException.class)) {
         throw e;
       }
-      throw new UnreachableServer(
+      throw new UnreachableServerException(
           "%s: its certificate is not trusted (%s); for a private CA, set SSL_CERT_FILE or put it in ~/.docker/certs.d/%s/ca.crt"
               .formatted(server, rootCause(e).getMessage(), host));
     } catch (IOException e) {
       if (String.valueOf(e.getMessage()).startsWith("Tunnel failed")) {
-        throw new UnreachableServer(
+        throw new UnreachableServerException(
             "cannot reach %s%s: %s; check HTTPS_PROXY and NO_PROXY"
                 .formatted(server, via, e.getMessage()));
       }
@@ -79,17 +79,17 @@ public final class RegistryHttp {
     }
   }
 
-  private Optional<URI> proxy(URI server) throws UnreachableServer {
+  private Optional<URI> proxy(URI server) throws UnreachableServerException {
     try {
       Optional<URI> proxy = ProxyRules.of(server, "", environment);
       if (proxy.isPresent() && !proxy.get().getScheme().equals("http")) {
-        throw new UnreachableServer(
+        throw new UnreachableServerException(
             "%s proxies are not supported for registries; use an http:// proxy, or add %s to NO_PROXY"
                 .formatted(proxy.get().getScheme(), server.getHost()));
       }
       return proxy;
     } catch (IllegalArgumentException e) {
-      throw new UnreachableServer(String.valueOf(e.getMessage()));
+      throw new UnreachableServerException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -113,7 +113,7 @@ public final class RegistryHttp {
           HttpClient.newBuilder()
               .connectTimeout(CONNECT)
               .version(HttpClient.Version.HTTP_1_1)
-              .sslContext(TrustedAuthorities.context(host, environment));
+              .sslContext(TrustedCertificates.context(host, environment));
       proxy.ifPresent(
           each ->
               builder.proxy(

@@ -19,7 +19,7 @@ record Authorization(Credentials credentials, RegistryHttp http) {
   /// The value for the `Authorization` header; empty for basic authentication without credentials.
   ///
   /// @throws IOException if the token request fails or the scheme is not supported
-  String answer(Challenge challenge, String repository) throws IOException, InterruptedException {
+  String answer(AuthChallenge challenge, String repository) throws IOException, InterruptedException {
     return switch (challenge.scheme()) {
       case "basic" -> credentials.known() ? basic() : "";
       case "bearer" -> "Bearer " + token(challenge, repository);
@@ -36,7 +36,7 @@ record Authorization(Credentials credentials, RegistryHttp http) {
     return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
   }
 
-  private String token(Challenge challenge, String repository)
+  private String token(AuthChallenge challenge, String repository)
       throws IOException, InterruptedException {
     String realm = challenge.parameters().getOrDefault("realm", "");
     String service = challenge.parameters().getOrDefault("service", "");

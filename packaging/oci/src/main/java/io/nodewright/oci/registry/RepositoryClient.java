@@ -2,7 +2,7 @@ package io.nodewright.oci.registry;
 
 import io.nodewright.oci.image.MediaTypes;
 import io.nodewright.oci.network.RegistryHttp;
-import io.nodewright.oci.network.UnreachableServer;
+import io.nodewright.oci.network.UnreachableServerException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -36,7 +36,7 @@ final class RepositoryClient {
           MediaTypes.DOCKER_LIST,
           MediaTypes.DOCKER_MANIFEST);
 
-  private static final Duration ANSWER = Duration.ofMinutes(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
 
   /// The slowest upload rate that the timeout allows for, in bytes per second.
   private static final long SLOWEST_UPLOAD = 50_000;
@@ -44,9 +44,9 @@ final class RepositoryClient {
   private static final int UPLOAD_ATTEMPTS = 4;
   private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
 
-  private static final int LAST_WORDS = 500;
-  private static final int MOVES = 5;
-  private static final Set<Integer> MOVED = Set.of(301, 302, 303, 307, 308);
+  private static final int MAX_ERROR_CHARS = 500;
+  private static final int MAX_REDIRECTS = 5;
+  private static final Set<Integer> REDIRECT_CODES = Set.of(301, 302, 303, 307, 308);
 
   private final RegistryHttp http;
   private final String repository;
@@ -137,7 +137,7 @@ final class RepositoryClient {
       HttpResponse<String> response = null;
       try {
         response = send(put);
-      } catch (UnreachableServer e) {
+      } catch (UnreachableServerException e) {
         throw e;
       } catch (IOException e) {
         if (attempt == UPLOAD_ATTEMPTS || Thread.currentThread().isInterrupted()) {
@@ -183,11 +183,11 @@ final class RepositoryClient {
   private HttpResponse<String> send(HttpRequest.Builder request, BodyHandler<String> body)
       throws IOException {
     try {
-      HttpResponse<String> response = followed(request, body);
+      HttpResponse<String> response = sendFollowingRedirects(request, body);
       if (registry.plain() && response.statusCode() == 400 && requiresTls()) {
         registry = new Registry(registry.host(), registry.path(), false);
         response =
-            followed(
+            sendFollowingRedirects(
                 request.uri(
                     URI.create(request.build().uri().toString().replaceFirst("^http:", "https:"))),
                 body);
@@ -195,10 +195,10 @@ final class RepositoryClient {
       if (response.statusCode() != 401) {
         return response;
       }
-      Challenge challenge =
-          Challenge.parse(response.headers().firstValue("WWW-Authenticate").orElse(""));
+      AuthChallenge challenge =
+          AuthChallenge.parse(response.headers().firstValue("WWW-Authenticate").orElse(""));
       header = authorization.answer(challenge, repository);
-      HttpResponse<String> again = followed(request, body);
+      HttpResponse<String> again = sendFollowingRedirects(request, body);
       if (again.statusCode() == 401 || again.statusCode() == 403) {
         throw new IOException(
             "%s/%s: access denied (HTTP %d) with %s; log in with: docker login %s"
@@ -217,13 +217,13 @@ final class RepositoryClient {
   }
 
   /// Sends a request and follows redirects, except from HTTPS to HTTP.
-  private HttpResponse<String> followed(HttpRequest.Builder request, BodyHandler<String> body)
+  private HttpResponse<String> sendFollowingRedirects(HttpRequest.Builder request, BodyHandler<String> body)
       throws IOException, InterruptedException {
     HttpRequest.Builder next = request.copy();
     for (int moves = 0; ; moves++) {
       HttpResponse<String> response = http.send(signed(next), body);
       Optional<String> location = response.headers().firstValue("Location");
-      if (!MOVED.contains(response.statusCode()) || location.isEmpty() || moves == MOVES) {
+      if (!REDIRECT_CODES.contains(response.statusCode()) || location.isEmpty() || moves == MAX_REDIRECTS) {
         return response;
       }
       URI from = response.uri();
@@ -241,7 +241,7 @@ final class RepositoryClient {
 
   private HttpRequest signed(HttpRequest.Builder request) {
     long bytes = request.build().bodyPublisher().map(BodyPublisher::contentLength).orElse(0L);
-    HttpRequest.Builder copy = request.copy().timeout(ANSWER.plusSeconds(bytes / SLOWEST_UPLOAD));
+    HttpRequest.Builder copy = request.copy().timeout(RESPONSE_TIMEOUT.plusSeconds(bytes / SLOWEST_UPLOAD));
     // Never send credentials to a redirect target on another host; its URL is already signed.
     if (!header.isEmpty() && sameHost(copy.build().uri())) {
       copy.setHeader("Authorization", header);
@@ -253,7 +253,7 @@ final class RepositoryClient {
   /// both mention HTTPS when they reject a plain HTTP request.
   private boolean requiresTls() throws IOException, InterruptedException {
     return http.send(
-            HttpRequest.newBuilder(registry.uri("")).timeout(ANSWER).build(),
+            HttpRequest.newBuilder(registry.uri("")).timeout(RESPONSE_TIMEOUT).build(),
             BodyHandlers.ofString())
         .body()
         .contains("HTTPS");
@@ -279,7 +279,7 @@ final class RepositoryClient {
                   response.uri(),
                   response.statusCode(),
                   status,
-                  body.substring(0, Math.min(body.length(), LAST_WORDS)).strip()));
+                  body.substring(0, Math.min(body.length(), MAX_ERROR_CHARS)).strip()));
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.nodewright.oci.registry;
 
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 
 /// A manifest or index as downloaded from a registry.
 ///
@@ -8,6 +8,6 @@ import io.nodewright.oci.layer.Packing;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record StoredManifest(String mediaType, byte[] content) {
   String digest() {
-    return Packing.digest(content);
+    return LayerPacker.digest(content);
   }
 }

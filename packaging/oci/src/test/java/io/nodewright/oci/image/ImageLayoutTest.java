@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.oci.layer.TarReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,8 +36,8 @@ class ImageLayoutTest {
     Files.writeString(root.resolve("b"), "b");
     layers =
         List.of(
-            Packing.pack("first", root, path -> path.startsWith("a"), folder.resolve("1")),
-            Packing.pack("second", root, path -> path.startsWith("b"), folder.resolve("2")));
+            LayerPacker.pack("first", root, path -> path.startsWith("a"), folder.resolve("1")),
+            LayerPacker.pack("second", root, path -> path.startsWith("b"), folder.resolve("2")));
   }
 
   @Test
@@ -57,7 +57,7 @@ class ImageLayoutTest {
     ImageLayout layout = write("one");
     for (Descriptor one : List.of(layout.manifest(), layout.config(), layout.layers().getFirst())) {
       byte[] content = Files.readAllBytes(layout.blob(one.digest()));
-      assertEquals(one.digest(), Packing.digest(content));
+      assertEquals(one.digest(), LayerPacker.digest(content));
       assertEquals(one.size(), content.length);
     }
   }

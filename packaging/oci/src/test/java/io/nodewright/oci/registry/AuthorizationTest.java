@@ -88,6 +88,6 @@ class AuthorizationTest {
         "Bearer realm=\"http://127.0.0.1:%d/token\",service=\"r.example\",scope=\"repository:a:pull\""
             .formatted(server.getAddress().getPort());
     return new Authorization(credentials, new RegistryHttp("localhost", Map.of()))
-        .answer(Challenge.parse(header), "a");
+        .answer(AuthChallenge.parse(header), "a");
   }
 }

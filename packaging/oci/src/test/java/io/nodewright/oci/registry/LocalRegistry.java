@@ -3,7 +3,7 @@ package io.nodewright.oci.registry;
 import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -52,7 +52,7 @@ final class LocalRegistry implements AutoCloseable {
             .redirectOutput(folder.resolve("log").toFile());
     builder.environment().clear();
     builder.environment().put("OTEL_TRACES_EXPORTER", "none");
-    LocalRegistry registry = new LocalRegistry(LinkedProcesses.start(builder), port);
+    LocalRegistry registry = new LocalRegistry(ChildProcesses.start(builder), port);
     Await.until("the registry answers", READY_WITHIN, registry::answers);
     return registry;
   }

@@ -2,8 +2,8 @@ package io.nodewright.packages.image;
 
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.image.ImageSource;
-import io.nodewright.oci.registry.Pull;
-import io.nodewright.oci.registry.RegistryImage;
+import io.nodewright.oci.registry.ImagePuller;
+import io.nodewright.oci.registry.ImageReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,32 +18,32 @@ public sealed interface BaseImage {
   String THIS_COMPUTER = "this-computer";
 
   /// A local OCI layout or archive.
-  record Image(Path path) implements BaseImage {}
+  record LocalImage(Path path) implements BaseImage {}
 
   /// An image in a registry.
-  record Stored(RegistryImage image, Pull pull) implements BaseImage {}
+  record RemoteImage(ImageReference image, ImagePuller pull) implements BaseImage {}
 
   /// This machine's `sh`, `mkdir` and `cp`, with their shared libraries.
-  record ThisComputer() implements BaseImage {}
+  record HostBinaries() implements BaseImage {}
 
   /// Creates registry clients.
   @FunctionalInterface
-  interface Registries {
+  interface PullerFactory {
     /// A client that pulls `image` with the user's credentials.
-    Pull pull(RegistryImage image) throws IOException;
+    ImagePuller pull(ImageReference image) throws IOException;
   }
 
   /// Parses `this-computer`, a path or a fully qualified image reference. An existing path takes
   /// precedence over an image reference.
-  static BaseImage parse(String text, Registries registries) throws IOException {
+  static BaseImage parse(String text, PullerFactory registries) throws IOException {
     if (text.equals(THIS_COMPUTER)) {
-      return new ThisComputer();
+      return new HostBinaries();
     }
     Path path = Path.of(text);
-    Optional<RegistryImage> name = RegistryImage.parse(text);
+    Optional<ImageReference> name = ImageReference.parse(text);
     return name.isEmpty() || Files.exists(path, LinkOption.NOFOLLOW_LINKS)
-        ? new Image(path)
-        : new Stored(name.get(), registries.pull(name.get()));
+        ? new LocalImage(path)
+        : new RemoteImage(name.get(), registries.pull(name.get()));
   }
 
   /// Pulls, unpacks or assembles the image.
@@ -53,9 +53,9 @@ public sealed interface BaseImage {
     Path folder = Files.createTempDirectory(work, "base");
     ImageLayout layout =
         switch (this) {
-          case Image(var path) -> new ImageSource(path).layout(folder);
-          case Stored(_, var pull) -> pull.into(folder, architecture);
-          case ThisComputer() -> OwnPrograms.layout(folder);
+          case LocalImage(var path) -> new ImageSource(path).layout(folder);
+          case RemoteImage(_, var pull) -> pull.into(folder, architecture);
+          case HostBinaries() -> HostBinariesImage.layout(folder);
         };
     if (!layout.supports(architecture)) {
       throw new IOException(
@@ -68,9 +68,9 @@ public sealed interface BaseImage {
   /// The name to use in error messages.
   default String shown() {
     return switch (this) {
-      case Image(var path) -> path.toString();
-      case Stored(var image, _) -> image.toString();
-      case ThisComputer() -> THIS_COMPUTER;
+      case LocalImage(var path) -> path.toString();
+      case RemoteImage(var image, _) -> image.toString();
+      case HostBinaries() -> THIS_COMPUTER;
     };
   }
 }

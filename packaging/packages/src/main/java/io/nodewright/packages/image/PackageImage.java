@@ -4,7 +4,7 @@ import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.FixedTime;
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public record PackageImage(PackageFolder source, BaseLayers base, String name) {
     base.requireShell();
     Path root = Files.createTempDirectory(work, "layer");
     source.contents().copyTo(new ConfinedTree(root), BaseLayers.PACKAGE);
-    PackedLayer layer = Packing.pack("package", root, _ -> true, work.resolve("layer.tar.gz"));
+    PackedLayer layer = LayerPacker.pack("package", root, _ -> true, work.resolve("layer.tar.gz"));
     return base.layout().extended(target, name, base.architecture(), labels(), layer);
   }
 

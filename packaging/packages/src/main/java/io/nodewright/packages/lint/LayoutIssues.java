@@ -23,13 +23,13 @@ final class LayoutIssues {
 
   static List<Issue> of(PackageConfig config, PackageFiles files) throws IOException {
     List<Issue> issues = new ArrayList<>();
-    issues.addAll(noWayBack(config));
+    issues.addAll(missingUninstall(config));
     issues.addAll(unreadKeys(config, files));
     issues.addAll(reserved(files));
     return issues;
   }
 
-  private static List<Issue> noWayBack(PackageConfig config) {
+  private static List<Issue> missingUninstall(PackageConfig config) {
     boolean comes =
         Stream.of(Mode.APPLY, Mode.CONFIG, Mode.UPGRADE)
             .anyMatch(mode -> !config.steps(mode).isEmpty());

@@ -1,7 +1,7 @@
 package io.nodewright.packages.lint;
 
 import io.nodewright.agent.config.ConfigReader;
-import io.nodewright.agent.config.Examined;
+import io.nodewright.agent.config.ConfigValidation;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.validate.PackageValidation;
 import io.nodewright.packages.PackageFolder;
@@ -36,10 +36,10 @@ public final class Lint {
               .collect(Collectors.toSet());
       issues.addAll(ShellIssues.of(files, reported));
       issues.addAll(LinkIssues.of(folder, reported));
-      if (issues.stream().noneMatch(ManifestIssues::refuses)) {
+      if (issues.stream().noneMatch(ManifestIssues::invalidatesConfig)) {
         switch (ConfigReader.examine(Files.readAllBytes(config), _ -> true)) {
-          case Examined.Refused _ -> {} // already reported
-          case Examined.Fit fit -> issues.addAll(beyondTheRules(fit.config(), files));
+          case ConfigValidation.Invalid _ -> {} // already reported
+          case ConfigValidation.Valid fit -> issues.addAll(heuristicIssues(fit.config(), files));
         }
       }
     }
@@ -47,11 +47,11 @@ public final class Lint {
     return List.copyOf(issues);
   }
 
-  private static List<Issue> beyondTheRules(PackageConfig config, PackageFiles files)
+  private static List<Issue> heuristicIssues(PackageConfig config, PackageFiles files)
       throws IOException {
     List<Issue> issues = new ArrayList<>();
     issues.addAll(LayoutIssues.of(config, files));
-    issues.addAll(CheckIssues.of(config, files));
+    issues.addAll(CheckScriptIssues.of(config, files));
     issues.addAll(UnusedFiles.of(config, files));
     return issues;
   }

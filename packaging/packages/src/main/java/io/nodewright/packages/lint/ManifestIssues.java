@@ -27,7 +27,7 @@ final class ManifestIssues {
 
   static List<Issue> of(List<Finding> findings) {
     List<Issue> issues = findings.stream().map(ManifestIssues::issue).toList();
-    return issues.stream().anyMatch(ManifestIssues::refuses)
+    return issues.stream().anyMatch(ManifestIssues::invalidatesConfig)
         ? issues.stream()
             .filter(issue -> !issue.code().equals(FindingCode.MISSING_CHECK.id()))
             .toList()
@@ -36,7 +36,7 @@ final class ManifestIssues {
 
   /// Whether the issue makes config.json invalid. Checks that depend on its content are then
   /// skipped, because they would be misleading.
-  static boolean refuses(Issue issue) {
+  static boolean invalidatesConfig(Issue issue) {
     return issue.level() == Issue.Level.ERROR && issue.file().equals(CONFIG);
   }
 
@@ -48,7 +48,7 @@ final class ManifestIssues {
         };
     String code = finding.code().id();
     String text = finding.text();
-    String fix = Fix.of(finding);
+    String fix = SuggestedFixes.of(finding);
     Matcher json = NOT_JSON.matcher(text);
     if (json.matches()) {
       return new Issue(

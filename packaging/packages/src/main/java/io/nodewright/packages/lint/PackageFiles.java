@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /// @param paths the regular files, relative to `folder`
 record PackageFiles(Path folder, SortedSet<String> paths) {
 
-  private static final long MOST_READ = 1 << 20;
+  private static final long MAX_READ_BYTES = 1 << 20;
 
   PackageFiles {
     paths = new TreeSet<>(paths);
@@ -43,7 +43,7 @@ record PackageFiles(Path folder, SortedSet<String> paths) {
 
   /// The file's content as ISO 8859-1; empty if it is missing, a symlink or larger than 1 MiB.
   String text(String name) throws IOException {
-    if (!paths.contains(name) || Files.size(path(name)) > MOST_READ) {
+    if (!paths.contains(name) || Files.size(path(name)) > MAX_READ_BYTES) {
       return "";
     }
     return Files.readString(path(name), StandardCharsets.ISO_8859_1);

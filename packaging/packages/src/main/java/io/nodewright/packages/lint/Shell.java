@@ -29,7 +29,7 @@ enum Shell {
   }
 
   /// A syntax error that the shell reported.
-  record Fault(String line, String text) {}
+  record SyntaxError(String line, String text) {}
 
   /// Detects a script's shell from its shebang. A `.sh` or `.bash` file without one is assumed to
   /// be sourced by bash.
@@ -46,7 +46,7 @@ enum Shell {
   /// The script's first syntax error; empty if it parses.
   ///
   /// @throws IOException if the shell is not installed
-  Optional<Fault> parse(String script) throws IOException {
+  Optional<SyntaxError> parse(String script) throws IOException {
     Path file = Files.createTempFile("nodewright-lint", ".sh");
     try {
       return parse(Files.writeString(file, script, StandardCharsets.ISO_8859_1));
@@ -55,7 +55,7 @@ enum Shell {
     }
   }
 
-  private Optional<Fault> parse(Path script) throws IOException {
+  private Optional<SyntaxError> parse(Path script) throws IOException {
     // -n does not execute shopt, so extended patterns must be enabled here.
     List<String> command =
         this == BASH ? List.of(program, "-O", "extglob", "-n") : List.of(program, "-n");
@@ -65,7 +65,7 @@ enum Shell {
     builder.environment().keySet().removeAll(List.of("BASH_ENV", "ENV"));
     Process process = builder.start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       if (process.waitFor() == 0) {
         return Optional.empty();
@@ -74,12 +74,12 @@ enum Shell {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     }
-    String line = said.lines().findFirst().orElse("does not parse");
+    String line = output.lines().findFirst().orElse("does not parse");
     Matcher matcher = WHERE.matcher(line);
     return Optional.of(
         matcher.find()
-            ? new Fault(matcher.group("line"), matcher.group("what"))
-            : new Fault("", line));
+            ? new SyntaxError(matcher.group("line"), matcher.group("what"))
+            : new SyntaxError("", line));
   }
 
   /// Quotes a file name for a command that the user may paste.

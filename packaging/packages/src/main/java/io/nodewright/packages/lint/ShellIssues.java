@@ -30,7 +30,7 @@ final class ShellIssues {
       }
       Optional<String> mark = ByteOrderMark.describe(text);
       if (mark.isPresent()) {
-        issues.add(error(FindingCode.BYTE_ORDER_MARK.id(), name, "1", mark.get(), Fix.REMOVE_MARK));
+        issues.add(error(FindingCode.BYTE_ORDER_MARK.id(), name, "1", mark.get(), SuggestedFixes.REMOVE_BOM));
       } else if (files.isText(name)) {
         check(name, text, shell.get()).ifPresent(issues::add);
       }
@@ -52,7 +52,7 @@ final class ShellIssues {
               name,
               line,
               "has Windows line ends",
-              Fix.lineEndings(name)));
+              SuggestedFixes.lineEndings(name)));
     } catch (IOException e) {
       return Optional.of(
           new Issue(
@@ -79,7 +79,7 @@ final class ShellIssues {
 
   private static Optional<Issue> syntax(String name, String script, Shell shell)
       throws IOException {
-    Optional<Shell.Fault> fault = shell.parse(script);
+    Optional<Shell.SyntaxError> fault = shell.parse(script);
     if (fault.isPresent() && shell == Shell.SH && Shell.BASH.parse(script).isEmpty()) {
       return Optional.of(
           new Issue(

@@ -47,7 +47,7 @@ public record Skeleton(
     }
     if (stages.isEmpty()) {
       throw new IllegalArgumentException(
-          "no stages: expected one or more of " + SkeletonStage.words());
+          "no stages: expected one or more of " + SkeletonStage.allIds());
     }
     stages = EnumSet.copyOf(stages);
   }
@@ -64,7 +64,7 @@ public record Skeleton(
                   () ->
                       new IllegalArgumentException(
                           "invalid stage \"%s\": expected one of %s"
-                              .formatted(word, SkeletonStage.words()))));
+                              .formatted(word, SkeletonStage.allIds()))));
     }
     return stages;
   }
@@ -119,8 +119,8 @@ public record Skeleton(
   private String configJson() {
     List<String> modes = new ArrayList<>();
     for (SkeletonStage stage : stages) {
-      modes.add(mode(stage.word(), stage.script(), stage));
-      modes.add(mode(stage.word() + "-check", stage.script() + "_check", stage));
+      modes.add(mode(stage.id(), stage.script(), stage));
+      modes.add(mode(stage.id() + "-check", stage.script() + "_check", stage));
     }
     String expected = stages.contains(SkeletonStage.CONFIG) ? "\"settings\"" : "";
     return """

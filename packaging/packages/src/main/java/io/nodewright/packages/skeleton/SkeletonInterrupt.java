@@ -52,7 +52,7 @@ public sealed interface SkeletonInterrupt {
   }
 
   /// The JSON payload that the operator would pass to the agent; empty for no interrupt.
-  default String wire() {
+  default String agentPayload() {
     return switch (this) {
       case None() -> "";
       case Reboot() -> "{\"type\":\"node_restart\"}";

@@ -12,29 +12,29 @@ public enum SkeletonStage {
   POST_INTERRUPT("post-interrupt"),
   UNINSTALL("uninstall");
 
-  private final String word;
+  private final String id;
 
-  SkeletonStage(String word) {
-    this.word = word;
+  SkeletonStage(String id) {
+    this.id = id;
   }
 
   /// The stage's name in config.json.
-  public String word() {
-    return word;
+  public String id() {
+    return id;
   }
 
   /// Looks up a stage by name.
   public static Optional<SkeletonStage> of(String word) {
-    return Arrays.stream(values()).filter(each -> each.word.equals(word)).findFirst();
+    return Arrays.stream(values()).filter(each -> each.id.equals(word)).findFirst();
   }
 
   /// All stage names, comma-separated, for messages.
-  public static String words() {
-    return Arrays.stream(values()).map(SkeletonStage::word).collect(Collectors.joining(", "));
+  public static String allIds() {
+    return Arrays.stream(values()).map(SkeletonStage::id).collect(Collectors.joining(", "));
   }
 
   /// The base name of the stage's script.
   String script() {
-    return word.replace('-', '_');
+    return id.replace('-', '_');
   }
 }

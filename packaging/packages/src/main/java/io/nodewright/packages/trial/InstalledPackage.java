@@ -1,6 +1,6 @@
 package io.nodewright.packages.trial;
 
-import io.nodewright.agent.json.JsonText;
+import io.nodewright.agent.json.JsonStrings;
 import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
@@ -70,7 +70,7 @@ record InstalledPackage(Path host, PackageFolder source) {
   }
 
   /// Whether the package's `root_dir` contains this file, so that the agent copies it to the host.
-  boolean laid(String path) {
+  boolean isInRootDir(String path) {
     return Files.isRegularFile(source.folder().resolve("root_dir").resolve(path.substring(1)));
   }
 
@@ -100,6 +100,6 @@ record InstalledPackage(Path host, PackageFolder source) {
   }
 
   private static String quoted(String text) {
-    return JsonText.quote(text);
+    return JsonStrings.quote(text);
   }
 }

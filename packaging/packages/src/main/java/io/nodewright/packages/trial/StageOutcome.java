@@ -7,9 +7,9 @@ import java.util.List;
 /// @param stage its display name, such as `config change`
 /// @param changes the changes to the host's files
 /// @param calls the invocations of stubbed programs, such as `systemctl daemon-reload`
-/// @param told why the stage failed or was skipped, with any step output; empty if it passed
+/// @param message why the stage failed or was skipped, with any step output; empty if it passed
 public record StageOutcome(
-    String stage, Verdict verdict, List<TreeChange> changes, List<String> calls, String told) {
+    String stage, Verdict verdict, List<FileChange> changes, List<String> calls, String message) {
 
   public enum Verdict {
     PASSED,
@@ -26,7 +26,7 @@ public record StageOutcome(
   }
 
   /// Whether the remaining stages should run.
-  boolean goesOn() {
+  boolean shouldContinue() {
     return verdict != Verdict.FAILED;
   }
 

@@ -39,7 +39,7 @@ final class TrialHost implements AutoCloseable {
     this.answers = process.inputReader();
   }
 
-  record Ran(int code, String stdout, String stderr) {}
+  record CommandResult(int code, String stdout, String stderr) {}
 
   /// Starts a host.
   ///
@@ -47,15 +47,15 @@ final class TrialHost implements AutoCloseable {
   /// @param seeds directories whose files are copied to the host first
   /// @throws IOException if this machine does not allow it; the message suggests a fix
   static TrialHost start(Path work, List<Path> seeds) throws IOException {
-    HostSeed.plant(Files.createDirectories(work.resolve("host")));
-    HostSeed.plant(Files.createDirectories(work.resolve("container")));
-    HostSeed.standIns(work.resolve("usr/upper/local/sbin"));
+    RootFileSystemSetup.populate(Files.createDirectories(work.resolve("host")));
+    RootFileSystemSetup.populate(Files.createDirectories(work.resolve("container")));
+    RootFileSystemSetup.installStubs(work.resolve("usr/upper/local/sbin"));
     Files.createDirectories(work.resolve("runs"));
     Files.createDirectories(work.resolve("host/run/trial"));
     for (Path seed : seeds) {
-      HostSeed.overlay(seed, work);
+      RootFileSystemSetup.overlay(seed, work);
     }
-    AgentProgram.installLauncher(work.resolve("container"));
+    AgentCommand.installLauncher(work.resolve("container"));
     Path script = work.resolve("host.sh");
     try (InputStream in = TrialHost.class.getResourceAsStream("host.sh")) {
       if (in == null) {
@@ -67,7 +67,7 @@ final class TrialHost implements AutoCloseable {
         new ProcessBuilder(command(script, work)).redirectError(work.resolve("errors").toFile());
     TrialHost host = new TrialHost(work, builder.start());
     try {
-      host.comeUp();
+      host.awaitReady();
       return host;
     } catch (IOException e) {
       host.close();
@@ -90,14 +90,14 @@ final class TrialHost implements AutoCloseable {
                 script.toString(),
                 work.toString(),
                 System.getProperty("java.home")));
-    command.addAll(AgentProgram.shown());
+    command.addAll(AgentCommand.mounts());
     return command;
   }
 
-  private void comeUp() throws IOException {
+  private void awaitReady() throws IOException {
     try {
-      UserIds.map(process);
-      say("go");
+      UserNamespaceMapping.map(process);
+      send("go");
       String line = answer(UP_WITHIN);
       if (!line.equals("READY")) {
         throw new IOException("unexpected output: " + line);
@@ -109,7 +109,7 @@ final class TrialHost implements AutoCloseable {
       throw new IOException(
           "failed to start the trial host: "
               + (errors.isEmpty() ? e.getMessage() : errors.lines().toList().getLast())
-              + (errors.isEmpty() ? "" : UserIds.advice()));
+              + (errors.isEmpty() ? "" : UserNamespaceMapping.advice()));
     }
   }
 
@@ -119,28 +119,28 @@ final class TrialHost implements AutoCloseable {
   }
 
   /// A snapshot of the host's files, except `leftOut`.
-  HostTree tree(List<String> leftOut) throws IOException {
-    return HostTree.of(work, leftOut);
+  HostSnapshot tree(List<String> leftOut) throws IOException {
+    return HostSnapshot.of(work, leftOut);
   }
 
   /// Runs the agent in its container.
   ///
   /// @throws IOException if it times out, which also kills the host
-  Ran agent(Map<String, String> environment, List<String> arguments, Duration patience)
+  CommandResult agent(Map<String, String> environment, List<String> arguments, Duration timeout)
       throws IOException {
     List<String> words = new ArrayList<>(List.of("/usr/bin/env", "-i", "--"));
     environment.forEach((name, value) -> words.add(name + "=" + value));
-    words.addAll(AgentProgram.command());
+    words.addAll(AgentCommand.command());
     words.addAll(arguments);
     String name = Integer.toString(++runs);
     Path run = Files.createDirectories(work.resolve("runs").resolve(name));
     Files.writeString(run.resolve("command"), String.join("\0", words) + "\0");
-    say(name);
-    String code = answer(patience);
+    send(name);
+    String code = answer(timeout);
     if (!code.matches("[0-9]+")) {
       throw new IOException("the trial host exited: " + text(work.resolve("errors")));
     }
-    return new Ran(
+    return new CommandResult(
         Integer.parseInt(code), text(run.resolve("stdout")), text(run.resolve("stderr")));
   }
 
@@ -165,12 +165,12 @@ final class TrialHost implements AutoCloseable {
     }
   }
 
-  private void say(String line) throws IOException {
+  private void send(String line) throws IOException {
     orders.write(line + "\n");
     orders.flush();
   }
 
-  private String answer(Duration patience) throws IOException {
+  private String answer(Duration timeout) throws IOException {
     CompletableFuture<String> line =
         CompletableFuture.supplyAsync(
             () -> {
@@ -182,10 +182,10 @@ final class TrialHost implements AutoCloseable {
             },
             task -> Thread.ofVirtual().start(task));
     try {
-      return line.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return line.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       process.destroyForcibly();
-      throw new IOException("the stage timed out after " + patience.toSeconds() + " s");
+      throw new IOException("the stage timed out after " + timeout.toSeconds() + " s");
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /// The inputs of a trial run.
 ///
-/// @param tried the package under test
+/// @param underTest the package under test
 /// @param before at most one older version, to test an upgrade from
 /// @param config the ConfigMap entries
 /// @param change new values for testing a config update; empty for none
@@ -22,10 +22,10 @@ import java.util.TreeSet;
 /// @param environment the package's `env` in the NodeWright
 /// @param interrupt the JSON payload that the operator would pass to the agent; empty for none
 /// @param stages the names of the stages to run; empty for all
-/// @param patience the time limit for each run of the agent
+/// @param timeout the time limit for each run of the agent
 /// @param seeds directories whose files are copied to the host before the first stage
 public record TrialPlan(
-    PackageFolder tried,
+    PackageFolder underTest,
     List<PackageFolder> before,
     SortedMap<String, String> config,
     SortedMap<String, String> change,
@@ -33,7 +33,7 @@ public record TrialPlan(
     SortedMap<String, String> environment,
     String interrupt,
     Set<String> stages,
-    Duration patience,
+    Duration timeout,
     List<Path> seeds) {
 
   public TrialPlan {

@@ -25,7 +25,7 @@ public record WorkFolder(Path path) implements AutoCloseable {
 
   /// Deletes the directory tree without following symlinks.
   public void remove() throws IOException {
-    Files.walkFileTree(path, new Removal());
+    Files.walkFileTree(path, new DeletingVisitor());
   }
 
   @Override
@@ -33,7 +33,7 @@ public record WorkFolder(Path path) implements AutoCloseable {
     remove();
   }
 
-  private static final class Removal extends SimpleFileVisitor<Path> {
+  private static final class DeletingVisitor extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)

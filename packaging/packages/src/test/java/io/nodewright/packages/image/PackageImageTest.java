@@ -12,10 +12,10 @@ import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.oci.layer.TarReader;
 import io.nodewright.oci.registry.Credentials;
-import io.nodewright.oci.registry.Pull;
+import io.nodewright.oci.registry.ImagePuller;
 import io.nodewright.packages.ConfinedTree;
 import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.skeleton.Skeleton;
@@ -48,7 +48,7 @@ class PackageImageTest {
 
   @BeforeEach
   void aBase() throws IOException {
-    base = base("base", Architecture.here(), "bin/sh", "bin/mkdir", "usr/bin/cp");
+    base = base("base", Architecture.current(), "bin/sh", "bin/mkdir", "usr/bin/cp");
   }
 
   private ImageLayout base(String name, String architecture, String... programs)
@@ -64,7 +64,7 @@ class PackageImageTest {
         "base:1",
         architecture,
         new ImageConfig(List.of("/bin/sh"), "0:0", Map.of("a", "b")),
-        List.of(Packing.pack("base", root, _ -> true, folder.resolve(name + ".layer"))));
+        List.of(LayerPacker.pack("base", root, _ -> true, folder.resolve(name + ".layer"))));
   }
 
   private Path aPackage(String name) throws IOException {
@@ -77,7 +77,7 @@ class PackageImageTest {
   private ImageLayout build(Path source, Path onto, String to) throws IOException {
     return new PackageImage(
             PackageFolder.read(source),
-            new BaseImage.Image(onto).fetch(Architecture.here(), folder),
+            new BaseImage.LocalImage(onto).fetch(Architecture.current(), folder),
             "team/demo:1.0.0")
         .layout(folder.resolve(to), Files.createTempDirectory(folder, "work"));
   }
@@ -135,7 +135,7 @@ class PackageImageTest {
   @DisplayName("a base without the copy tools or for another architecture is rejected")
   void wrongBase() throws IOException {
     Path source = aPackage("one");
-    Path bare = base("bare", Architecture.here(), "bin/sh", "bin/mkdir").folder();
+    Path bare = base("bare", Architecture.current(), "bin/sh", "bin/mkdir").folder();
     IOException refused = assertThrows(IOException.class, () -> build(source, bare, "a"));
     assertTrue(
         String.valueOf(refused.getMessage()).contains("has no /bin/cp, which nodes need"),
@@ -144,7 +144,7 @@ class PackageImageTest {
     IOException other = assertThrows(IOException.class, () -> build(source, foreign, "b"));
     assertTrue(
         String.valueOf(other.getMessage())
-            .contains("has no image for linux/" + Architecture.here()),
+            .contains("has no image for linux/" + Architecture.current()),
         other::toString);
   }
 
@@ -156,12 +156,12 @@ class PackageImageTest {
       Files.createFile(new ConfinedTree(steps).clear(name));
     }
     PackedLayer top =
-        Packing.pack("top", folder.resolve("top"), _ -> true, folder.resolve("top.layer"));
+        LayerPacker.pack("top", folder.resolve("top"), _ -> true, folder.resolve("top.layer"));
     ImageLayout image =
-        parent.extended(folder.resolve("both"), "a:1", Architecture.here(), Map.of(), top);
+        parent.extended(folder.resolve("both"), "a:1", Architecture.current(), Map.of(), top);
 
     Path merged =
-        new BaseLayers("a:1", image, Architecture.here())
+        new BaseLayers("a:1", image, Architecture.current())
             .merge(Files.createDirectory(folder.resolve("child")), folder)
             .resolve("skyhook_dir");
 
@@ -177,7 +177,7 @@ class PackageImageTest {
     ImageLayout image =
         new PackageImage(
                 PackageFolder.read(aPackage("one")),
-                new BaseImage.ThisComputer().fetch(Architecture.here(), folder),
+                new BaseImage.HostBinaries().fetch(Architecture.current(), folder),
                 "team/demo:1.0.0")
             .layout(folder.resolve("image"), Files.createTempDirectory(folder, "work"));
     SortedSet<String> paths = new TreeSet<>();
@@ -192,14 +192,14 @@ class PackageImageTest {
   @Test
   @DisplayName("a base is parsed as a registry reference, a local path or this-computer")
   void named() throws IOException {
-    BaseImage.Registries nobodys = image -> new Pull(image, false, Credentials.NONE);
+    BaseImage.PullerFactory nobodys = image -> new ImagePuller(image, false, Credentials.NONE);
     assertInstanceOf(
-        BaseImage.Stored.class, BaseImage.parse("registry.example/busybox:1", nobodys));
-    assertInstanceOf(BaseImage.Image.class, BaseImage.parse("images/busybox", nobodys));
+        BaseImage.RemoteImage.class, BaseImage.parse("registry.example/busybox:1", nobodys));
+    assertInstanceOf(BaseImage.LocalImage.class, BaseImage.parse("images/busybox", nobodys));
     assertInstanceOf(
-        BaseImage.ThisComputer.class, BaseImage.parse(BaseImage.THIS_COMPUTER, nobodys));
+        BaseImage.HostBinaries.class, BaseImage.parse(BaseImage.THIS_COMPUTER, nobodys));
     assertEquals(
-        new BaseImage.Image(base.folder()), BaseImage.parse(base.folder().toString(), nobodys));
+        new BaseImage.LocalImage(base.folder()), BaseImage.parse(base.folder().toString(), nobodys));
   }
 
   @Test
@@ -209,7 +209,7 @@ class PackageImageTest {
     ImageLayout image =
         new PackageImage(
                 PackageFolder.read(aPackage("one")),
-                new BaseImage.ThisComputer().fetch(Architecture.here(), folder),
+                new BaseImage.HostBinaries().fetch(Architecture.current(), folder),
                 "team/demo:1.0.0")
             .layout(folder.resolve("image"), Files.createTempDirectory(folder, "work"));
     StringBuilder script = new StringBuilder("set -e; mkdir root; ");

@@ -42,15 +42,15 @@ class BrokenPackagesTest {
   }
 
   /// An edit that breaks a package.
-  interface Fault {
+  interface Defect {
     void in(Path folder) throws IOException;
   }
 
-  private static Fault config(String before, String after) {
+  private static Defect config(String before, String after) {
     return folder -> replace(folder.resolve("config.json"), before, after);
   }
 
-  private static Fault script(String name, String content) {
+  private static Defect script(String name, String content) {
     return folder -> Files.writeString(folder.resolve("skyhook_dir").resolve(name), content);
   }
 
@@ -61,7 +61,7 @@ class BrokenPackagesTest {
     Files.writeString(file, text.substring(0, at) + after + text.substring(at + before.length()));
   }
 
-  private static Arguments fault(String name, Fault fault, String line, String fix) {
+  private static Arguments fault(String name, Defect fault, String line, String fix) {
     return arguments(name, fault, line, fix);
   }
 
@@ -256,7 +256,7 @@ class BrokenPackagesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
-  void oneFault(String name, Fault fault, String line, String fix) throws IOException {
+  void oneFault(String name, Defect fault, String line, String fix) throws IOException {
     fault.in(folder);
     List<Issue> issues = Lint.of(folder);
     assertEquals(1, issues.size(), issues::toString);

@@ -40,7 +40,7 @@ class SkeletonTest {
 
   @Test
   @DisplayName("scripts are executable regardless of the umask, and other files are not")
-  void rights() throws IOException {
+  void permissions() throws IOException {
     skeleton(EnumSet.allOf(SkeletonStage.class)).write(folder);
     assertTrue(Files.isExecutable(folder.resolve("skyhook_dir/apply.sh")));
     assertFalse(Files.isExecutable(folder.resolve("skyhook_dir/lib/common.sh")));
@@ -48,7 +48,7 @@ class SkeletonTest {
 
   @Test
   @DisplayName("existing files are not overwritten")
-  void inTheWay() throws IOException {
+  void doesNotOverwrite() throws IOException {
     Files.writeString(folder.resolve("config.json"), "mine");
     Skeleton skeleton = skeleton(EnumSet.of(SkeletonStage.APPLY));
     IOException refused = assertThrows(IOException.class, () -> skeleton.write(folder));

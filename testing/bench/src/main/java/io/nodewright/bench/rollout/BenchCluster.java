@@ -20,7 +20,7 @@ final class BenchCluster implements AutoCloseable {
   private final Sandbox sandbox;
   private final ChartRelease release;
 
-  BenchCluster(Scenario scenario, Build build) throws IOException {
+  BenchCluster(Scenario scenario, OperatorBuild build) throws IOException {
     System.err.printf("starting a cluster with %d nodes%n", scenario.nodes);
     stages = new StageTimes();
     SandboxOptions options =
@@ -29,7 +29,7 @@ final class BenchCluster implements AutoCloseable {
             .withHollow(stages, Reporting.PHASES);
     sandbox = Sandbox.start(scenario.requests ? options.withAudit() : options);
     try {
-      new Population(sandbox.client()).create(scenario);
+      new ClusterPopulator(sandbox.client()).create(scenario);
       release =
           ChartRelease.install(
               sandbox, build.chart(), List.of("estimatedNodeCount=" + scenario.nodes));

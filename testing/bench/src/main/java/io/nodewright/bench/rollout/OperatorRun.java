@@ -41,7 +41,7 @@ final class OperatorRun {
             scenario.memory, (int) (cluster.release().limit("memory") / (1 << 20)));
   }
 
-  void measure(Build build) throws IOException, InterruptedException {
+  void measure(OperatorBuild build) throws IOException, InterruptedException {
     Sandbox sandbox = cluster.sandbox();
     List<String> command = build.unpack(sandbox.folder().resolve("operator-image"), jvmOptions());
     try (OperatorProcess operator = cluster.release().startOperatorWith(command)) {
@@ -53,14 +53,14 @@ final class OperatorRun {
       for (int number = 1; number <= scenario.nodeWrights; number++) {
         sandbox.apply(scenario.nodeWright(number));
       }
-      Staleness staleness = awaitCompletion(build, operator, token);
+      StatusStaleness staleness = awaitCompletion(build, operator, token);
       record.run();
 
       results.put("peak resident memory (MiB)", (double) peakMemory(operator));
       results.put("memory limit (MiB)", memoryLimit);
       results.put(
           "completeNodes stale by at most (s)",
-          staleness.worst(Staleness.completions(cluster.client(), scenario.lastNodeWright())));
+          staleness.worst(StatusStaleness.completions(cluster.client(), scenario.lastNodeWright())));
       try (Stream<String> log = Files.lines(operator.log())) {
         log.filter(line -> !line.contains("\"level\":\"info\""))
             .limit(10)
@@ -83,12 +83,12 @@ final class OperatorRun {
     return options;
   }
 
-  private Staleness awaitCompletion(Build build, OperatorProcess operator, String token)
+  private StatusStaleness awaitCompletion(OperatorBuild build, OperatorProcess operator, String token)
       throws IOException, InterruptedException {
     Progress progress = Progress.NONE;
     Instant advanced = Instant.now();
     Instant nextScrape = advanced.plus(SCRAPE_INTERVAL);
-    Staleness staleness = new Staleness();
+    StatusStaleness staleness = new StatusStaleness();
     while (!progress.complete()) {
       Thread.sleep(POLL);
       long memory = peakMemory(operator);

@@ -54,16 +54,16 @@ public final class RolloutBench implements Callable<Integer> {
 
   private void run(Results results) throws IOException, InterruptedException {
     // Build everything first, so that a wrong commit fails before the long runs.
-    Build other = commit == null ? null : Build.of(commit);
-    Build current = Build.ofCheckout();
+    OperatorBuild other = commit == null ? null : OperatorBuild.of(commit);
+    OperatorBuild current = OperatorBuild.ofCheckout();
     List<Job> jobs;
     try (BenchCluster cluster = new BenchCluster(scenario, current)) {
       new OperatorRun(cluster, scenario, results.column(current.name())).measure(current);
-      jobs = Floor.templates(cluster.client());
+      jobs = JobsOnlyBaseline.templates(cluster.client());
     }
     if (floor) {
       try (BenchCluster cluster = new BenchCluster(scenario, current)) {
-        new Floor(cluster, jobs).measure(scenario, results.column("floor"));
+        new JobsOnlyBaseline(cluster, jobs).measure(scenario, results.column("floor"));
       }
     }
     if (other != null) {

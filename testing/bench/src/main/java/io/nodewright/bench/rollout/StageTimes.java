@@ -15,10 +15,10 @@ final class StageTimes implements HollowStep.Rule {
 
   private static final HollowStep.Rule STEPS = HollowStep.succeedAfter(Duration.ofMillis(100));
 
-  private final Map<String, Latest> latest = new HashMap<>();
+  private final Map<String, LatestPod> latest = new HashMap<>();
   private final List<Long> gaps = new ArrayList<>();
 
-  private record Latest(String pod, long endsAt) {}
+  private record LatestPod(String pod, long endsAt) {}
 
   @Override
   public HollowStep of(Pod pod, Container container, int attempt) {
@@ -29,7 +29,7 @@ final class StageTimes implements HollowStep.Rule {
   }
 
   synchronized void started(String node, String pod, long now, Duration takes) {
-    Latest before = latest.put(node, new Latest(pod, now + takes.toNanos()));
+    LatestPod before = latest.put(node, new LatestPod(pod, now + takes.toNanos()));
     if (before != null && !before.pod().equals(pod)) {
       gaps.add(now - before.endsAt());
     }

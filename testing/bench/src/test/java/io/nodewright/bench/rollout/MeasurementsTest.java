@@ -23,7 +23,7 @@ class MeasurementsTest {
 
   @Test
   void aCountIsStaleFromTheFirstCompletionThatItMisses() {
-    Staleness staleness = new Staleness();
+    StatusStaleness staleness = new StatusStaleness();
     staleness.shown(0, Instant.ofEpochSecond(12));
     staleness.shown(1, Instant.ofEpochSecond(27));
     staleness.shown(2, Instant.ofEpochSecond(99));

@@ -2,7 +2,7 @@ package io.nodewright.e2e.cluster;
 
 import io.nodewright.e2e.machine.Addresses;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -12,7 +12,7 @@ import java.time.Duration;
 
 /// A container registry that only this machine and the test nodes can reach.
 public final class ImageRegistry implements AutoCloseable {
-  public static final String ADDRESS = Addresses.HERE + ":5000";
+  public static final String ADDRESS = Addresses.HOST + ":5000";
 
   private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 
@@ -40,7 +40,7 @@ public final class ImageRegistry implements AutoCloseable {
             .redirectOutput(folder.resolve("registry.log").toFile());
     builder.environment().clear();
     builder.environment().put("OTEL_TRACES_EXPORTER", "none");
-    ImageRegistry registry = new ImageRegistry(LinkedProcesses.start(builder));
+    ImageRegistry registry = new ImageRegistry(ChildProcesses.start(builder));
     try {
       Await.until("the registry answers", READY_WITHIN, ImageRegistry::answers);
     } catch (IllegalStateException e) {

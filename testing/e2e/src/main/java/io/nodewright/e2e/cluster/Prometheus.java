@@ -2,7 +2,7 @@ package io.nodewright.e2e.cluster;
 
 import io.nodewright.e2e.machine.Addresses;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A Prometheus that scrapes every two seconds, and evaluates its rules every second.
 public final class Prometheus implements AutoCloseable {
-  private static final String ADDRESS = Addresses.HERE + ":9090";
+  private static final String ADDRESS = Addresses.HOST + ":9090";
   private static final Duration READY_WITHIN = Duration.ofSeconds(60);
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -66,7 +66,7 @@ public final class Prometheus implements AutoCloseable {
                 "--log.level=warn")
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("prometheus.log").toFile());
-    Prometheus prometheus = new Prometheus(LinkedProcesses.start(builder));
+    Prometheus prometheus = new Prometheus(ChildProcesses.start(builder));
     try {
       Await.until("Prometheus is ready", READY_WITHIN, prometheus::ready);
     } catch (IllegalStateException e) {

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.e2e.machine.Addresses;
 import io.nodewright.e2e.machine.Bridge;
-import io.nodewright.e2e.machine.Leftovers;
+import io.nodewright.e2e.machine.StaleMounts;
 import io.nodewright.e2e.machine.NodeRoot;
 import io.nodewright.e2e.machine.RealNode;
 import io.nodewright.images.process.Folders;
@@ -16,7 +16,7 @@ import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.controlplane.ControlPlaneSettings;
-import io.nodewright.sandbox.controlplane.Reach;
+import io.nodewright.sandbox.controlplane.ClusterNetwork;
 import io.nodewright.sandbox.process.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public final class RealCluster implements AutoCloseable {
             NODE_GRACE,
             true,
             true,
-            new Reach(Addresses.HERE, Addresses.SERVICES));
+            new ClusterNetwork(Addresses.HOST, Addresses.SERVICES));
     // Clean up on Ctrl-C too.
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::end));
     started.push(Bridge.up());
@@ -95,7 +95,7 @@ public final class RealCluster implements AutoCloseable {
   ///
   /// @param folder the working directory; emptied first
   public static RealCluster start(Path folder, Path binaries) throws IOException {
-    Leftovers.unmount(folder);
+    StaleMounts.unmount(folder);
     Folders.remove(folder);
     Files.createDirectories(folder);
     RealCluster cluster = new RealCluster(folder, binaries);
@@ -115,8 +115,8 @@ public final class RealCluster implements AutoCloseable {
   /// @param project the project directory, which contains the nodes' scripts
   /// @param keep the directory that caches the nodes' root file system between runs
   public void addNodes(int count, Path project, Path keep, TestImages images) throws IOException {
-    RealNode.Kind kind =
-        new RealNode.Kind(
+    RealNode.SharedSettings kind =
+        new RealNode.SharedSettings(
             project.resolve("testing/e2e/node"),
             NodeRoot.in(keep),
             binaries,

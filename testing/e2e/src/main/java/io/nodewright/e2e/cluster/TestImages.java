@@ -7,9 +7,9 @@ import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.oci.registry.Credentials;
-import io.nodewright.oci.registry.Push;
+import io.nodewright.oci.registry.ImagePusher;
 import io.nodewright.oci.registry.Registry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +32,7 @@ public final class TestImages {
   private static final JsonMapper JSON = new JsonMapper();
 
   private final Path folder;
-  private final PackedLayer ground;
+  private final PackedLayer baseLayer;
 
   /// @param folder the directory in which to build the images
   public TestImages(Path folder, ImageLayout agent) throws IOException {
@@ -40,7 +40,7 @@ public final class TestImages {
     Descriptor lowest = agent.layers().getFirst();
     try (InputStream in = Files.newInputStream(agent.blob(agent.config().digest()))) {
       JsonNode content = JSON.readTree(in).path("rootfs").path("diff_ids").path(0);
-      this.ground =
+      this.baseLayer =
           new PackedLayer(
               "Debian packages",
               agent.blob(lowest.digest()),
@@ -63,7 +63,7 @@ public final class TestImages {
 
   /// Builds [#PAUSE] as a tar archive.
   public Path pauseArchive() throws IOException {
-    ImageLayout layout = write(PAUSE, List.of("/usr/bin/sleep", "infinity"), List.of(ground));
+    ImageLayout layout = write(PAUSE, List.of("/usr/bin/sleep", "infinity"), List.of(baseLayer));
     Path archive = folder.resolve("pause.tar");
     ImageArchive.write(layout, archive);
     return archive;
@@ -72,11 +72,11 @@ public final class TestImages {
   /// Pushes [#SHELL].
   public void pushShell() throws IOException {
     String name = "e2e/" + SHELL + ":1";
-    push(write(name, List.of("/usr/bin/sleep", "infinity"), List.of(ground)), SHELL, "1");
+    push(write(name, List.of("/usr/bin/sleep", "infinity"), List.of(baseLayer)), SHELL, "1");
   }
 
   public static void push(ImageLayout image, String name, String tag) throws IOException {
-    new Push(REGISTRY, name, Credentials.NONE).images(List.of(image), tag);
+    new ImagePusher(REGISTRY, name, Credentials.NONE).images(List.of(image), tag);
   }
 
   /// Pushes a package image, with the content of `source` at `/skyhook-package`.
@@ -90,12 +90,12 @@ public final class TestImages {
     Path target = root.resolve(path);
     Files.createDirectories(target.getParent());
     new ChildProcess(List.of("cp", "-r", source.toString(), target.toString())).run();
-    PackedLayer layer = Packing.pack(name, root, _ -> true, folder.resolve(name + ".tar.gz"));
+    PackedLayer layer = LayerPacker.pack(name, root, _ -> true, folder.resolve(name + ".tar.gz"));
     ImageLayout layout =
         write(
             "e2e/" + name + ":" + tag,
             List.of("/usr/bin/sleep", "infinity"),
-            List.of(ground, layer));
+            List.of(baseLayer, layer));
     push(layout, name, tag);
   }
 
@@ -104,7 +104,7 @@ public final class TestImages {
     return ImageLayout.write(
         folder.resolve("layout-" + Integer.toHexString(name.hashCode())),
         name,
-        Architecture.here(),
+        Architecture.current(),
         new ImageConfig(entrypoint, "0:0", Map.of()),
         layers);
   }

@@ -7,7 +7,7 @@ public final class Addresses {
   public static final String PREFIX = "10.233";
 
   /// This machine's address, as seen from nodes and pods.
-  public static final String HERE = PREFIX + ".0.1";
+  public static final String HOST = PREFIX + ".0.1";
 
   /// The CIDR range of all nodes, pods and Services.
   public static final String ALL = PREFIX + ".0.0/16";

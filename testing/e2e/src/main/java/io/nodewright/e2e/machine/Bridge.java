@@ -18,7 +18,7 @@ public final class Bridge implements AutoCloseable {
     bridge.close();
     ip("route", "add", "unreachable", Addresses.ALL);
     ip("link", "add", NAME, "type", "bridge");
-    ip("address", "add", Addresses.HERE + "/24", "dev", NAME);
+    ip("address", "add", Addresses.HOST + "/24", "dev", NAME);
     ip("link", "set", NAME, "up");
     return bridge;
   }

@@ -4,7 +4,7 @@ import io.nodewright.images.debian.DebianPackage;
 import io.nodewright.images.debian.DebianPackages;
 import io.nodewright.images.debian.DebianRoot;
 import io.nodewright.images.process.Folders;
-import io.nodewright.oci.layer.Packing;
+import io.nodewright.oci.layer.LayerPacker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -57,7 +57,7 @@ public final class NodeRoot {
     StringBuilder all = new StringBuilder();
     packages.forEach(one -> all.append(one.file().getFileName()).append('\n'));
     String key =
-        Packing.digest(all.toString().getBytes(StandardCharsets.UTF_8))
+        LayerPacker.digest(all.toString().getBytes(StandardCharsets.UTF_8))
             .substring("sha256:".length(), "sha256:".length() + 12);
     Path root = keep.resolve("node-root-" + key);
     if (!Files.isDirectory(root)) {

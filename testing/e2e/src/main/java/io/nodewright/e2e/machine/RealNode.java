@@ -4,7 +4,7 @@ import io.nodewright.images.process.ChildProcess;
 import io.nodewright.images.process.Folders;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public final class RealNode implements AutoCloseable {
   /// @param pauseArchive a tar archive of the pod sandbox image
   /// @param pauseImage that image's name
   /// @param count the number of nodes
-  public record Kind(
+  public record SharedSettings(
       Path scripts,
       Path root,
       Path binaries,
@@ -50,7 +50,7 @@ public final class RealNode implements AutoCloseable {
   /// Starts a node without waiting for it to become ready.
   ///
   /// @param folder the node's directory, which must not exist yet
-  public static RealNode start(int number, Path folder, Kind kind, ControlPlane plane)
+  public static RealNode start(int number, Path folder, SharedSettings kind, ControlPlane plane)
       throws IOException {
     String name = "node" + number;
     for (String part : List.of("etc", "disk", "containerd", "kubelet", "log")) {
@@ -67,7 +67,7 @@ public final class RealNode implements AutoCloseable {
                 folder.resolve("disk").toString()))
         .run();
     Path etc = folder.resolve("etc");
-    String server = "https://%s:%d".formatted(Addresses.HERE, plane.apiPort());
+    String server = "https://%s:%d".formatted(Addresses.HOST, plane.apiPort());
     plane.writeMember(
         etc,
         "kubelet",
@@ -76,7 +76,7 @@ public final class RealNode implements AutoCloseable {
         List.of("IP:" + Addresses.node(number), "DNS:" + name),
         server);
     plane.writeMember(etc, "kube-proxy", "system:kube-proxy", List.of(), List.of(), server);
-    NodeFiles.write(etc, number, kind.registry(), kind.pauseImage());
+    NodeConfigFiles.write(etc, number, kind.registry(), kind.pauseImage());
     Files.copy(kind.pauseArchive(), etc.resolve("pause.tar"), StandardCopyOption.REPLACE_EXISTING);
     Files.writeString(folder.resolve("node.env"), environment(name, number, kind));
     ProcessBuilder builder =
@@ -90,7 +90,7 @@ public final class RealNode implements AutoCloseable {
     builder
         .environment()
         .putAll(Map.of("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"));
-    return new RealNode(name, folder, kind.root(), LinkedProcesses.start(builder));
+    return new RealNode(name, folder, kind.root(), ChildProcesses.start(builder));
   }
 
   public String name() {
@@ -143,7 +143,7 @@ public final class RealNode implements AutoCloseable {
     }
   }
 
-  private static String environment(String name, int number, Kind kind) {
+  private static String environment(String name, int number, SharedSettings kind) {
     StringBuilder others = new StringBuilder();
     for (int other = 1; other <= kind.count(); other++) {
       if (other != number) {
@@ -167,7 +167,7 @@ public final class RealNode implements AutoCloseable {
             number,
             Addresses.node(number),
             Bridge.NAME,
-            Addresses.HERE,
+            Addresses.HOST,
             Addresses.PREFIX,
             Addresses.SERVICES,
             others.toString().strip(),

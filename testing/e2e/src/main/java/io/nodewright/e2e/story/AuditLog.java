@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// @param used the permissions that allowed requests exercised
 /// @param refused the forbidden requests, as verb and URI
-public record AuditLog(SortedSet<Grant> used, List<String> refused) {
+public record AuditLog(SortedSet<RbacPermission> used, List<String> refused) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final int FORBIDDEN = 403;
 
@@ -26,7 +26,7 @@ public record AuditLog(SortedSet<Grant> used, List<String> refused) {
 
   /// Reads the requests of `user` in the audit log `file`.
   public static AuditLog of(Path file, String user) throws IOException {
-    SortedSet<Grant> used = new TreeSet<>();
+    SortedSet<RbacPermission> used = new TreeSet<>();
     List<String> refused = new ArrayList<>();
     try (Stream<String> lines = Files.lines(file)) {
       lines
@@ -38,7 +38,7 @@ public record AuditLog(SortedSet<Grant> used, List<String> refused) {
     return new AuditLog(used, refused);
   }
 
-  private static void note(JsonNode event, SortedSet<Grant> used, List<String> refused) {
+  private static void note(JsonNode event, SortedSet<RbacPermission> used, List<String> refused) {
     JsonNode object = event.path("objectRef");
     String verb = event.path("verb").asString("");
     if (event.path("responseStatus").path("code").asInt(0) == FORBIDDEN) {
@@ -49,7 +49,7 @@ public record AuditLog(SortedSet<Grant> used, List<String> refused) {
     } else if (!object.isMissingNode()) {
       String subresource = object.path("subresource").asString("");
       used.add(
-          new Grant(
+          new RbacPermission(
               object.path("apiGroup").asString(""),
               object.path("resource").asString("")
                   + (subresource.isEmpty() ? "" : "/" + subresource),

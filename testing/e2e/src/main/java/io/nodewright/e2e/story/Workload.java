@@ -15,15 +15,15 @@ public final class Workload implements AutoCloseable {
   private static final int REPLICAS = 4;
 
   /// The budget's `minAvailable`.
-  public static final int LEAST = 3;
+  public static final int MIN_AVAILABLE = 3;
 
   private static final Duration SERVES_WITHIN = Duration.ofMinutes(2);
   private static final long PAUSE_MILLIS = 200;
 
   private final RealCluster cluster;
   private final AtomicBoolean watching = new AtomicBoolean(true);
-  private final AtomicInteger least = new AtomicInteger(REPLICAS);
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger minReady = new AtomicInteger(REPLICAS);
+  private final AtomicInteger samples = new AtomicInteger();
   private final Thread watcher;
 
   /// Creates the workload, waits until it is ready and starts polling.
@@ -59,19 +59,19 @@ public final class Workload implements AutoCloseable {
         metadata: {name: shop, namespace: default}
         spec: {minAvailable: %d, selector: {matchLabels: {app: shop}}}
         """
-            .formatted(LEAST));
+            .formatted(MIN_AVAILABLE));
     cluster.until("the workload serves", SERVES_WITHIN, () -> ready() == REPLICAS);
     watcher = Thread.ofVirtual().start(this::watch);
   }
 
   /// The fewest ready pods that were seen at any time.
-  public int least() {
-    return least.get();
+  public int minReady() {
+    return minReady.get();
   }
 
   /// The number of samples taken.
-  public int looks() {
-    return looks.get();
+  public int samples() {
+    return samples.get();
   }
 
   @Override
@@ -83,8 +83,8 @@ public final class Workload implements AutoCloseable {
   private void watch() {
     while (watching.get()) {
       try {
-        least.accumulateAndGet(ready(), Math::min);
-        looks.incrementAndGet();
+        minReady.accumulateAndGet(ready(), Math::min);
+        samples.incrementAndGet();
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       } catch (KubernetesClientException | IllegalStateException _) {
         // The request failed or the test is shutting down; skip this sample.

@@ -26,7 +26,7 @@ class AddressesTest {
   @DisplayName(
       "a node's config names its pod CIDR, the pause image and the HTTP registry")
   void files() throws IOException {
-    NodeFiles.write(folder, 2, "10.233.0.1:5000", "local/pause:1");
+    NodeConfigFiles.write(folder, 2, "10.233.0.1:5000", "local/pause:1");
     assertTrue(read("cni/10-nodewright.conflist").contains("\"10.233.2.0/24\""));
     assertTrue(read("containerd.toml").contains("sandbox_image = \"local/pause:1\""));
     assertTrue(read("certs.d/10.233.0.1:5000/hosts.toml").contains("\"http://10.233.0.1:5000\""));

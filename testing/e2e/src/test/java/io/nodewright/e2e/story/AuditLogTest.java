@@ -30,7 +30,7 @@ class AuditLogTest {
             event(USER + "-other", "delete", "", "pods", "", 403));
     assertEquals(
         new TreeSet<>(
-            List.of(new Grant("", "nodes/status", "patch"), new Grant("batch", "jobs", "list"))),
+            List.of(new RbacPermission("", "nodes/status", "patch"), new RbacPermission("batch", "jobs", "list"))),
         log.used());
     assertEquals(List.of(), log.refused());
   }

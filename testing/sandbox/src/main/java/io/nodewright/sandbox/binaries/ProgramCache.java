@@ -53,7 +53,7 @@ public record ProgramCache(Path folder) {
   }
 
   /// Runs `work` while holding a lock that excludes other threads and processes.
-  void exclusively(Work work) throws IOException {
+  void exclusively(LockedAction work) throws IOException {
     Files.createDirectories(folder);
     // A file lock throws instead of waiting when another thread of this process holds it.
     synchronized (ProgramCache.class) {
@@ -74,7 +74,7 @@ public record ProgramCache(Path folder) {
   }
 
   /// An action that runs under the cache lock.
-  interface Work {
+  interface LockedAction {
     void run() throws IOException;
   }
 }

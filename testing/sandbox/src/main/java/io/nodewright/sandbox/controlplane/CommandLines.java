@@ -92,7 +92,7 @@ record CommandLines(
                 // With WatchList on etcd 3.4, every watch without a resourceVersion fails.
                 "--feature-gates=WatchList=false",
                 "--profiling=false"));
-    words.addAll(settings.reach().nodes() ? forNodes() : forThisComputer());
+    words.addAll(settings.reach().nodes() ? realNodeFlags() : loopbackFlags());
     if (settings.audit()) {
       // Enabled only when auditing permissions, because the plugin can take 30 s to notice a new
       // CRD.
@@ -104,7 +104,7 @@ record CommandLines(
     return words;
   }
 
-  private static List<String> forThisComputer() {
+  private static List<String> loopbackFlags() {
     return List.of(
         "--bind-address=127.0.0.1",
         "--advertise-address=127.0.0.1",
@@ -115,7 +115,7 @@ record CommandLines(
 
   /// Flags for real nodes. Aggregator routing calls webhooks at their pod IPs, because this machine
   /// has no route to Service IPs.
-  private List<String> forNodes() {
+  private List<String> realNodeFlags() {
     return List.of(
         "--bind-address=0.0.0.0",
         "--advertise-address=" + settings.reach().address(),

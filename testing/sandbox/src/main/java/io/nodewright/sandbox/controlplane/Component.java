@@ -1,8 +1,8 @@
 package io.nodewright.sandbox.controlplane;
 
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.KnownProcess;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ProcessIdentity;
+import io.nodewright.sandbox.process.ChildProcesses;
 import io.nodewright.sandbox.process.LogTail;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ final class Component {
 
   /// The time between SIGTERM and SIGKILL. The API server would wait a minute for clients to
   /// disconnect.
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
   private static final int LOG_BYTES = 3000;
 
@@ -51,8 +51,8 @@ final class Component {
     builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
     builder.environment().put("GOGC", "400"); // trades memory for CPU
     builder.environment().put("GOMEMLIMIT", "9GiB"); // reached only with thousands of nodes
-    process = LinkedProcesses.start(builder);
-    Optional<KnownProcess> known = KnownProcess.running(process.pid());
+    process = ChildProcesses.start(builder);
+    Optional<ProcessIdentity> known = ProcessIdentity.running(process.pid());
     if (known.isPresent()) {
       known.get().write(folder.resolve("pids").resolve(name));
     }
@@ -78,7 +78,7 @@ final class Component {
     if (process != null) {
       process.destroy();
       try {
-        if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!process.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
           process.destroyForcibly().waitFor();
         }
       } catch (InterruptedException e) {

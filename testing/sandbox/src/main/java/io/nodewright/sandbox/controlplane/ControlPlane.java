@@ -156,7 +156,7 @@ public final class ControlPlane implements AutoCloseable {
     }
   }
 
-  private void writeKeys(Reach reach, Path keys, String server) throws IOException {
+  private void writeKeys(ClusterNetwork reach, Path keys, String server) throws IOException {
     Files.writeString(keys.resolve("ca.crt"), authority.certificatePem());
     Files.writeString(keys.resolve("service-account.key"), authority.bareKeyPem());
     for (String name : List.of(API_SERVER, CONTROLLERS, SCHEDULER)) {

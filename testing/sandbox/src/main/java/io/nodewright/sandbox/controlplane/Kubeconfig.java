@@ -8,7 +8,7 @@ final class Kubeconfig {
   private Kubeconfig() {}
 
   /// Returns the YAML, with the certificates and the key embedded.
-  static String of(String server, String authority, CertificateAuthority.Identity who) {
+  static String of(String server, String authority, CertificateAuthority.Identity identity) {
     return """
         apiVersion: v1
         kind: Config
@@ -27,7 +27,7 @@ final class Kubeconfig {
           context: {cluster: sandbox, user: sandbox}
         current-context: sandbox
         """
-        .formatted(server, base64(authority), base64(who.certificate()), base64(who.key()));
+        .formatted(server, base64(authority), base64(identity.certificate()), base64(identity.key()));
   }
 
   private static String base64(String text) {

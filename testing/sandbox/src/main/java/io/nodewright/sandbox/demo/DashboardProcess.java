@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.demo;
 
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ final class DashboardProcess {
     }
     Path log = sandbox.folder().resolve("logs/dashboard.log");
     Process process =
-        LinkedProcesses.start(
+        ChildProcesses.start(
             new ProcessBuilder(plugin, "dashboard", "--kubeconfig", sandbox.kubeconfig().toString())
                 .redirectError(log.toFile()));
     String address = process.inputReader(StandardCharsets.UTF_8).readLine();

@@ -49,20 +49,20 @@ final class Demo implements AutoCloseable {
   private final Sandbox sandbox;
   private final OperatorProcess operator;
   private final int nodes;
-  private final FleetReading fleet;
+  private final FleetSnapshotReader fleet;
   private final Engine engine = new Engine();
 
   private Demo(Sandbox sandbox, OperatorProcess operator, int nodes, EngineSettings settings) {
     this.sandbox = sandbox;
     this.operator = operator;
     this.nodes = nodes;
-    this.fleet = new FleetReading(sandbox.client(), OperatorProcess.NAMESPACE, settings);
+    this.fleet = new FleetSnapshotReader(sandbox.client(), OperatorProcess.NAMESPACE, settings);
   }
 
   /// Starts the sandbox and the operator, and applies the resource.
   static Demo start(SandboxOptions options, Screen screen) throws IOException {
     Path project = Checkout.root();
-    screen.say(
+    screen.println(
         "Starting a %d-node Kubernetes %s cluster"
             .formatted(options.nodes(), options.kubernetes()));
     Sandbox sandbox = Sandbox.start(options);
@@ -76,12 +76,12 @@ final class Demo implements AutoCloseable {
           .images()
           .addPackage("nodewright.local/sysctl-lite:2.0.0", packages.resolve("sysctl-lite"));
       sandbox.images().addPackage("nodewright.local/motd:1.0.0", packages.resolve("motd"));
-      screen.say("Installing the Helm chart");
+      screen.println("Installing the Helm chart");
       ChartRelease release = ChartRelease.install(sandbox, List.of());
-      DashboardProcess.start(sandbox).ifPresent(address -> screen.say("Dashboard: " + address));
-      screen.say("Starting the operator");
+      DashboardProcess.start(sandbox).ifPresent(address -> screen.println("Dashboard: " + address));
+      screen.println("Starting the operator");
       OperatorProcess operator = release.startOperator();
-      screen.say("Applying " + MANIFEST + ": three packages, three nodes at a time");
+      screen.println("Applying " + MANIFEST + ": three packages, three nodes at a time");
       sandbox.apply(Files.readString(project.resolve(MANIFEST)));
       return new Demo(
           sandbox,
@@ -131,9 +131,9 @@ final class Demo implements AutoCloseable {
 
   /// The current state of each package on each node.
   List<String> table() {
-    FleetSnapshot seen = fleet.now();
+    FleetSnapshot seen = fleet.read();
     NodeWrightView view = Objects.requireNonNull(seen.nodeWrights().get(NODE_WRIGHT));
-    return Picture.of(seen, view, engine.decide(seen, NODE_WRIGHT, Instant.now())).lines();
+    return RolloutTable.of(seen, view, engine.decide(seen, NODE_WRIGHT, Instant.now())).lines();
   }
 
   /// Files that a host should have after the rollout and does not, as `node: path`.

@@ -97,11 +97,11 @@ public final class DemoMain implements Callable<Integer> {
         return false;
       }
       screen.draw(demo.table());
-      screen.say(failure.orElse("All " + nodes + " hosts are changed."));
+      screen.println(failure.orElse("All " + nodes + " hosts are changed."));
       if (failure.isPresent()) {
-        screen.say("See logs/ and pods/ in " + options.folder());
+        screen.println("See logs/ and pods/ in " + options.folder());
       } else if (once) {
-        screen.say("To keep the cluster running, omit --once.");
+        screen.println("To keep the cluster running, omit --once.");
       }
       if (!once) {
         suggestCommands(demo, options.provideBinaries(), screen);
@@ -117,15 +117,15 @@ public final class DemoMain implements Callable<Integer> {
   }
 
   private static void suggestCommands(Demo demo, Path binaries, Screen screen) {
-    screen.say("");
-    screen.say("To explore the cluster, run in another terminal:");
-    screen.say("  export KUBECONFIG=" + Commands.quote(demo.kubeconfig()));
-    screen.say("  export PATH=" + Commands.quote(binaries) + ":\"$PATH\"");
-    screen.say("  kubectl get nodewrights");
-    screen.say("  kubectl get nodewright " + Demo.NODE_WRIGHT + " -o yaml");
-    screen.say("  kubectl get events --sort-by=.metadata.creationTimestamp");
-    screen.say(
+    screen.println("");
+    screen.println("To explore the cluster, run in another terminal:");
+    screen.println("  export KUBECONFIG=" + Commands.quote(demo.kubeconfig()));
+    screen.println("  export PATH=" + Commands.quote(binaries) + ":\"$PATH\"");
+    screen.println("  kubectl get nodewrights");
+    screen.println("  kubectl get nodewright " + Demo.NODE_WRIGHT + " -o yaml");
+    screen.println("  kubectl get events --sort-by=.metadata.creationTimestamp");
+    screen.println(
         "  cat " + Commands.quote(demo.hostOf("node-0").resolve("etc/motd.d/50-nodewright-motd")));
-    screen.say("Press Ctrl-C to stop and delete the cluster.");
+    screen.println("Press Ctrl-C to stop and delete the cluster.");
   }
 }

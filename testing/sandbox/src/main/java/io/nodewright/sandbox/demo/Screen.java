@@ -17,7 +17,7 @@ final class Screen {
   }
 
   /// Prints a line that is never redrawn.
-  void say(String line) {
+  void println(String line) {
     drawn = List.of();
     out.println(line);
   }

@@ -25,7 +25,7 @@ public final class HollowRuntime implements ContainerRuntime {
 
   @Override
   public PodOpening open(Pod pod) {
-    return new PodOpening.Opened(new HollowHome(pod));
+    return new PodOpening.Opened(new HollowPod(pod));
   }
 
   @Override
@@ -38,10 +38,10 @@ public final class HollowRuntime implements ContainerRuntime {
     return true;
   }
 
-  private final class HollowHome implements PodHome {
+  private final class HollowPod implements PodHome {
     private final Pod pod;
 
-    private HollowHome(Pod pod) {
+    private HollowPod(Pod pod) {
       this.pod = pod;
     }
 

@@ -65,7 +65,7 @@ final class AgentProgram {
     }
     start.add("/opt/java/bin/java");
     start.addAll(FLAGS);
-    for (Path cache : AgentCache.of(keep, command(java), jars)) {
+    for (Path cache : AgentAotCache.of(keep, command(java), jars)) {
       FolderCopy.of(cache, folder.resolve("agent.aot"));
       start.add("-XX:AOTCache=/" + FOLDER + "/agent.aot");
     }

@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.image;
 
 import io.nodewright.sandbox.binaries.ProgramCache;
-import io.nodewright.sandbox.machine.EtcSeed;
+import io.nodewright.sandbox.machine.RootSkeleton;
 import io.nodewright.sandbox.process.FolderCopy;
 import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class ImageStore {
   public static ImageStore in(Path folder, ImageInbox inbox) throws IOException {
     FolderRemoval.of(folder);
     Files.createDirectories(folder);
-    EtcSeed.plant(folder.resolve(BASE));
+    RootSkeleton.populate(folder.resolve(BASE));
     return new ImageStore(folder, inbox);
   }
 
@@ -101,7 +101,7 @@ public final class ImageStore {
   @Deprecated
   public void addOciLayout(String reference, Path layout) throws IOException {
     Path root = newLayer();
-    OciLayout.Unpacked unpacked = new OciLayout(layout).unpack(root);
+    OciLayout.UnpackedImage unpacked = new OciLayout(layout).unpack(root);
     Image image = put(reference, List.of(root), Image.Ground.NOTHING, unpacked.config());
     images.put(nameOf(reference) + "@" + unpacked.digest(), image);
   }

@@ -30,17 +30,17 @@ final class OciLayout {
   }
 
   /// Unpacks the image's layers into `root`, in order.
-  Unpacked unpack(Path root) throws IOException {
+  UnpackedImage unpack(Path root) throws IOException {
     JsonNode described =
         manifestIn(JSON.readTree(Files.readAllBytes(folder.resolve("index.json"))));
     JsonNode manifest = json(described);
     for (JsonNode layer : manifest.path("layers")) {
       try (InputStream blob = open(layer);
           InputStream tar = plain(blob)) {
-        new LayerUnpacking(root).unpack(tar);
+        new LayerUnpacker(root).unpack(tar);
       }
     }
-    return new Unpacked(
+    return new UnpackedImage(
         described.path("digest").asString(), config(json(manifest.path("config")).path("config")));
   }
 
@@ -123,5 +123,5 @@ final class OciLayout {
   }
 
   /// The manifest digest and the configuration of an unpacked image.
-  record Unpacked(String digest, Image.Config config) {}
+  record UnpackedImage(String digest, Image.Config config) {}
 }

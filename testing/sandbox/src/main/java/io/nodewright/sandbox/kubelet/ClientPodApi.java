@@ -24,16 +24,16 @@ final class ClientPodApi implements PodApi {
   }
 
   @Override
-  public Answer writeStatus(Pod pod, PodStatus status) {
+  public Result writeStatus(Pod pod, PodStatus status) {
     // The UID makes the write fail if the pod was replaced by another of the same name.
     Map<String, Object> patch =
         Map.of("metadata", Map.of("uid", pod.getMetadata().getUid()), "status", status);
-    return meaning(pod, requests.patch(path(pod) + "/status", ApiRequests.STRATEGIC_MERGE, patch));
+    return interpret(pod, requests.patch(path(pod) + "/status", ApiRequests.STRATEGIC_MERGE, patch));
   }
 
   @Override
-  public Answer remove(Pod pod) {
-    return meaning(
+  public Result remove(Pod pod) {
+    return interpret(
         pod,
         requests.delete(
             path(pod),
@@ -48,20 +48,20 @@ final class ClientPodApi implements PodApi {
         .formatted(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
   }
 
-  private static Answer meaning(Pod pod, ApiRequests.Answer answer) {
+  private static Result interpret(Pod pod, ApiRequests.Response answer) {
     return switch (answer.status()) {
-      case NOT_FOUND -> Answer.GONE;
+      case NOT_FOUND -> Result.GONE;
       // A 409 can also mean that the write kept losing to other writers. Only a UID mismatch means
       // that the pod was replaced.
       case CONFLICT ->
-          ANOTHER_UID.matcher(answer.problem()).find() ? Answer.GONE : Answer.TRY_AGAIN;
+          ANOTHER_UID.matcher(answer.problem()).find() ? Result.GONE : Result.TRY_AGAIN;
       case INVALID -> {
         LOG.atWarn()
             .addKeyValue("pod", pod.getMetadata().getName())
             .log("pod status update rejected: {}", answer.problem());
-        yield Answer.GONE;
+        yield Result.GONE;
       }
-      default -> answer.taken() ? Answer.DONE : Answer.TRY_AGAIN;
+      default -> answer.successful() ? Result.DONE : Result.TRY_AGAIN;
     };
   }
 }

@@ -1,6 +1,6 @@
 package io.nodewright.sandbox.kubelet;
 
-import io.nodewright.sandbox.kubelet.ContainerState.Ended;
+import io.nodewright.sandbox.kubelet.ContainerState.Terminated;
 import io.nodewright.sandbox.kubelet.ContainerState.Running;
 import io.nodewright.sandbox.kubelet.ContainerState.Waiting;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.List;
 ///
 /// @param before the previous run; at most one element
 /// @param imageId empty until the image is found
-record ContainerRecord(ContainerState state, List<Ended> before, int restarts, String imageId) {
+record ContainerRecord(ContainerState state, List<Terminated> before, int restarts, String imageId) {
   ContainerRecord {
     before = List.copyOf(before);
   }
@@ -19,12 +19,12 @@ record ContainerRecord(ContainerState state, List<Ended> before, int restarts, S
     return new ContainerRecord(new Waiting(reason, ""), List.of(), 0, "");
   }
 
-  ContainerRecord waits(String reason, String message) {
+  ContainerRecord toWaiting(String reason, String message) {
     return new ContainerRecord(new Waiting(reason, message), lastRun(), restarts, imageId);
   }
 
   /// Returns a copy in the running state. Every run after the first counts as a restart.
-  ContainerRecord runs(RunningContainer container) {
+  ContainerRecord toRunning(RunningContainer container) {
     return new ContainerRecord(
         new Running(container.id(), container.startedAt(), container.ready().isDone()),
         lastRun(),
@@ -33,18 +33,18 @@ record ContainerRecord(ContainerState state, List<Ended> before, int restarts, S
   }
 
   /// Returns a copy marked ready, or this record if `container` is no longer the current run.
-  ContainerRecord serves(RunningContainer container) {
+  ContainerRecord toReady(RunningContainer container) {
     return state instanceof Running(var id, var startedAt, _) && id.equals(container.id())
         ? new ContainerRecord(new Running(id, startedAt, true), before, restarts, imageId)
         : this;
   }
 
-  ContainerRecord ends(ContainerExit exit) {
-    Ended ended =
+  ContainerRecord toTerminated(ContainerExit exit) {
+    Terminated ended =
         switch (state) {
-          case Running(var id, var startedAt, _) -> new Ended(id, startedAt, exit);
-          case Ended(var id, var startedAt, _) -> new Ended(id, startedAt, exit);
-          case Waiting _ -> new Ended("", exit.finishedAt(), exit);
+          case Running(var id, var startedAt, _) -> new Terminated(id, startedAt, exit);
+          case Terminated(var id, var startedAt, _) -> new Terminated(id, startedAt, exit);
+          case Waiting _ -> new Terminated("", exit.finishedAt(), exit);
         };
     return new ContainerRecord(ended, before, restarts, imageId);
   }
@@ -54,18 +54,18 @@ record ContainerRecord(ContainerState state, List<Ended> before, int restarts, S
   }
 
   boolean succeeded() {
-    return state instanceof Ended(_, _, var exit) && exit.succeeded();
+    return state instanceof Terminated(_, _, var exit) && exit.succeeded();
   }
 
   boolean failed() {
-    return state instanceof Ended(_, _, var exit) && !exit.succeeded();
+    return state instanceof Terminated(_, _, var exit) && !exit.succeeded();
   }
 
   boolean everRan() {
     return !(state instanceof Waiting) || !before.isEmpty();
   }
 
-  private List<Ended> lastRun() {
-    return state instanceof Ended ended ? List.of(ended) : before;
+  private List<Terminated> lastRun() {
+    return state instanceof Terminated ended ? List.of(ended) : before;
   }
 }

@@ -15,5 +15,5 @@ sealed interface ContainerState {
   /// Terminated.
   ///
   /// @param id empty if the container never ran
-  record Ended(String id, Instant startedAt, ContainerExit exit) implements ContainerState {}
+  record Terminated(String id, Instant startedAt, ContainerExit exit) implements ContainerState {}
 }

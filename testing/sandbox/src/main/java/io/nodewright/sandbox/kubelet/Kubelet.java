@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class Kubelet implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Kubelet.class);
 
-  private final KubeletParts parts;
+  private final KubeletContext parts;
   private final Map<String, NodeRuntime> nodes = new ConcurrentHashMap<>();
   private final Map<String, PodWorker> workers = new HashMap<>();
   // UIDs of pods whose worker has finished. The watch may still deliver earlier states of them.
@@ -33,9 +33,9 @@ public final class Kubelet implements AutoCloseable {
   public Kubelet(KubernetesClient client, BackOff backOff) {
     ExecutorService executor =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("pod-", 0).factory());
-    parts = new KubeletParts(new ClientPodApi(new ApiRequests(client)), executor, backOff);
+    parts = new KubeletContext(new ClientPodApi(new ApiRequests(client)), executor, backOff);
     pods = client.pods().inAnyNamespace().withoutField("spec.nodeName", "").runnableInformer(0);
-    pods.addEventHandler(new Events());
+    pods.addEventHandler(new PodEvents());
     pods.exceptionHandler((_, _) -> true); // always retry; by default some errors stop the informer
     pods.run();
   }
@@ -45,7 +45,7 @@ public final class Kubelet implements AutoCloseable {
     nodes.put(node.name(), node);
     pods.getStore().list().stream()
         .filter(pod -> node.name().equals(pod.getSpec().getNodeName()))
-        .forEach(this::see);
+        .forEach(this::onPodChanged);
   }
 
   /// Kills all containers without updating their pods in the API server.
@@ -54,18 +54,18 @@ public final class Kubelet implements AutoCloseable {
     pods.stop();
     synchronized (this) {
       closed = true;
-      workers.values().forEach(worker -> worker.life().end(new PodEnding.SandboxStopped()));
+      workers.values().forEach(worker -> worker.termination().end(new TerminationReason.SandboxStopped()));
     }
     parts.executor().shutdown();
   }
 
-  private synchronized void see(Pod pod) {
+  private synchronized void onPodChanged(Pod pod) {
     NodeRuntime node = nodes.get(pod.getSpec().getNodeName());
     String uid = pod.getMetadata().getUid();
     if (node == null || closed) {
       return;
     }
-    if (finished.contains(uid) || (over(pod) && !workers.containsKey(uid))) {
+    if (finished.contains(uid) || (terminal(pod) && !workers.containsKey(uid))) {
       removeLate(pod, node);
       return;
     }
@@ -77,7 +77,7 @@ public final class Kubelet implements AutoCloseable {
     }
     Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
     if (pod.getMetadata().getDeletionTimestamp() != null) {
-      worker.life().end(new PodEnding.Deleted(Duration.ofSeconds(grace == null ? 0 : grace)));
+      worker.termination().end(new TerminationReason.Deleted(Duration.ofSeconds(grace == null ? 0 : grace)));
     }
   }
 
@@ -102,11 +102,11 @@ public final class Kubelet implements AutoCloseable {
     finished.add(uid);
   }
 
-  private synchronized void vanished(Pod pod) {
+  private synchronized void onPodDeleted(Pod pod) {
     String uid = pod.getMetadata().getUid();
     PodWorker worker = workers.get(uid);
     if (worker != null) {
-      worker.life().vanish();
+      worker.termination().markDeleted();
     }
     finished.remove(uid);
   }
@@ -116,30 +116,30 @@ public final class Kubelet implements AutoCloseable {
     Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
     if (pod.getMetadata().getDeletionTimestamp() != null && grace != null && grace > 0) {
       PodWorker late = new PodWorker(pod, node, parts);
-      late.life().end(new PodEnding.Deleted(Duration.ZERO));
+      late.termination().end(new TerminationReason.Deleted(Duration.ZERO));
       parts.executor().execute(late::removeIfDeleted);
     }
   }
 
-  private static boolean over(Pod pod) {
+  private static boolean terminal(Pod pod) {
     String phase = pod.getStatus().getPhase();
     return "Succeeded".equals(phase) || "Failed".equals(phase);
   }
 
-  private final class Events implements ResourceEventHandler<Pod> {
+  private final class PodEvents implements ResourceEventHandler<Pod> {
     @Override
     public void onAdd(Pod pod) {
-      see(pod);
+      onPodChanged(pod);
     }
 
     @Override
     public void onUpdate(Pod before, Pod now) {
-      see(now);
+      onPodChanged(now);
     }
 
     @Override
     public void onDelete(Pod pod, boolean finalStateUnknown) {
-      vanished(pod);
+      onPodDeleted(pod);
     }
   }
 }

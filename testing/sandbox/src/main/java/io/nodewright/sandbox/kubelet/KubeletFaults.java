@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 /// Injects kubelet faults for tests.
 public final class KubeletFaults {
   private volatile Duration statusDelay = Duration.ZERO;
-  private final Map<PodVerdict.Refused, Predicate<Pod>> refusals = new ConcurrentHashMap<>();
+  private final Map<PodDisposition.Rejected, Predicate<Pod>> refusals = new ConcurrentHashMap<>();
 
   /// Rejects each new pod that matches `which`, like a kubelet on a full node.
   ///
   /// @param reason the pod's status reason, such as `OutOfpods`
   public void refuse(String reason, String message, Predicate<Pod> which) {
-    refusals.put(new PodVerdict.Refused(reason, message), which);
+    refusals.put(new PodDisposition.Rejected(reason, message), which);
   }
 
   /// Stops rejecting pods. Does not reset [#delayPodStatus].
@@ -25,7 +25,7 @@ public final class KubeletFaults {
   }
 
   /// The rejection that applies to `pod`, if any.
-  Optional<PodVerdict.Refused> refusal(Pod pod) {
+  Optional<PodDisposition.Rejected> refusal(Pod pod) {
     return refusals.entrySet().stream()
         .filter(refusal -> refusal.getValue().test(pod))
         .map(Map.Entry::getKey)

@@ -6,12 +6,12 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 /// Wraps a [PodApi] so that a node sends no requests while it is down.
 record NodePodApi(PodApi api, ContainerRuntime runtime) implements PodApi {
   @Override
-  public Answer writeStatus(Pod pod, PodStatus status) {
-    return runtime.up() ? api.writeStatus(pod, status) : Answer.TRY_AGAIN;
+  public Result writeStatus(Pod pod, PodStatus status) {
+    return runtime.up() ? api.writeStatus(pod, status) : Result.TRY_AGAIN;
   }
 
   @Override
-  public Answer remove(Pod pod) {
-    return runtime.up() ? api.remove(pod) : Answer.TRY_AGAIN;
+  public Result remove(Pod pod) {
+    return runtime.up() ? api.remove(pod) : Result.TRY_AGAIN;
   }
 }

@@ -13,42 +13,42 @@ import java.util.stream.Collectors;
 /// Computes the pod conditions that the kubelet owns.
 final class PodConditions {
   private final Pod pod;
-  private final PodFacts facts;
+  private final PodStatusInputs facts;
   private final PodPhase phase;
   private final String now;
 
-  private PodConditions(Pod pod, PodFacts facts, PodPhase phase, String now) {
+  private PodConditions(Pod pod, PodStatusInputs facts, PodPhase phase, String now) {
     this.pod = pod;
     this.facts = facts;
     this.phase = phase;
     this.now = now;
   }
 
-  static List<PodCondition> of(Pod pod, PodFacts facts, PodPhase phase, String now) {
+  static List<PodCondition> of(Pod pod, PodStatusInputs facts, PodPhase phase, String now) {
     return new PodConditions(pod, facts, phase, now).all();
   }
 
   private List<PodCondition> all() {
-    if (facts.verdict() instanceof PodVerdict.Refused) {
+    if (facts.disposition() instanceof PodDisposition.Rejected) {
       return List.of();
     }
     List<PodCondition> conditions = new ArrayList<>();
-    conditions.add(holds("PodReadyToStartContainers", !phase.terminal(), "", ""));
+    conditions.add(condition("PodReadyToStartContainers", !phase.terminal(), "", ""));
     conditions.add(initialized());
     conditions.add(ready("Ready"));
     conditions.add(ready("ContainersReady"));
-    conditions.add(holds("PodScheduled", true, "", ""));
+    conditions.add(condition("PodScheduled", true, "", ""));
     return conditions;
   }
 
   private PodCondition initialized() {
     String incomplete = names(facts.init(), record -> !record.succeeded());
     if (phase == PodPhase.SUCCEEDED) {
-      return holds("Initialized", true, "PodCompleted", "");
+      return condition("Initialized", true, "PodCompleted", "");
     }
     return incomplete.isEmpty()
-        ? holds("Initialized", true, "", "")
-        : holds(
+        ? condition("Initialized", true, "", "")
+        : condition(
             "Initialized",
             false,
             "ContainersNotInitialized",
@@ -58,12 +58,12 @@ final class PodConditions {
   private PodCondition ready(String type) {
     String unready = names(facts.main(), record -> !record.ready());
     return switch (phase) {
-      case SUCCEEDED -> holds(type, false, "PodCompleted", "");
-      case FAILED -> holds(type, false, "PodFailed", "");
+      case SUCCEEDED -> condition(type, false, "PodCompleted", "");
+      case FAILED -> condition(type, false, "PodFailed", "");
       case PENDING, RUNNING ->
           unready.isEmpty()
-              ? holds(type, true, "", "")
-              : holds(
+              ? condition(type, true, "", "")
+              : condition(
                   type,
                   false,
                   "ContainersNotReady",
@@ -71,7 +71,7 @@ final class PodConditions {
     };
   }
 
-  private PodCondition holds(String type, boolean holds, String reason, String message) {
+  private PodCondition condition(String type, boolean holds, String reason, String message) {
     String status = holds ? "True" : "False";
     return new PodConditionBuilder()
         .withType(type)

@@ -23,16 +23,16 @@ enum PodPhase {
     return this == SUCCEEDED || this == FAILED;
   }
 
-  static PodPhase of(PodFacts facts, String restartPolicy) {
+  static PodPhase of(PodStatusInputs facts, String restartPolicy) {
     PodPhase byContainers = byContainers(facts, restartPolicy);
-    return switch (facts.verdict()) {
-      case PodVerdict.Open _ -> byContainers;
-      case PodVerdict.Over _ -> byContainers == SUCCEEDED ? SUCCEEDED : FAILED;
-      case PodVerdict.Refused _ -> FAILED;
+    return switch (facts.disposition()) {
+      case PodDisposition.Active _ -> byContainers;
+      case PodDisposition.Terminated _ -> byContainers == SUCCEEDED ? SUCCEEDED : FAILED;
+      case PodDisposition.Rejected _ -> FAILED;
     };
   }
 
-  private static PodPhase byContainers(PodFacts facts, String restartPolicy) {
+  private static PodPhase byContainers(PodStatusInputs facts, String restartPolicy) {
     Collection<ContainerRecord> init = facts.init().values();
     Collection<ContainerRecord> main = facts.main().values();
     boolean never = restartPolicy.equals("Never");

@@ -69,15 +69,15 @@ final class PodProgress {
 
   /// Marks the unfinished containers of a terminated pod as `ContainerStatusUnknown`, except those
   /// whose turn never came.
-  synchronized void giveUp(Instant now) {
-    init.replaceAll((_, record) -> unseenEnd(record, record.everRan(), now));
+  synchronized void markUnfinishedUnknown(Instant now) {
+    init.replaceAll((_, record) -> withUnknownExit(record, record.everRan(), now));
     boolean initialized = initialized();
-    main.replaceAll((_, record) -> unseenEnd(record, initialized, now));
+    main.replaceAll((_, record) -> withUnknownExit(record, initialized, now));
   }
 
-  private static ContainerRecord unseenEnd(ContainerRecord record, boolean began, Instant now) {
-    boolean ended = record.state() instanceof ContainerState.Ended;
-    return began && !ended ? record.ends(ContainerExit.notLocated(now)) : record;
+  private static ContainerRecord withUnknownExit(ContainerRecord record, boolean began, Instant now) {
+    boolean ended = record.state() instanceof ContainerState.Terminated;
+    return began && !ended ? record.toTerminated(ContainerExit.notLocated(now)) : record;
   }
 
   private static boolean recover(
@@ -110,13 +110,13 @@ final class PodProgress {
               terminated.getMessage() == null ? "" : terminated.getMessage(),
               instant(terminated.getFinishedAt(), now),
               false);
-      return Optional.of(new ContainerState.Ended(id(status), started, exit));
+      return Optional.of(new ContainerState.Terminated(id(status), started, exit));
     }
     var running = status.getState().getRunning();
     return running == null
         ? Optional.empty()
         : Optional.of(
-            new ContainerState.Ended(
+            new ContainerState.Terminated(
                 id(status), instant(running.getStartedAt(), now), ContainerExit.lost(now)));
   }
 

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
-import io.nodewright.sandbox.kubelet.ContainerState.Ended;
+import io.nodewright.sandbox.kubelet.ContainerState.Terminated;
 import io.nodewright.sandbox.kubelet.ContainerState.Running;
 import io.nodewright.sandbox.kubelet.ContainerState.Waiting;
 import java.time.Instant;
@@ -21,21 +21,21 @@ final class PodStatusReport {
 
   /// Returns the status at `now`. Unchanged conditions keep their transition time, and conditions
   /// that the kubelet does not own are omitted.
-  static PodStatus of(Pod pod, PodFacts facts, Instant now) {
+  static PodStatus of(Pod pod, PodStatusInputs facts, Instant now) {
     PodPhase phase = PodPhase.of(facts, pod.getSpec().getRestartPolicy());
     PodStatusBuilder status =
         new PodStatusBuilder()
             .withPhase(phase.text())
             .withStartTime(text(facts.startTime()))
             .withConditions(PodConditions.of(pod, facts, phase, text(now)));
-    switch (facts.verdict()) {
-      case PodVerdict.Open _ -> {}
-      case PodVerdict.Over(var reason, var message) -> {
+    switch (facts.disposition()) {
+      case PodDisposition.Active _ -> {}
+      case PodDisposition.Terminated(var reason, var message) -> {
         if (!reason.isEmpty() && phase == PodPhase.FAILED) {
           status.withReason(reason).withMessage(message);
         }
       }
-      case PodVerdict.Refused(var reason, var message) -> {
+      case PodDisposition.Rejected(var reason, var message) -> {
         return status.withReason(reason).withMessage(message).build();
       }
     }
@@ -91,7 +91,7 @@ final class PodStatusReport {
     return switch (state) {
       case Waiting _ -> "";
       case Running(var id, _, _) -> id;
-      case Ended(var id, _, _) -> id;
+      case Terminated(var id, _, _) -> id;
     };
   }
 
@@ -101,7 +101,7 @@ final class PodStatusReport {
       case Waiting(var reason, var message) ->
           builder.withNewWaiting(message.isEmpty() ? null : message, reason).build();
       case Running(_, var startedAt, _) -> builder.withNewRunning(text(startedAt)).build();
-      case Ended(var id, var startedAt, var exit) ->
+      case Terminated(var id, var startedAt, var exit) ->
           builder
               .withNewTerminated()
               .withContainerID(id.isEmpty() ? null : id)

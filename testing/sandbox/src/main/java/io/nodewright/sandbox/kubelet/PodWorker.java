@@ -3,8 +3,8 @@ package io.nodewright.sandbox.kubelet;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.sandbox.kubelet.ContainerLife.Outcome;
-import io.nodewright.sandbox.kubelet.ContainerLife.Restart;
+import io.nodewright.sandbox.kubelet.ContainerSupervisor.Outcome;
+import io.nodewright.sandbox.kubelet.ContainerSupervisor.RestartPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,49 +14,49 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// Runs one pod from binding to termination, on its own thread.
 final class PodWorker implements Runnable {
-  private static final Duration SOON = Duration.ofMillis(500);
-  private static final PodVerdict OPEN = new PodVerdict.Open();
+  private static final Duration OPEN_RETRY_DELAY = Duration.ofMillis(500);
+  private static final PodDisposition ACTIVE = new PodDisposition.Active();
   private static final Duration REMOVE_PAUSE = Duration.ofMillis(500);
 
   private final Pod pod;
   private final NodeRuntime node;
-  private final KubeletParts parts;
-  private final PodLife life = new PodLife();
+  private final KubeletContext parts;
+  private final TerminationSignal termination = new TerminationSignal();
   private final PodProgress progress;
-  private final PodReporter reporter;
-  private final PodWork work;
+  private final PodStatusWriter reporter;
+  private final PodContext work;
   private final Instant startTime;
-  private final AtomicReference<PodVerdict> verdict = new AtomicReference<>(new PodVerdict.Open());
-  private final AtomicReference<String> toldPhase = new AtomicReference<>("");
-  private PodStatus lastTold;
+  private final AtomicReference<PodDisposition> disposition = new AtomicReference<>(new PodDisposition.Active());
+  private final AtomicReference<String> reportedPhase = new AtomicReference<>("");
+  private PodStatus lastReported;
 
-  PodWorker(Pod pod, NodeRuntime node, KubeletParts parts) {
+  PodWorker(Pod pod, NodeRuntime node, KubeletContext parts) {
     this.pod = pod;
     this.node = node;
     this.parts = parts.on(node);
-    this.lastTold = pod.getStatus();
+    this.lastReported = pod.getStatus();
     this.progress = new PodProgress(pod);
-    this.reporter = new PodReporter(pod, this.parts.api(), parts.executor());
-    this.work = new PodWork(pod, life, progress, parts.backOff(), this::tell);
+    this.reporter = new PodStatusWriter(pod, this.parts.api(), parts.executor());
+    this.work = new PodContext(pod, termination, progress, parts.backOff(), this::reportStatus);
     String known = pod.getStatus().getStartTime();
     this.startTime = known == null ? Instant.now() : Instant.parse(known);
   }
 
-  PodLife life() {
-    return life;
+  TerminationSignal termination() {
+    return termination;
   }
 
   @Override
   public void run() {
-    Optional<PodVerdict.Refused> refused =
+    Optional<PodDisposition.Rejected> refused =
         pod.getStatus().getStartTime() == null ? node.faults().refusal(pod) : Optional.empty();
     if (refused.isPresent()) {
-      verdict.set(refused.get());
-      tell();
+      disposition.set(refused.get());
+      reportStatus();
     } else {
       setDeadline();
       if (!recoveredAsLost()) {
-        tell();
+        reportStatus();
         work();
       }
     }
@@ -67,7 +67,7 @@ final class PodWorker implements Runnable {
     Long seconds = pod.getSpec().getActiveDeadlineSeconds();
     if (seconds != null) {
       Duration left = Duration.between(Instant.now(), startTime.plusSeconds(seconds));
-      life.endAfter(left, new PodEnding.DeadlineExceeded(gracePeriod()));
+      termination.endAfter(left, new TerminationReason.DeadlineExceeded(gracePeriod()));
     }
   }
 
@@ -77,7 +77,7 @@ final class PodWorker implements Runnable {
     boolean started =
         pod.getStatus().getStartTime() != null && progress.recover(pod, Instant.now());
     if (started && pod.getSpec().getRestartPolicy().equals("Never")) {
-      verdict.set(new PodVerdict.Over("", ""));
+      disposition.set(new PodDisposition.Terminated("", ""));
       return true;
     }
     return false;
@@ -101,12 +101,12 @@ final class PodWorker implements Runnable {
   }
 
   private Optional<PodHome> open() {
-    while (life.ending().isEmpty()) {
+    while (termination.ending().isEmpty()) {
       switch (node.runtime().open(pod)) {
         case PodOpening.Opened(var home) -> {
           return Optional.of(home);
         }
-        case PodOpening.Waiting _ -> life.pause(SOON);
+        case PodOpening.Waiting _ -> termination.pause(OPEN_RETRY_DELAY);
       }
     }
     return Optional.empty();
@@ -115,7 +115,7 @@ final class PodWorker implements Runnable {
   private Outcome runContainers(PodHome home) {
     String policy = pod.getSpec().getRestartPolicy();
     for (Container container : pod.getSpec().getInitContainers()) {
-      Outcome outcome = new ContainerLife(work, home, container, Restart.ofInit(policy)).run();
+      Outcome outcome = new ContainerSupervisor(work, home, container, RestartPolicy.ofInit(policy)).run();
       if (outcome != Outcome.SUCCEEDED) {
         return outcome;
       }
@@ -126,7 +126,7 @@ final class PodWorker implements Runnable {
                 container ->
                     CompletableFuture.supplyAsync(
                         () ->
-                            new ContainerLife(work, home, container, Restart.ofMain(policy)).run(),
+                            new ContainerSupervisor(work, home, container, RestartPolicy.ofMain(policy)).run(),
                         parts.executor()))
             .toList();
     List<Outcome> outcomes = running.stream().map(CompletableFuture::join).toList();
@@ -134,32 +134,32 @@ final class PodWorker implements Runnable {
   }
 
   private void finish() {
-    Optional<PodEnding> ending = life.ending();
+    Optional<TerminationReason> ending = termination.ending();
     if (ending.isPresent()) {
       switch (ending.get()) {
-        case PodEnding.SandboxStopped _ -> {
+        case TerminationReason.SandboxStopped _ -> {
           reporter.close();
           return;
         }
-        case PodEnding.DeadlineExceeded _ ->
-            verdict.set(
-                new PodVerdict.Over(
+        case TerminationReason.DeadlineExceeded _ ->
+            disposition.set(
+                new PodDisposition.Terminated(
                     "DeadlineExceeded",
                     "Pod was active on the node longer than the specified deadline"));
-        case PodEnding.Deleted _ -> verdict.compareAndSet(OPEN, new PodVerdict.Over("", ""));
+        case TerminationReason.Deleted _ -> disposition.compareAndSet(ACTIVE, new PodDisposition.Terminated("", ""));
       }
-      progress.giveUp(Instant.now());
+      progress.markUnfinishedUnknown(Instant.now());
     }
-    tell();
-    reporter.told().join();
+    reportStatus();
+    reporter.flushed().join();
   }
 
   /// Completes a requested deletion. Retries until it succeeds or the sandbox shuts down.
   void removeIfDeleted() {
-    if (life.ending().filter(PodEnding.Deleted.class::isInstance).isEmpty()) {
+    if (termination.ending().filter(TerminationReason.Deleted.class::isInstance).isEmpty()) {
       return;
     }
-    while (parts.api().remove(pod) == PodApi.Answer.TRY_AGAIN && !parts.executor().isShutdown()) {
+    while (parts.api().remove(pod) == PodApi.Result.TRY_AGAIN && !parts.executor().isShutdown()) {
       new CompletableFuture<Void>()
           .completeOnTimeout(
               null, REMOVE_PAUSE.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS)
@@ -167,15 +167,15 @@ final class PodWorker implements Runnable {
     }
   }
 
-  private synchronized void tell() {
-    if (life.ending().filter(PodEnding.SandboxStopped.class::isInstance).isPresent()) {
+  private synchronized void reportStatus() {
+    if (termination.ending().filter(TerminationReason.SandboxStopped.class::isInstance).isPresent()) {
       return;
     }
-    PodFacts facts =
-        new PodFacts(progress.init(), progress.main(), verdict.get(), startTime, node.address());
+    PodStatusInputs facts =
+        new PodStatusInputs(progress.init(), progress.main(), disposition.get(), startTime, node.address());
     PodPhase phase = PodPhase.of(facts, pod.getSpec().getRestartPolicy());
     ContainerRuntime.Reporting reporting = node.runtime().reporting(pod);
-    boolean tells =
+    boolean reportable =
         switch (reporting) {
           case EVERY_CHANGE -> true;
           case PHASES -> phase != PodPhase.PENDING || anythingRuns(facts);
@@ -183,25 +183,25 @@ final class PodWorker implements Runnable {
         };
     // Unless every change is reported, write each phase only once, however many containers start in
     // it.
-    String told = phase.text() + verdict.get();
-    boolean fresh = !told.equals(toldPhase.get());
-    if (tells && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {
-      toldPhase.set(told);
-      lastTold = PodStatusReport.of(seenLast(), facts, Instant.now());
-      reporter.report(lastTold, phase.terminal() ? Duration.ZERO : node.faults().statusDelay());
+    String phaseKey = phase.text() + disposition.get();
+    boolean fresh = !phaseKey.equals(reportedPhase.get());
+    if (reportable && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {
+      reportedPhase.set(phaseKey);
+      lastReported = PodStatusReport.of(withLastReportedStatus(), facts, Instant.now());
+      reporter.report(lastReported, phase.terminal() ? Duration.ZERO : node.faults().statusDelay());
     }
   }
 
   /// The pod with its last reported status, so that unchanged conditions keep their transition
   /// time.
-  private Pod seenLast() {
+  private Pod withLastReportedStatus() {
     Pod seen = new Pod();
     seen.setSpec(pod.getSpec());
-    seen.setStatus(lastTold);
+    seen.setStatus(lastReported);
     return seen;
   }
 
-  private static boolean anythingRuns(PodFacts facts) {
+  private static boolean anythingRuns(PodStatusInputs facts) {
     return facts.init().values().stream().anyMatch(ContainerRecord::everRan);
   }
 

@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.machine;
 
 import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,14 +31,14 @@ public final class ContainerProcess {
   private final Machine machine;
   private final ContainerPlan plan;
   private final Process outer;
-  private final CompletableFuture<End> end;
+  private final CompletableFuture<Termination> end;
 
   private ContainerProcess(Machine machine, ContainerPlan plan, Process outer) {
     this.machine = machine;
     this.plan = plan;
     this.outer = outer;
     RUNNING.add(this);
-    this.end = outer.onExit().thenCompose(this::judge);
+    this.end = outer.onExit().thenCompose(this::classifyExit);
   }
 
   /// Starts the container.
@@ -53,44 +53,44 @@ public final class ContainerProcess {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(plan.log().toFile()));
     builder.environment().clear();
-    return new ContainerProcess(machine, plan, LinkedProcesses.start(builder));
+    return new ContainerProcess(machine, plan, ChildProcesses.start(builder));
   }
 
   /// Completes when the container terminates.
-  public CompletableFuture<End> end() {
+  public CompletableFuture<Termination> end() {
     return end;
   }
 
   /// Sends SIGTERM to the container's main process.
   public void terminate() {
-    first().ifPresent(ProcessHandle::destroy);
+    mainProcess().ifPresent(ProcessHandle::destroy);
   }
 
   /// Sends SIGKILL to the container's main process.
   public void kill() {
-    first().ifPresentOrElse(ProcessHandle::destroyForcibly, outer::destroyForcibly);
+    mainProcess().ifPresentOrElse(ProcessHandle::destroyForcibly, outer::destroyForcibly);
   }
 
-  private CompletableFuture<End> judge(Process ended) {
-    killRest();
+  private CompletableFuture<Termination> classifyExit(Process ended) {
+    killLeftovers();
     int code = ended.exitValue();
     String problem = startError();
     if (!problem.isEmpty()) {
-      return CompletableFuture.completedFuture(new End.NotStarted(problem));
+      return CompletableFuture.completedFuture(new Termination.NotStarted(problem));
     }
     // A node that kills its containers during shutdown already reports that it is not up.
     if (machine.up()) {
-      return CompletableFuture.completedFuture(new End.Exited(code));
+      return CompletableFuture.completedFuture(new Termination.Exited(code));
     }
     return machine
         .down()
-        .<End>thenApply(_ -> new End.MachineDown())
-        .completeOnTimeout(new End.Exited(code), DOWN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        .<Termination>thenApply(_ -> new Termination.MachineDown())
+        .completeOnTimeout(new Termination.Exited(code), DOWN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /// The container's main process: the child of `nsenter`, or its grandchild if the container has
   /// its own PID namespace.
-  private Optional<ProcessHandle> first() {
+  private Optional<ProcessHandle> mainProcess() {
     Optional<ProcessHandle> child = outer.children().findFirst();
     return plan.ownProcesses() ? child.flatMap(made -> made.children().findFirst()) : child;
   }
@@ -101,7 +101,7 @@ public final class ContainerProcess {
   /// The kernel reuses namespace numbers. If a running container has the same number, nothing of
   /// this one remains. Processes of running containers are skipped, because one that is starting
   /// may not have recorded its number yet.
-  private void killRest() {
+  private void killLeftovers() {
     RUNNING.remove(this);
     String name = namespace();
     if (name.isEmpty()
@@ -161,7 +161,7 @@ public final class ContainerProcess {
     command.add(machine.overlayOption());
     command.add(plan.ownProcesses() ? "own" : "");
     plan.mounts()
-        .forEach(mount -> command.addAll(List.of(mount.word(), mount.source(), mount.target())));
+        .forEach(mount -> command.addAll(List.of(mount.scriptArgument(), mount.source(), mount.target())));
     command.add("--");
     command.add(plan.environment().getOrDefault("PATH", ""));
     command.addAll(List.of(plan.folder(), plan.user()));
@@ -176,16 +176,16 @@ public final class ContainerProcess {
   }
 
   /// How a container terminated.
-  public sealed interface End {
+  public sealed interface Termination {
     /// The main process exited.
     ///
     /// @param code the exit code; 128 + n if signal n killed it
-    record Exited(int code) implements End {}
+    record Exited(int code) implements Termination {}
 
     /// Setup failed, or the command was not found.
-    record NotStarted(String problem) implements End {}
+    record NotStarted(String problem) implements Termination {}
 
     /// The node went down while the container was running.
-    record MachineDown() implements End {}
+    record MachineDown() implements Termination {}
   }
 }

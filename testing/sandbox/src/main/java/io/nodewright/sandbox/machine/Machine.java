@@ -1,8 +1,8 @@
 package io.nodewright.sandbox.machine;
 
 import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.KnownProcess;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ProcessIdentity;
+import io.nodewright.sandbox.process.ChildProcesses;
 import io.nodewright.sandbox.process.LogTail;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,9 +31,9 @@ public final class Machine implements AutoCloseable {
 
   private final UserNamespace users;
   private final Process outer;
-  private final KnownProcess init;
+  private final ProcessIdentity init;
 
-  private Machine(UserNamespace users, Process outer, KnownProcess init) {
+  private Machine(UserNamespace users, Process outer, ProcessIdentity init) {
     this.users = users;
     this.outer = outer;
     this.init = init;
@@ -44,8 +44,8 @@ public final class Machine implements AutoCloseable {
   /// @throws IOException if the boot fails; the message includes the end of the log
   static Machine boot(MachineSettings settings) throws IOException {
     NodeFolder folder = settings.folder();
-    EtcSeed.plant(folder.host());
-    EtcSeed.nameHost(folder.host(), settings.name());
+    RootSkeleton.populate(folder.host());
+    RootSkeleton.setHostName(folder.host(), settings.name());
     Files.writeString(folder.bootId(), settings.bootId() + "\n");
     for (String script : SCRIPTS) {
       Files.createDirectories(folder.scripts());
@@ -53,13 +53,13 @@ public final class Machine implements AutoCloseable {
     }
     Path log = folder.path().resolve("machine.log");
     Process outer =
-        LinkedProcesses.start(
+        ChildProcesses.start(
             new ProcessBuilder(command(settings))
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
-    BufferedReader said = outer.inputReader(StandardCharsets.UTF_8);
-    Optional<KnownProcess> init =
-        "READY".equals(said.readLine()) ? child(outer.toHandle()) : Optional.empty();
+    BufferedReader output = outer.inputReader(StandardCharsets.UTF_8);
+    Optional<ProcessIdentity> init =
+        "READY".equals(output.readLine()) ? child(outer.toHandle()) : Optional.empty();
     if (init.isEmpty()) {
       outer.destroyForcibly();
       throw new IOException(
@@ -138,7 +138,7 @@ public final class Machine implements AutoCloseable {
             "private",
             "--"));
     if (!settings.users().own()) {
-      command.addAll(harmless());
+      command.addAll(dropCapabilities());
     }
     command.addAll(
         List.of(
@@ -154,7 +154,7 @@ public final class Machine implements AutoCloseable {
 
   /// Drops the capabilities that affect the shared kernel. Needed without a user namespace, where
   /// root on the node is the real root.
-  private static List<String> harmless() {
+  private static List<String> dropCapabilities() {
     return List.of(
         HostPrograms.path("setpriv"),
         "--bounding-set",
@@ -162,8 +162,8 @@ public final class Machine implements AutoCloseable {
         "--");
   }
 
-  private static Optional<KnownProcess> child(ProcessHandle process) {
-    return process.children().findFirst().map(ProcessHandle::pid).flatMap(KnownProcess::running);
+  private static Optional<ProcessIdentity> child(ProcessHandle process) {
+    return process.children().findFirst().map(ProcessHandle::pid).flatMap(ProcessIdentity::running);
   }
 
   private static String script(String name) {

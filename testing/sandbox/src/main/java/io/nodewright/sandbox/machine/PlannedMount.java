@@ -26,7 +26,7 @@ public record PlannedMount(Kind kind, String source, String target, boolean read
   }
 
   /// The KIND argument of `container.sh`.
-  String word() {
+  String scriptArgument() {
     return readOnly ? kind.word + "-ro" : kind.word;
   }
 }

@@ -2,7 +2,7 @@ package io.nodewright.sandbox.machine;
 
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.LinkedProcesses;
+import io.nodewright.sandbox.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ public final class UserNamespace implements AutoCloseable {
     }
     String problem = errors(holder);
     if (!root) {
-      throw new IllegalStateException(Refusal.text(problem));
+      throw new IllegalStateException(UserNamespaceDiagnosis.text(problem));
     }
     LOG.atInfo().log("running nodes without a user namespace: {}", problem);
     return new UserNamespace(hold(List.of()), false);
@@ -79,7 +79,7 @@ public final class UserNamespace implements AutoCloseable {
   private static Process hold(List<String> before) throws IOException {
     List<String> command = new ArrayList<>(before);
     command.addAll(List.of(HostPrograms.path("sleep"), "infinity"));
-    return LinkedProcesses.start(new ProcessBuilder(command).redirectErrorStream(true));
+    return ChildProcesses.start(new ProcessBuilder(command).redirectErrorStream(true));
   }
 
   /// Waits until `holder` is in a new user namespace. Returns false if it exited instead.

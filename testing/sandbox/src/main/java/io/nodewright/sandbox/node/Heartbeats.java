@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Registers nodes and renews their leases.
 public final class Heartbeats implements AutoCloseable {
-  private static final int REGISTERING_AT_ONCE = 32;
+  private static final int MAX_CONCURRENT_REGISTRATIONS = 32;
   private static final int NOT_FOUND = 404;
-  private static final Duration CONTROLLERS_LATE = Duration.ofMinutes(3);
+  private static final Duration STATUS_RESEND_WINDOW = Duration.ofMinutes(3);
 
   private final NodeRegistrar registrar;
   private final Duration period;
@@ -39,7 +39,7 @@ public final class Heartbeats implements AutoCloseable {
 
   /// Registers the nodes and starts renewing their leases. Returns when all are registered.
   public void add(List<NodeIdentity> identities) {
-    Semaphore places = new Semaphore(REGISTERING_AT_ONCE);
+    Semaphore permits = new Semaphore(MAX_CONCURRENT_REGISTRATIONS);
     List<CompletableFuture<Void>> registered = new ArrayList<>();
     for (int i = 0; i < identities.size(); i++) {
       NodeIdentity identity = identities.get(i);
@@ -47,11 +47,11 @@ public final class Heartbeats implements AutoCloseable {
       registered.add(
           CompletableFuture.runAsync(
               () -> {
-                places.acquireUninterruptibly();
+                permits.acquireUninterruptibly();
                 try {
                   registrar.register(identity);
                 } finally {
-                  places.release();
+                  permits.release();
                 }
                 beat(identity, first);
               },
@@ -63,16 +63,16 @@ public final class Heartbeats implements AutoCloseable {
   /// Reports a graceful node shutdown: stops the heartbeats and marks the node not ready.
   public void shutDown(NodeIdentity identity) {
     silence(identity.name());
-    registrar.sayNotReady(identity, "node is shutting down");
+    registrar.markNotReady(identity, "node is shutting down");
   }
 
   /// Reports a reboot like a real kubelet: first not ready, then ready with the new boot ID.
   public void rebooted(NodeIdentity identity) {
-    registrar.sayNotReady(identity, "container runtime status check may not have completed yet");
-    boolean told = registrar.patchStatus(identity).taken();
+    registrar.markNotReady(identity, "container runtime status check may not have completed yet");
+    boolean reported = registrar.patchStatus(identity).successful();
     beat(identity, 0);
-    if (!told) {
-      nodes.computeIfPresent(identity.name(), (_, health) -> health.doubt());
+    if (!reported) {
+      nodes.computeIfPresent(identity.name(), (_, health) -> health.requestStatusResend());
     }
   }
 
@@ -105,12 +105,12 @@ public final class Heartbeats implements AutoCloseable {
     if (health == null) {
       return;
     }
-    ApiRequests.Answer answer = registrar.renew(name);
+    ApiRequests.Response answer = registrar.renew(name);
     if (answer.status() == NOT_FOUND) {
       silence(name); // the node was deleted, and its lease with it
-    } else if (answer.taken()) {
-      boolean doubted = health.doubted(period.multipliedBy(3).dividedBy(2));
-      if (doubted && health.equals(nodes.get(name))) { // skip if the node has rebooted in the meantime
+    } else if (answer.successful()) {
+      boolean resend = health.recordRenewalAndCheckResend(period.multipliedBy(3).dividedBy(2));
+      if (resend && health.equals(nodes.get(name))) { // skip if the node has rebooted in the meantime
         registrar.patchStatus(health.identity);
       }
     }
@@ -120,7 +120,7 @@ public final class Heartbeats implements AutoCloseable {
     private final NodeIdentity identity;
     private final Future<?> beats;
     private Instant last = Instant.now();
-    private Instant doubtedUntil = Instant.MIN;
+    private Instant resendUntil = Instant.MIN;
 
     private NodeHealth(NodeIdentity identity, Future<?> beats) {
       this.identity = identity;
@@ -128,21 +128,21 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     /// Makes the next renewals resend the node's status, after a failed status update.
-    private synchronized NodeHealth doubt() {
-      doubtedUntil = Instant.now().plus(CONTROLLERS_LATE);
+    private synchronized NodeHealth requestStatusResend() {
+      resendUntil = Instant.now().plus(STATUS_RESEND_WINDOW);
       return this;
     }
 
     /// Records a renewal, and returns whether the node may have been marked not ready because
     /// renewals were more than `bound` apart, as in an outage or system sleep. Stays true for a
     /// while, because the node controller's lease watch can take a minute to recover.
-    private synchronized boolean doubted(Duration bound) {
+    private synchronized boolean recordRenewalAndCheckResend(Duration bound) {
       Instant now = Instant.now();
       if (Duration.between(last, now).compareTo(bound) > 0) {
-        doubtedUntil = now.plus(CONTROLLERS_LATE);
+        resendUntil = now.plus(STATUS_RESEND_WINDOW);
       }
       last = now;
-      return now.isBefore(doubtedUntil);
+      return now.isBefore(resendUntil);
     }
   }
 }

@@ -55,7 +55,7 @@ final class NodeRegistrar {
   }
 
   /// Renews the node's Lease.
-  ApiRequests.Answer renew(String name) {
+  ApiRequests.Response renew(String name) {
     String now = Instant.now().truncatedTo(ChronoUnit.MICROS).toString();
     return requests.patch(
         "/apis/coordination.k8s.io/v1/namespaces/%s/leases/%s"
@@ -65,12 +65,12 @@ final class NodeRegistrar {
   }
 
   /// Writes the node's full status, including its boot ID and `Ready=True`.
-  ApiRequests.Answer patchStatus(NodeIdentity identity) {
+  ApiRequests.Response patchStatus(NodeIdentity identity) {
     return patch(identity, NodeObjects.status(identity, kubelet, architecture, Instant.now()));
   }
 
   /// Sets the node's `Ready` condition to false.
-  void sayNotReady(NodeIdentity identity, String message) {
+  void markNotReady(NodeIdentity identity, String message) {
     String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     Map<String, String> notReady =
         Map.of(
@@ -89,7 +89,7 @@ final class NodeRegistrar {
     patch(identity, Map.of("conditions", List.of(notReady)));
   }
 
-  private ApiRequests.Answer patch(NodeIdentity identity, Object status) {
+  private ApiRequests.Response patch(NodeIdentity identity, Object status) {
     return requests.patch(
         "/api/v1/nodes/%s/status".formatted(identity.name()),
         ApiRequests.STRATEGIC_MERGE,

@@ -20,10 +20,10 @@ final class Environment {
 
   private static final byte[] NOTHING = {};
 
-  private final NodeValues values;
+  private final DownwardApiValues values;
   private final ClusterData cluster;
 
-  Environment(NodeValues values, ClusterData cluster) {
+  Environment(DownwardApiValues values, ClusterData cluster) {
     this.values = values;
     this.cluster = cluster;
   }
@@ -72,7 +72,7 @@ final class Environment {
     if (source.getResourceFieldRef() != null) {
       var reference = source.getResourceFieldRef();
       return Optional.of(
-          NodeValues.resource(container, reference.getResource(), reference.getDivisor()));
+          DownwardApiValues.resource(container, reference.getResource(), reference.getDivisor()));
     }
     if (source.getConfigMapKeyRef() != null) {
       return configMapKey(source.getConfigMapKeyRef());

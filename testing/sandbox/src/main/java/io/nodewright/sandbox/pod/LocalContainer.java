@@ -57,12 +57,12 @@ final class LocalContainer implements RunningContainer {
     process.kill();
   }
 
-  private ContainerExit exitOf(ContainerProcess.End end) {
+  private ContainerExit exitOf(ContainerProcess.Termination end) {
     Instant now = Instant.now();
     return switch (end) {
-      case ContainerProcess.End.Exited(var code) -> ContainerExit.of(code, message.read(code), now);
-      case ContainerProcess.End.NotStarted(var problem) -> ContainerExit.notStarted(problem, now);
-      case ContainerProcess.End.MachineDown _ -> ContainerExit.lost(now);
+      case ContainerProcess.Termination.Exited(var code) -> ContainerExit.of(code, message.read(code), now);
+      case ContainerProcess.Termination.NotStarted(var problem) -> ContainerExit.notStarted(problem, now);
+      case ContainerProcess.Termination.MachineDown _ -> ContainerExit.lost(now);
     };
   }
 

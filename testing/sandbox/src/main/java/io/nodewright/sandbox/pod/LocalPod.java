@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class LocalPod implements PodHome {
   private static final Logger LOG = LoggerFactory.getLogger(LocalPod.class);
 
-  private final NodeValues values;
+  private final DownwardApiValues values;
   private final Machine machine;
   private final ImageStore images;
   private final ClusterData cluster;
@@ -31,7 +31,7 @@ final class LocalPod implements PodHome {
   private final PodFolders folders;
 
   private LocalPod(
-      NodeValues values,
+      DownwardApiValues values,
       Machine machine,
       ImageStore images,
       ClusterData cluster,
@@ -49,7 +49,7 @@ final class LocalPod implements PodHome {
   ///
   /// @throws ConfigurationMissing if a volume's source does not exist
   static LocalPod open(
-      NodeValues values,
+      DownwardApiValues values,
       NodeFolder node,
       Machine machine,
       ImageStore images,
@@ -105,7 +105,7 @@ final class LocalPod implements PodHome {
   private LocalContainer run(Container container, Image image, int attempt)
       throws ConfigurationMissing, IOException {
     Map<String, String> environment = new Environment(values, cluster).of(container);
-    ContainerPlanning planning = new ContainerPlanning(values, image, container, environment);
+    ContainerPlanner planning = new ContainerPlanner(values, image, container, environment);
     Path own = folders.container(container.getName(), attempt);
     Path terminationLog = own.resolve("termination-log");
     Files.createDirectories(own);

@@ -16,30 +16,30 @@ import java.util.List;
 /// @param log the local path of the container's output
 record TerminationMessage(Container container, Path file, Path log) {
   /// The kubelet's limit for the termination log, in bytes.
-  private static final int LONGEST = 4096;
+  private static final int MAX_FILE_BYTES = 4096;
 
   /// The kubelet's limit for `FallbackToLogsOnError`, in bytes.
-  private static final int LONGEST_OF_LOG = 2048;
+  private static final int MAX_LOG_BYTES = 2048;
 
-  private static final int LINES_OF_LOG = 80;
+  private static final int MAX_LOG_LINES = 80;
 
   /// The message of a container that exited with `code`; may be empty.
   String read(int code) {
     String text = head();
     boolean fromLog =
         "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy()) && code != 0;
-    return text.isEmpty() && fromLog ? lastLines(LogTail.of(log, LONGEST_OF_LOG)) : text;
+    return text.isEmpty() && fromLog ? lastLines(LogTail.of(log, MAX_LOG_BYTES)) : text;
   }
 
   private static String lastLines(String text) {
     List<String> lines = Arrays.asList(text.split("(?<=\n)", -1));
-    int from = Math.max(0, lines.size() - LINES_OF_LOG);
+    int from = Math.max(0, lines.size() - MAX_LOG_LINES);
     return String.join("", lines.subList(from, lines.size()));
   }
 
   private String head() {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(LONGEST), StandardCharsets.UTF_8);
+      return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8);
     } catch (IOException e) {
       return "";
     }

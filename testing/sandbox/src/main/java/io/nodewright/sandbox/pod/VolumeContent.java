@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class VolumeContent {
   private static final int MODE = 0644;
 
-  private final NodeValues values;
+  private final DownwardApiValues values;
   private final ClusterData cluster;
 
-  VolumeContent(NodeValues values, ClusterData cluster) {
+  VolumeContent(DownwardApiValues values, ClusterData cluster) {
     this.values = values;
     this.cluster = cluster;
   }
@@ -28,21 +28,21 @@ final class VolumeContent {
   ///
   /// @throws ConfigurationMissing if a required source does not exist, or the volume type is not
   ///   supported
-  LinkedFolder of(Volume volume) throws ConfigurationMissing {
+  AtomicVolumeFiles of(Volume volume) throws ConfigurationMissing {
     if (volume.getConfigMap() != null) {
       var source = volume.getConfigMap();
-      return new LinkedFolder(
+      return new AtomicVolumeFiles(
           configMap(source.getName(), source.getItems(), source.getOptional()),
           mode(source.getDefaultMode()));
     }
     if (volume.getSecret() != null) {
       var source = volume.getSecret();
-      return new LinkedFolder(
+      return new AtomicVolumeFiles(
           secret(source.getSecretName(), source.getItems(), source.getOptional()),
           mode(source.getDefaultMode()));
     }
     if (volume.getDownwardAPI() != null) {
-      return new LinkedFolder(
+      return new AtomicVolumeFiles(
           downward(volume.getDownwardAPI().getItems()),
           mode(volume.getDownwardAPI().getDefaultMode()));
     }
@@ -51,7 +51,7 @@ final class VolumeContent {
       for (VolumeProjection projection : volume.getProjected().getSources()) {
         files.putAll(projected(projection));
       }
-      return new LinkedFolder(files, mode(volume.getProjected().getDefaultMode()));
+      return new AtomicVolumeFiles(files, mode(volume.getProjected().getDefaultMode()));
     }
     throw new ConfigurationMissing(
         "volume \"%s\": the sandbox does not support this volume type".formatted(volume.getName()));

@@ -21,7 +21,7 @@ public final class ApiRequests {
   /// The status of a request that received no response.
   public static final int UNANSWERED = 0;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final KubernetesClient client;
 
@@ -37,18 +37,18 @@ public final class ApiRequests {
   ///
   /// @param contentType [#JSON_MERGE] or [#STRATEGIC_MERGE]
   /// @param patch serialized as JSON
-  public Answer patch(String path, String contentType, Object patch) {
+  public Response patch(String path, String contentType, Object patch) {
     return send("PATCH", path, contentType, patch);
   }
 
   /// Deletes the object at `path`.
   ///
   /// @param options the DeleteOptions, serialized as JSON
-  public Answer delete(String path, Object options) {
+  public Response delete(String path, Object options) {
     return send("DELETE", path, "application/json", options);
   }
 
-  private Answer send(String method, String path, String contentType, Object body) {
+  private Response send(String method, String path, String contentType, Object body) {
     var http = client.getHttpClient();
     var request =
         http.newHttpRequestBuilder()
@@ -58,12 +58,12 @@ public final class ApiRequests {
 
     try {
       HttpResponse<String> response = exchange(request);
-      return new Answer(response.code(), response.isSuccessful() ? "" : response.body());
+      return new Response(response.code(), response.isSuccessful() ? "" : response.body());
     } catch (ExecutionException | TimeoutException e) {
-      return new Answer(UNANSWERED, String.valueOf(e.getMessage()));
+      return new Response(UNANSWERED, String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Answer(UNANSWERED, "interrupted");
+      return new Response(UNANSWERED, "interrupted");
     }
   }
 
@@ -74,7 +74,7 @@ public final class ApiRequests {
       return client
           .getHttpClient()
           .sendAsync(request, String.class)
-          .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+          .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } finally {
       streams.release();
     }
@@ -84,8 +84,8 @@ public final class ApiRequests {
   ///
   /// @param status the HTTP status, or [#UNANSWERED]
   /// @param problem the error response or exception message; empty on success
-  public record Answer(int status, String problem) {
-    public boolean taken() {
+  public record Response(int status, String problem) {
+    public boolean successful() {
       return status >= 200 && status < 300;
     }
   }

@@ -18,8 +18,8 @@ final class WorkloadContainer implements RunningContainer {
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<ContainerExit> exit = new CompletableFuture<>();
   private final Consumer<WorkloadEnd.How> ended;
-  private long asked;
-  private boolean wasAsked;
+  private long sigtermNanos;
+  private boolean sigtermSent;
 
   /// @param down completes when the node goes down
   /// @param ended called once, with the cause of termination
@@ -63,11 +63,11 @@ final class WorkloadContainer implements RunningContainer {
 
   @Override
   public synchronized void terminate() {
-    if (wasAsked) {
+    if (sigtermSent) {
       return;
     }
-    wasAsked = true;
-    asked = System.nanoTime();
+    sigtermSent = true;
+    sigtermNanos = System.nanoTime();
     CompletableFuture.delayedExecutor(workload.endsAfter().toMillis(), TimeUnit.MILLISECONDS)
         .execute(
             () -> end(ContainerExit.of(0, "", Instant.now()), new WorkloadEnd.How.Itself(since())));
@@ -79,13 +79,13 @@ final class WorkloadContainer implements RunningContainer {
   }
 
   private synchronized WorkloadEnd.How killed() {
-    return wasAsked
+    return sigtermSent
         ? new WorkloadEnd.How.Killed(since(), workload.grace())
         : new WorkloadEnd.How.KilledUnasked(workload.grace());
   }
 
   private synchronized Duration since() {
-    return Duration.ofNanos(System.nanoTime() - asked);
+    return Duration.ofNanos(System.nanoTime() - sigtermNanos);
   }
 
   private void end(ContainerExit with, WorkloadEnd.How how) {

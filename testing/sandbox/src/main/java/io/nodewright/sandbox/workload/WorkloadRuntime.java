@@ -30,7 +30,7 @@ public final class WorkloadRuntime implements ContainerRuntime {
       return others.open(pod);
     }
     return up()
-        ? new PodOpening.Opened(new Home(pod, Workload.of(pod), down.get()))
+        ? new PodOpening.Opened(new WorkloadPod(pod, Workload.of(pod), down.get()))
         : new PodOpening.Waiting("the node is down");
   }
 
@@ -44,12 +44,12 @@ public final class WorkloadRuntime implements ContainerRuntime {
     return others.up();
   }
 
-  private final class Home implements PodHome {
+  private final class WorkloadPod implements PodHome {
     private final Pod pod;
     private final Workload workload;
     private final CompletableFuture<Void> nodeDown;
 
-    private Home(Pod pod, Workload workload, CompletableFuture<Void> nodeDown) {
+    private WorkloadPod(Pod pod, Workload workload, CompletableFuture<Void> nodeDown) {
       this.pod = pod;
       this.workload = workload;
       this.nodeDown = nodeDown;

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class GoModuleTest {
   @Test
-  void foldersOfUpstreamsTreeAreReplacedByWhatIsPublishedFromThem() {
+  void stagingDirectoriesAreReplacedByPublishedModules() {
     String upstream =
         """
         module k8s.io/kubernetes
@@ -41,7 +41,7 @@ class GoModuleTest {
   }
 
   @Test
-  void modulesOfEtcdHaveItsOwnVersion() {
+  void etcdSubmodulesUseTheEtcdVersion() {
     String upstream =
         """
         module go.etcd.io/etcd/server/v3

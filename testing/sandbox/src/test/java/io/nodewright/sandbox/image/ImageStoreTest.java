@@ -20,7 +20,7 @@ class ImageStoreTest {
   }
 
   @Test
-  void aPackageIsAFolderOnThisComputersUsr() throws IOException {
+  void aPackageImageUsesTheLocalUsrAsItsBase() throws IOException {
     Path source = Files.createDirectories(temporary.resolve("motd"));
     Files.writeString(source.resolve("config.json"), "{}");
     ImageStore store = store();
@@ -43,7 +43,7 @@ class ImageStoreTest {
   }
 
   @Test
-  void whatOthersOfferIsFoundWithoutARestart() throws IOException {
+  void anImageInTheInboxIsFoundWithoutARestart() throws IOException {
     ImageStore store = store();
     assertTrue(store.find("example/late:1").isEmpty());
     Path source = Files.createDirectories(temporary.resolve("late"));

@@ -31,7 +31,7 @@ class OciLayoutTest {
   }
 
   @Test
-  void laterLayersLieOverEarlierOnesAndTakeFilesAway() throws IOException {
+  void laterLayersOverwriteAndDeleteFiles() throws IOException {
     image(
         new TarWriter()
             .folder("etc")
@@ -41,7 +41,7 @@ class OciLayoutTest {
             .gzipped(),
         new TarWriter().file("etc/b", "2").file("etc/.wh.a", "").bytes(),
         new TarWriter().file("opt/.wh..wh..opq", "").file("opt/d", "3").gzipped());
-    OciLayout.Unpacked unpacked = new OciLayout(layout).unpack(root);
+    OciLayout.UnpackedImage unpacked = new OciLayout(layout).unpack(root);
     assertFalse(Files.exists(root.resolve("etc/a")));
     assertEquals("2", Files.readString(root.resolve("etc/b")));
     assertFalse(Files.exists(root.resolve("opt/c")));
@@ -65,7 +65,7 @@ class OciLayoutTest {
   }
 
   @Test
-  void aDamagedLayerIsNotTaken() throws IOException {
+  void aCorruptLayerIsRejected() throws IOException {
     String layer = image(new TarWriter().file("a", "1").bytes());
     Files.writeString(layout.resolve("blobs/sha256").resolve(layer), "damaged");
     IOException problem = assertThrows(IOException.class, () -> new OciLayout(layout).unpack(root));

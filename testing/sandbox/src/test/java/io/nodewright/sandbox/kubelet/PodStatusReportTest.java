@@ -16,8 +16,8 @@ class PodStatusReportTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00.5Z");
 
   @Test
-  void aPodOfWhichNothingRanIsPending() {
-    PodStatus status = report(aPod("Never"), new PodVerdict.Open(), _ -> {});
+  void aPodWithNoStartedContainerIsPending() {
+    PodStatus status = report(aPod("Never"), new PodDisposition.Active(), _ -> {});
     assertEquals("Pending", status.getPhase());
     assertEquals(
         "PodInitializing",
@@ -29,7 +29,7 @@ class PodStatusReportTest {
 
   @Test
   void aFailedInitContainerFailsAPodThatIsNotRestarted() {
-    PodStatus status = report(aPod("Never"), new PodVerdict.Open(), this::initFails);
+    PodStatus status = report(aPod("Never"), new PodDisposition.Active(), this::initFails);
     assertEquals("Failed", status.getPhase());
     ContainerStatus init = status.getInitContainerStatuses().getFirst();
     assertEquals(3, init.getState().getTerminated().getExitCode());
@@ -42,14 +42,14 @@ class PodStatusReportTest {
   }
 
   @Test
-  void aFailedInitContainerLeavesAPodPendingThatIsRestarted() {
+  void aFailedInitContainerLeavesARestartablePodPending() {
     PodStatus status =
         report(
             aPod("OnFailure"),
-            new PodVerdict.Open(),
+            new PodDisposition.Active(),
             progress -> {
               initFails(progress);
-              progress.update("init", record -> record.waits("CrashLoopBackOff", "back-off 10s"));
+              progress.update("init", record -> record.toWaiting("CrashLoopBackOff", "back-off 10s"));
             });
     assertEquals("Pending", status.getPhase());
     ContainerStatus init = status.getInitContainerStatuses().getFirst();
@@ -63,17 +63,17 @@ class PodStatusReportTest {
     PodStatus status =
         report(
             aPod("OnFailure"),
-            new PodVerdict.Open(),
+            new PodDisposition.Active(),
             progress -> {
               initFails(progress);
-              progress.update("init", record -> record.runs(aContainer()));
+              progress.update("init", record -> record.toRunning(aContainer()));
             });
     assertEquals(1, status.getInitContainerStatuses().getFirst().getRestartCount());
   }
 
   @Test
-  void aPodWhoseContainersAllSucceededHas() {
-    PodStatus status = report(aPod("Never"), new PodVerdict.Open(), this::allSucceed);
+  void aPodSucceedsWhenAllItsContainersDo() {
+    PodStatus status = report(aPod("Never"), new PodDisposition.Active(), this::allSucceed);
     assertEquals("Succeeded", status.getPhase());
     assertEquals("PodCompleted", condition(status, "Initialized").getReason());
     assertEquals("", condition(status, "Initialized").getMessage());
@@ -82,14 +82,14 @@ class PodStatusReportTest {
   @Test
   void aPodPastItsDeadlineFailedForThatReason() {
     PodStatus status =
-        report(aPod("Never"), new PodVerdict.Over("DeadlineExceeded", "too long"), _ -> {});
+        report(aPod("Never"), new PodDisposition.Terminated("DeadlineExceeded", "too long"), _ -> {});
     assertEquals("Failed", status.getPhase());
     assertEquals("DeadlineExceeded", status.getReason());
   }
 
   @Test
   void aPodThatSucceededBeforeItWasDeletedStaysSucceeded() {
-    PodStatus status = report(aPod("Never"), new PodVerdict.Over("", ""), this::allSucceed);
+    PodStatus status = report(aPod("Never"), new PodDisposition.Terminated("", ""), this::allSucceed);
     assertEquals("Succeeded", status.getPhase());
     assertNull(status.getReason());
   }
@@ -97,14 +97,14 @@ class PodStatusReportTest {
   @Test
   void aRefusedPodHasNoContainers() {
     PodStatus status =
-        report(aPod("Never"), new PodVerdict.Refused("OutOfpods", "Node is full"), _ -> {});
+        report(aPod("Never"), new PodDisposition.Rejected("OutOfpods", "Node is full"), _ -> {});
     assertEquals("Failed", status.getPhase());
     assertEquals("OutOfpods", status.getReason());
     assertEquals(0, status.getInitContainerStatuses().size());
   }
 
   @Test
-  void aConditionThatHoldsAsBeforeKeepsItsTime() {
+  void anUnchangedConditionKeepsItsTransitionTime() {
     Pod pod =
         new PodBuilder(aPod("Never"))
             .withNewStatus()
@@ -115,20 +115,20 @@ class PodStatusReportTest {
             .endCondition()
             .endStatus()
             .build();
-    PodStatus status = report(pod, new PodVerdict.Open(), _ -> {});
+    PodStatus status = report(pod, new PodDisposition.Active(), _ -> {});
     assertEquals("2025-01-01T00:00:00Z", condition(status, "PodScheduled").getLastTransitionTime());
     assertEquals("2026-01-01T00:00:00Z", condition(status, "Ready").getLastTransitionTime());
   }
 
   @Test
-  void whatRanWhenThePodWasGivenUpEndedUnseen() {
+  void aRunningContainerOfATerminatedPodHasUnknownStatus() {
     PodStatus status =
         report(
             aPod("Never"),
-            new PodVerdict.Over("", ""),
+            new PodDisposition.Terminated("", ""),
             progress -> {
-              progress.update("init", record -> record.runs(aContainer()));
-              progress.giveUp(NOW);
+              progress.update("init", record -> record.toRunning(aContainer()));
+              progress.markUnfinishedUnknown(NOW);
             });
     assertEquals(
         "ContainerStatusUnknown",
@@ -139,23 +139,23 @@ class PodStatusReportTest {
   }
 
   private void initFails(PodProgress progress) {
-    progress.update("init", record -> record.runs(aContainer()));
-    progress.update("init", record -> record.ends(ContainerExit.of(3, "no space", NOW)));
+    progress.update("init", record -> record.toRunning(aContainer()));
+    progress.update("init", record -> record.toTerminated(ContainerExit.of(3, "no space", NOW)));
   }
 
   private void allSucceed(PodProgress progress) {
     for (String name : java.util.List.of("init", "check", "done")) {
-      progress.update(name, record -> record.runs(aContainer()));
-      progress.update(name, record -> record.ends(ContainerExit.of(0, "", NOW)));
+      progress.update(name, record -> record.toRunning(aContainer()));
+      progress.update(name, record -> record.toTerminated(ContainerExit.of(0, "", NOW)));
     }
   }
 
   private static PodStatus report(
-      Pod pod, PodVerdict verdict, java.util.function.Consumer<PodProgress> happens) {
+      Pod pod, PodDisposition verdict, java.util.function.Consumer<PodProgress> happens) {
     PodProgress progress = new PodProgress(pod);
     happens.accept(progress);
     return PodStatusReport.of(
-        pod, new PodFacts(progress.init(), progress.main(), verdict, NOW, "198.18.0.1"), NOW);
+        pod, new PodStatusInputs(progress.init(), progress.main(), verdict, NOW, "198.18.0.1"), NOW);
   }
 
   private static PodCondition condition(PodStatus status, String type) {

@@ -144,11 +144,11 @@ class EnvironmentTest {
   }
 
   private static Map<String, String> resolved(Container container) throws ConfigurationMissing {
-    return new Environment(new NodeValues(POD, "198.18.0.2"), new FewObjects()).of(container);
+    return new Environment(new DownwardApiValues(POD, "198.18.0.2"), new FakeClusterData()).of(container);
   }
 
   /// A cluster with one ConfigMap and one Secret.
-  private static final class FewObjects implements ClusterData {
+  private static final class FakeClusterData implements ClusterData {
     @Override
     public Optional<Map<String, byte[]>> configMap(String namespace, String name) {
       return name.equals("profile") ? Optional.of(data("mode", "fast")) : Optional.empty();

@@ -7,17 +7,17 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.simulation.controller.GarbageCollector;
 import io.nodewright.simulation.controller.JobController;
 import io.nodewright.simulation.controller.NodeLeases;
-import io.nodewright.simulation.controller.NodeLifecycle;
-import io.nodewright.simulation.controller.PodBudgets;
-import io.nodewright.simulation.controller.PodCollection;
-import io.nodewright.simulation.controller.TaintEviction;
-import io.nodewright.simulation.controller.TimeToLive;
+import io.nodewright.simulation.controller.NodeLifecycleController;
+import io.nodewright.simulation.controller.DisruptionBudgetController;
+import io.nodewright.simulation.controller.PodGarbageCollector;
+import io.nodewright.simulation.controller.TaintEvictionController;
+import io.nodewright.simulation.controller.JobTtlController;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiServer;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import java.util.Collections;
@@ -35,7 +35,7 @@ public final class VirtualCluster {
   private final FaultCounts counts;
   private final ApiServer server;
   private final NodeLeases leases;
-  private final PodBudgets podBudgets;
+  private final DisruptionBudgetController podBudgets;
   private final SortedMap<String, Machine> machines = new TreeMap<>();
 
   /// Creates a cluster with running controllers and no machines.
@@ -47,19 +47,19 @@ public final class VirtualCluster {
     this.server = new ApiServer(queue, admission);
     this.leases = new NodeLeases(queue);
     JobController.start(queue, server, faults, counts);
-    PodCollection.start(queue, server);
-    this.podBudgets = new PodBudgets(queue, server);
+    PodGarbageCollector.start(queue, server);
+    this.podBudgets = new DisruptionBudgetController(queue, server);
     GarbageCollector.start(queue, server);
-    TimeToLive.start(queue, server);
-    NodeLifecycle.start(queue, server, leases);
-    TaintEviction.start(queue, server);
+    JobTtlController.start(queue, server);
+    NodeLifecycleController.start(queue, server, leases);
+    TaintEvictionController.start(queue, server);
   }
 
   public ApiServer server() {
     return server;
   }
 
-  public PodBudgets podBudgets() {
+  public DisruptionBudgetController podBudgets() {
     return podBudgets;
   }
 
@@ -99,10 +99,10 @@ public final class VirtualCluster {
   public void removeMachine(String name, String who) {
     Machine machine = machines.remove(name);
     if (machine != null) {
-      machine.scrap();
+      machine.decommission();
     }
     if (server.get(Kind.NODE, name).isPresent()) {
-      server.as(who).delete(Kind.NODE, name, Deletion.PLAIN);
+      server.as(who).delete(Kind.NODE, name, DeleteRequest.PLAIN);
     }
   }
 }

@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.ApiClient;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,12 +49,12 @@ public final class Disruptions {
     client.edit(
         Kind.POD,
         name,
-        Part.STATUS,
+        ObjectPart.STATUS,
         stored -> {
           stored.setStatus(marked(stored, reason, message, fails, now));
           return stored;
         });
-    client.delete(Kind.POD, name, Deletion.of(pod.getMetadata().getUid()).withGrace(grace));
+    client.delete(Kind.POD, name, DeleteRequest.of(pod.getMetadata().getUid()).withGrace(grace));
   }
 
   private static PodStatus marked(

@@ -20,22 +20,22 @@ record FailureBackOff(int failures, Instant last) {
   }
 
   /// The remaining delay; zero if a Pod may be created now.
-  Duration left(Instant now) {
+  Duration remaining(Instant now) {
     if (failures == 0) {
       return Duration.ZERO;
     }
-    Duration left = Duration.between(now, last.plus(pause()));
+    Duration left = Duration.between(now, last.plus(delay()));
     return left.isNegative() ? Duration.ZERO : left;
   }
 
-  private Duration pause() {
-    Duration pause = FIRST;
+  private Duration delay() {
+    Duration delay = FIRST;
     for (int i = 1; i < failures; i++) {
-      pause = pause.multipliedBy(2);
-      if (pause.compareTo(LONGEST) >= 0) {
+      delay = delay.multipliedBy(2);
+      if (delay.compareTo(LONGEST) >= 0) {
         return LONGEST;
       }
     }
-    return pause;
+    return delay;
   }
 }

@@ -6,10 +6,10 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class GarbageCollector {
   private final EventQueue queue;
   private final ApiServer server;
   private final ApiClient client;
-  private final Map<String, SortedMap<String, Item>> dependents = new HashMap<>();
+  private final Map<String, SortedMap<String, ObjectRef>> dependents = new HashMap<>();
 
   private GarbageCollector(EventQueue queue, ApiServer server) {
     this.queue = queue;
@@ -63,10 +63,10 @@ public final class GarbageCollector {
     if (before != null && after != null && owners.equals(owners(before))) {
       return;
     }
-    Item item = new Item(change.kind(), change.name());
+    ObjectRef item = new ObjectRef(change.kind(), change.name());
     for (OwnerReference each : owners(before)) {
       forget(each.getUid(), item);
-      lookAtOwner(each);
+      recheckOwner(each);
     }
     for (OwnerReference each : owners) {
       dependents.computeIfAbsent(each.getUid(), _ -> new TreeMap<>()).put(item.key(), item);
@@ -77,8 +77,8 @@ public final class GarbageCollector {
     }
   }
 
-  private void forget(String uid, Item item) {
-    SortedMap<String, Item> known = dependents.get(uid);
+  private void forget(String uid, ObjectRef item) {
+    SortedMap<String, ObjectRef> known = dependents.get(uid);
     if (known != null) {
       known.remove(item.key());
       if (known.isEmpty()) {
@@ -87,11 +87,11 @@ public final class GarbageCollector {
     }
   }
 
-  private void lookAtOwner(OwnerReference reference) {
+  private void recheckOwner(OwnerReference reference) {
     ownerOf(reference)
         .filter(owner -> Metadata.finalizers(owner).contains(FOREGROUND))
         .ifPresent(
-            owner -> queue.after(SOON, "garbage collection", () -> freeWhenAlone(reference)));
+            owner -> queue.after(SOON, "garbage collection", () -> releaseIfUnblocked(reference)));
   }
 
   private void ownerChanged(Change<? extends HasMetadata> change) {
@@ -112,16 +112,16 @@ public final class GarbageCollector {
       reference.setKind(change.kind().name());
       reference.setName(change.name());
       reference.setUid(uid);
-      queue.after(SOON, "garbage collection", () -> freeWhenAlone(reference));
+      queue.after(SOON, "garbage collection", () -> releaseIfUnblocked(reference));
     }
   }
 
-  private void collectSoon(Item item) {
+  private void collectSoon(ObjectRef item) {
     queue.after(SOON, "garbage collection", () -> collect(item));
   }
 
   /// Deletes the object unless one of its owners still exists and is not in foreground deletion.
-  private void collect(Item item) {
+  private void collect(ObjectRef item) {
     Optional<? extends HasMetadata> stored = server.get(item.kind, item.name);
     if (stored.isEmpty() || Metadata.deleting(stored.get())) {
       return;
@@ -144,11 +144,11 @@ public final class GarbageCollector {
     }
     String uid = stored.get().getMetadata().getUid();
     boolean ownsMore = dependents.containsKey(uid);
-    Deletion deletion = Deletion.of(uid);
+    DeleteRequest deletion = DeleteRequest.of(uid);
     client.delete(item.kind, item.name, waited && ownsMore ? deletion.foreground() : deletion);
   }
 
-  private void freeWhenAlone(OwnerReference reference) {
+  private void releaseIfUnblocked(OwnerReference reference) {
     boolean blocked =
         dependentsOf(reference.getUid()).stream().anyMatch(item -> blocks(item, reference));
     if (!blocked) {
@@ -158,7 +158,7 @@ public final class GarbageCollector {
     }
   }
 
-  private boolean blocks(Item item, OwnerReference owner) {
+  private boolean blocks(ObjectRef item, OwnerReference owner) {
     return server
         .get(item.kind, item.name)
         .map(
@@ -180,7 +180,7 @@ public final class GarbageCollector {
     client.edit(
         kind,
         name,
-        Part.OBJECT,
+        ObjectPart.OBJECT,
         each -> {
           each.getMetadata().getOwnerReferences().removeIf(owner -> owner.getUid().equals(uid));
           return each;
@@ -199,7 +199,7 @@ public final class GarbageCollector {
       client.edit(
           kind,
           name,
-          Part.OBJECT,
+          ObjectPart.OBJECT,
           each -> {
             each.getMetadata().getFinalizers().remove(finalizer);
             return each;
@@ -207,7 +207,7 @@ public final class GarbageCollector {
     }
   }
 
-  private List<Item> dependentsOf(String uid) {
+  private List<ObjectRef> dependentsOf(String uid) {
     return new ArrayList<>(dependents.getOrDefault(uid, Collections.emptySortedMap()).values());
   }
 
@@ -232,7 +232,7 @@ public final class GarbageCollector {
             .toList();
   }
 
-  private record Item(Kind<?> kind, String name) {
+  private record ObjectRef(Kind<?> kind, String name) {
     private String key() {
       return kind.name() + "/" + name;
     }

@@ -63,12 +63,12 @@ final class JobConditions {
   static boolean ensure(
       JobStatus status, String type, boolean holds, String reason, String message, Instant now) {
     Optional<JobCondition> before = find(status, type);
-    String word = holds ? "True" : "False";
-    if (before.isEmpty() ? !holds : word.equals(before.get().getStatus())) {
+    String wanted = holds ? "True" : "False";
+    if (before.isEmpty() ? !holds : wanted.equals(before.get().getStatus())) {
       return false;
     }
     JobCondition next = condition(type, reason, message, now);
-    next.setStatus(word);
+    next.setStatus(wanted);
     List<JobCondition> all = new ArrayList<>(NullDefaults.list(status.getConditions()));
     before.ifPresent(all::remove);
     all.add(next);

@@ -62,7 +62,7 @@ public final class JobController {
 
   private void jobChanged(Change<Job> change) {
     switch (change.type()) {
-      case ADDED -> look(change.name(), AT_ONCE);
+      case ADDED -> enqueue(change.name(), AT_ONCE);
       case MODIFIED -> modified(change);
       case DELETED -> {
         backOffs.remove(change.object().getMetadata().getUid());
@@ -81,7 +81,7 @@ public final class JobController {
     if (JobConditions.finished(after)) {
       podsOf(after).forEach(this::releaseLater);
     } else {
-      look(change.name(), specChanged ? AT_ONCE : BATCHED);
+      enqueue(change.name(), specChanged ? AT_ONCE : BATCHED);
     }
   }
 
@@ -104,7 +104,7 @@ public final class JobController {
     Optional<Job> job =
         server.get(Kind.JOB, owner.get().getName()).filter(each -> Metadata.same(each, uid));
     if (job.isPresent() && !JobConditions.finished(job.get())) {
-      look(owner.get().getName(), BATCHED);
+      enqueue(owner.get().getName(), BATCHED);
     } else if (change.type() != Change.Type.DELETED) {
       releaseLater(pod);
     }
@@ -133,10 +133,10 @@ public final class JobController {
   }
 
   /// Schedules a sync of the Job, unless an earlier one is already pending.
-  void look(String job, Duration wait) {
+  void enqueue(String job, Duration wait) {
     Instant due = queue.now().plus(wait);
     EventQueue.Entry known = pendingSyncs.get(job);
-    if (known != null && known.waits()) {
+    if (known != null && known.pending()) {
       if (!known.when().isAfter(due)) {
         return;
       }
@@ -157,7 +157,7 @@ public final class JobController {
     } else {
       int before = retries.merge(name, 1, Integer::sum) - 1;
       Duration pause = FIRST_RETRY.multipliedBy(1L << Math.min(before, 10));
-      look(name, pause.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : pause);
+      enqueue(name, pause.compareTo(LONGEST_RETRY) > 0 ? LONGEST_RETRY : pause);
     }
   }
 

@@ -6,10 +6,10 @@ import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import java.util.Optional;
 
 /// The Job controller's Pod writes during one sync.
@@ -18,7 +18,7 @@ final class JobPodWrites {
   private final ApiClient client;
   private final FaultPlan faults;
   private final FaultCounts counts;
-  private boolean allDone = true;
+  private boolean allSucceeded = true;
 
   JobPodWrites(ApiClient client, FaultPlan faults, FaultCounts counts) {
     this.client = client;
@@ -31,8 +31,8 @@ final class JobPodWrites {
   }
 
   /// Whether every write so far succeeded.
-  boolean allDone() {
-    return allDone;
+  boolean allSucceeded() {
+    return allSucceeded;
   }
 
   /// Creates Pods for the Job, and returns their number, or 0 if creation was rejected.
@@ -49,7 +49,7 @@ final class JobPodWrites {
       return count;
     } catch (ApiFailure e) {
       client.event("Job", name, "FailedCreate", "");
-      allDone = false;
+      allSucceeded = false;
       return 0;
     }
   }
@@ -63,17 +63,17 @@ final class JobPodWrites {
 
   void delete(Pod pod) {
     if (stored(pod).isPresent()) {
-      client.delete(Kind.POD, pod.getMetadata().getName(), Deletion.of(pod.getMetadata().getUid()));
+      client.delete(Kind.POD, pod.getMetadata().getName(), DeleteRequest.of(pod.getMetadata().getUid()));
     }
   }
 
   /// Removes the tracking finalizer, if the Pod still exists and has it.
   void untrack(Pod pod) {
-    if (stored(pod).filter(JobTally::tracked).isPresent()) {
+    if (stored(pod).filter(FinishedPodCounter::tracked).isPresent()) {
       client.edit(
           Kind.POD,
           pod.getMetadata().getName(),
-          Part.OBJECT,
+          ObjectPart.OBJECT,
           each -> {
             each.getMetadata().getFinalizers().remove(JobController.TRACKING);
             return each;

@@ -9,7 +9,7 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class JobSync {
   private final JobSpec spec;
   private final JobStatus status;
   private final List<Pod> pods;
-  private final JobTally tally;
+  private final FinishedPodCounter tally;
   private final FailureBackOff backOff;
   private final JobPodWrites writes;
   private boolean flush;
@@ -39,7 +39,7 @@ final class JobSync {
     this.spec = job.getSpec();
     this.status = JobStatuses.copy(job.getStatus());
     this.pods = controller.podsOf(job);
-    this.tally = new JobTally(job, status, pods);
+    this.tally = new FinishedPodCounter(job, status, pods);
     this.backOff = tally.with(controller.backOff(job));
   }
 
@@ -50,8 +50,8 @@ final class JobSync {
     }
     List<Pod> active = pods.stream().filter(PodOutcomes::active).toList();
     int terminating = (int) pods.stream().filter(PodOutcomes::terminating).count();
-    PodNumbers numbers =
-        new PodNumbers(
+    JobPodCounts numbers =
+        new JobPodCounts(
             active.size(), (int) active.stream().filter(PodOutcomes::ready).count(), terminating);
     Optional<JobCondition> end = reasonToEnd();
     if (end.isPresent()) {
@@ -63,12 +63,12 @@ final class JobSync {
       numbers = manage(active, numbers);
       end = success();
       if (end.isEmpty()) {
-        flush |= noteSuspension();
+        flush |= updateSuspendedCondition();
       }
     }
     flush |= numbers.writeTo(status);
     track(end, numbers.terminating());
-    return writes.allDone();
+    return writes.allSucceeded();
   }
 
   private Optional<JobCondition> reasonToEnd() {
@@ -88,7 +88,7 @@ final class JobSync {
       if (!left.isPositive()) {
         return failure("DeadlineExceeded", "Job was active longer than specified deadline");
       }
-      controller.look(name(), left);
+      controller.enqueue(name(), left);
     }
     return Optional.empty();
   }
@@ -108,7 +108,7 @@ final class JobSync {
                 now));
   }
 
-  private PodNumbers manage(List<Pod> active, PodNumbers numbers) {
+  private JobPodCounts manage(List<Pod> active, JobPodCounts numbers) {
     int wanted =
         suspended()
             ? 0
@@ -126,15 +126,15 @@ final class JobSync {
     if (missing <= 0) {
       return numbers;
     }
-    Duration pause = backOff.left(now);
+    Duration pause = backOff.remaining(now);
     if (pause.isPositive()) {
-      controller.look(name(), pause);
+      controller.enqueue(name(), pause);
       return numbers.withActive(0);
     }
     return numbers.withActive(active.size() + writes.create(job, missing));
   }
 
-  private boolean noteSuspension() {
+  private boolean updateSuspendedCondition() {
     if (suspended()) {
       return JobConditions.ensure(
           status, JobConditions.SUSPENDED, true, "JobSuspended", "Job suspended", now);
@@ -154,9 +154,9 @@ final class JobSync {
     boolean jobFails =
         end.filter(each -> !each.getType().equals(JobConditions.SUCCESS_CRITERIA_MET)).isPresent();
     for (Pod pod : pods) {
-      if (JobTally.tracked(pod) && mayGo(pod, end.isPresent())) {
+      if (FinishedPodCounter.tracked(pod) && canUntrack(pod, end.isPresent())) {
         over.add(pod);
-        flush |= tally.note(pod, jobFails);
+        flush |= tally.addUncounted(pod, jobFails);
       }
     }
     Optional<JobCondition> last = end.map(this::interim);
@@ -166,7 +166,7 @@ final class JobSync {
     }
     over.forEach(writes::untrack);
     boolean counted = tally.countReleased(controller.podsOf(job));
-    boolean finished = last.isPresent() && tally.settled() && terminating == 0;
+    boolean finished = last.isPresent() && tally.allCounted() && terminating == 0;
     if (finished) {
       finish(last.get());
     }
@@ -175,7 +175,7 @@ final class JobSync {
     }
   }
 
-  private boolean mayGo(Pod pod, boolean jobEnds) {
+  private boolean canUntrack(Pod pod, boolean jobEnds) {
     return jobEnds
         || Metadata.deleting(job)
         || PodOutcomes.succeeded(pod)
@@ -216,14 +216,14 @@ final class JobSync {
   }
 
   private void write() {
-    status.setUncountedTerminatedPods(tally.notes());
+    status.setUncountedTerminatedPods(tally.uncounted());
     JobStatus written = JobStatuses.copy(status);
     writes
         .client()
         .edit(
             Kind.JOB,
             name(),
-            Part.STATUS,
+            ObjectPart.STATUS,
             each -> {
               each.setStatus(written);
               return each;

@@ -27,17 +27,17 @@ public final class NodeLeases {
   /// Records that the node's kubelet is renewing its lease from now on.
   public void renewed(String node) {
     silentSince.remove(node);
-    tell(node);
+    notifyListeners(node);
   }
 
   /// Records that the node's kubelet has stopped renewing its lease.
   public void stopped(String node) {
     silentSince.putIfAbsent(node, queue.now());
-    queue.after(GRACE, "node lease", () -> tell(node));
+    queue.after(GRACE, "node lease", () -> notifyListeners(node));
   }
 
   /// Whether the node's lease has not been renewed for at least [#GRACE].
-  boolean lost(String node) {
+  boolean expired(String node) {
     Instant since = silentSince.get(node);
     return since != null && !since.plus(GRACE).isAfter(queue.now());
   }
@@ -46,7 +46,7 @@ public final class NodeLeases {
     listeners.add(listener);
   }
 
-  private void tell(String node) {
+  private void notifyListeners(String node) {
     listeners.forEach(each -> each.accept(node));
   }
 }

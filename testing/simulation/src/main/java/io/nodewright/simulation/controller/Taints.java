@@ -23,7 +23,7 @@ public final class Taints {
   }
 
   /// How long the Pod tolerates the node's `NoExecute` taints; empty for indefinitely.
-  static Optional<Duration> stay(Node node, Pod pod) {
+  static Optional<Duration> toleratedFor(Node node, Pod pod) {
     Optional<Duration> shortest = Optional.empty();
     for (Taint taint : evicting(node)) {
       List<Toleration> matching = matching(taint, pod);

@@ -4,20 +4,20 @@ package io.nodewright.simulation.controller;
 ///
 /// @param app its name, and the `app` label of its Pods
 /// @param replicas the desired number of Pods; ignored for DAEMON and MIRROR
-/// @param needed `minAvailable` of its PodDisruptionBudget; 0 for no budget
+/// @param minAvailable `minAvailable` of its PodDisruptionBudget; 0 for no budget
 /// @param graceSeconds the termination grace period of its Pods
 /// @param isProtected whether its Pods have the label that `podNonInterruptLabels` selects
 public record Workload(
-    String app, Form form, int replicas, int needed, int graceSeconds, boolean isProtected) {
+    String app, Type type, int replicas, int minAvailable, int graceSeconds, boolean isProtected) {
 
   /// The label of protected Pods. Its value is `yes`.
-  public static final String SPARED = "spared";
+  public static final String PROTECTED_LABEL = "spared";
 
   /// The namespace of all workloads.
   public static final String NAMESPACE = "work";
 
   /// What creates and owns the workload's Pods.
-  public enum Form {
+  public enum Type {
     /// A ReplicaSet, which replaces deleted Pods on a schedulable node.
     REPLICAS,
     /// A DaemonSet, with one Pod on each node, even a cordoned one.

@@ -11,34 +11,34 @@ import java.time.Duration;
 public interface FaultPlan {
 
   /// The outcome of a request to the API server.
-  default RequestFate request(RequestFacts request) {
-    return RequestFate.QUICK;
+  default RequestOutcome request(RequestFacts request) {
+    return RequestOutcome.QUICK;
   }
 
   /// How a watch event is delivered to one subscriber.
-  default WatchFate watch(WatchFacts change) {
-    return WatchFate.AT_ONCE;
+  default WatchDelivery watch(WatchFacts change) {
+    return WatchDelivery.AT_ONCE;
   }
 
   /// Whether and when the kubelet admits a new Pod.
-  default PodFate pod(PodFacts pod) {
-    return PodFate.ACCEPTED;
+  default PodAdmission pod(PodFacts pod) {
+    return PodAdmission.ACCEPTED;
   }
 
   /// Whether an image pull succeeds.
   ///
   /// @param pull the number of earlier attempts by this container
-  default boolean imageThere(PodFacts pod, String image, int pull) {
+  default boolean imageAvailable(PodFacts pod, String image, int pull) {
     return true;
   }
 
   /// The outcome of one run of an init container.
-  default StepFate step(StepFacts step) {
-    return StepFate.SUCCEEDS;
+  default StepOutcome step(StepFacts step) {
+    return StepOutcome.SUCCEEDS;
   }
 
   /// Whether the agent keeps the step markers of other package versions, as older agents did.
-  default boolean staleMarkersCount() {
+  default boolean keepsStaleMarkers() {
     return false;
   }
 
@@ -55,7 +55,7 @@ public interface FaultPlan {
   }
 
   /// How long the Pod takes to exit after SIGTERM. It is killed if this exceeds its grace period.
-  default Duration endsAfterAsked(PodFacts pod) {
+  default Duration shutdownTime(PodFacts pod) {
     return Duration.ofMillis(200);
   }
 

@@ -18,13 +18,13 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.RolloutRecord;
-import io.nodewright.simulation.operator.Writer;
+import io.nodewright.simulation.operator.ClientNames;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.StoredViews;
-import io.nodewright.simulation.user.Gates;
+import io.nodewright.simulation.user.RuntimeRequiredTaints;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -42,19 +42,19 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
 
   private final ApiServer server;
-  private final BegunWork begun = new BegunWork();
+  private final StartedWork begun = new StartedWork();
   private final Map<Fact, Instant> since = new HashMap<>();
   private final Map<Fact, Instant> ceased = new HashMap<>();
-  private final Map<Vouched, PackageRecord> vouched = new HashMap<>();
+  private final Map<RecordKey, PackageRecord> userWritten = new HashMap<>();
   private final Map<String, Instant> touched = new HashMap<>();
   private final SortedMap<String, Node> nodes = new TreeMap<>();
   private final SortedMap<String, NodeWrightView> nodeWrights = new TreeMap<>();
   private final Map<String, JobFacts> jobs = new HashMap<>();
   private final Map<String, NodeState> records = new HashMap<>();
-  private final Map<JobPlace, Instant> workedUntil = new HashMap<>();
-  private Instant nodeWrightWent = Instant.MIN;
+  private final Map<NodeWrightOnNode, Instant> workedUntil = new HashMap<>();
+  private Instant lastNodeWrightRemoval = Instant.MIN;
   private @Nullable Change<?> checked;
-  private List<EntryChange> entryChanges = List.of();
+  private List<PackageRecordChange> entryChanges = List.of();
 
   /// Starts empty. Pass every stored change to [#apply].
   public ClusterState(ApiServer server) {
@@ -63,9 +63,9 @@ public final class ClusterState {
 
   public void apply(Change<?> change) {
     begun.apply(this, change);
-    if (!Writer.isOperator(change.who())) {
+    if (!ClientNames.isOperator(change.who())) {
       boolean counts =
-          change.kind() != Kind.NODE || !sameForUs((Node) change.before(), (Node) change.after());
+          change.kind() != Kind.NODE || !sameExceptStatus((Node) change.before(), (Node) change.after());
       if (counts) {
         touched.put(change.kind().name() + " " + change.name(), change.at());
       }
@@ -89,19 +89,19 @@ public final class ClusterState {
     return ceased.getOrDefault(fact, Instant.MIN);
   }
 
-  BegunWork begun() {
+  StartedWork begun() {
     return begun;
   }
 
   /// When a NodeWright was last removed from the API server.
-  Instant nodeWrightWent() {
-    return nodeWrightWent;
+  Instant lastNodeWrightRemoval() {
+    return lastNodeWrightRemoval;
   }
 
   /// Whether a user wrote this package record to replace an unreadable one, so that the host's
   /// config is unknown.
-  boolean vouched(String nodeWright, PackageRef ref, String node) {
-    return vouched.containsKey(new Vouched(nodeWright, ref, node));
+  boolean userWritten(String nodeWright, PackageRef ref, String node) {
+    return userWritten.containsKey(new RecordKey(nodeWright, ref, node));
   }
 
   /// When a client other than the operator last changed the object.
@@ -134,7 +134,7 @@ public final class ClusterState {
   /// When a Job of the NodeWright was last known to be unfinished on a node of this name, as of its
   /// last change or deletion; [Instant#MIN] if never.
   Instant workedUntil(String nodeWright, String node) {
-    return workedUntil.getOrDefault(new JobPlace(nodeWright, node), Instant.MIN);
+    return workedUntil.getOrDefault(new NodeWrightOnNode(nodeWright, node), Instant.MIN);
   }
 
   /// The operator's Job of that name, if there is one.
@@ -150,10 +150,10 @@ public final class ClusterState {
   /// The package records that a change, not yet applied, modifies. The result is cached for all
   /// invariants.
   @SuppressWarnings("ReferenceEquality") // each change is a single instance
-  List<EntryChange> entryChanges(Change<?> change) {
+  List<PackageRecordChange> entryChanges(Change<?> change) {
     if (checked != change) {
       checked = change;
-      entryChanges = EntryChange.made(this, change);
+      entryChanges = PackageRecordChange.made(this, change);
     }
     return entryChanges;
   }
@@ -180,16 +180,16 @@ public final class ClusterState {
   /// taint.
   List<Node> selected(NodeWrightView nodeWright) {
     return nodes.values().stream()
-        .filter(node -> selects(nodeWright, node) && !heldOut(node))
+        .filter(node -> selects(nodeWright, node) && !awaitsAutoTaint(node))
         .toList();
   }
 
   /// Whether the node is new and must get the runtime-required taint before any work starts on it.
-  boolean heldOut(Node node) {
+  boolean awaitsAutoTaint(Node node) {
     return untouched(node)
         && NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
-            .noneMatch(Gates::gates)
-        && nodeWrights.values().stream().anyMatch(each -> gatesNew(each) && selects(each, node));
+            .noneMatch(RuntimeRequiredTaints::matches)
+        && nodeWrights.values().stream().anyMatch(each -> autoTaints(each) && selects(each, node));
   }
 
   /// Whether the node has none of the operator's annotations.
@@ -199,7 +199,7 @@ public final class ClusterState {
   }
 
   /// Whether the NodeWright auto-taints new nodes. It does so even while paused.
-  static boolean gatesNew(@Nullable NodeWrightView nodeWright) {
+  static boolean autoTaints(@Nullable NodeWrightView nodeWright) {
     return nodeWright != null
         && nodeWright.spec().runtimeRequired()
         && nodeWright.spec().autoTaintNewNodes()
@@ -302,13 +302,13 @@ public final class ClusterState {
             || !change.before().getMetadata().getUid().equals(after.getMetadata().getUid());
     if (another) {
       since.keySet().removeIf(fact -> fact.node().equals(change.name()));
-      vouched.keySet().removeIf(each -> each.node.equals(change.name()));
+      userWritten.keySet().removeIf(each -> each.node.equals(change.name()));
     }
     if (after == null) {
       nodes.remove(change.name());
       return;
     }
-    boolean same = sameForUs((Node) change.before(), after);
+    boolean same = sameExceptStatus((Node) change.before(), after);
     nodes.put(change.name(), after);
     if (same) {
       return;
@@ -327,10 +327,10 @@ public final class ClusterState {
         hasTaint(after, "node.kubernetes.io/not-ready")
             || hasTaint(after, "node.kubernetes.io/unreachable"),
         change.at());
-    set(Fact.heldOut(name), heldOut(after), change.at());
+    set(Fact.awaitsAutoTaint(name), awaitsAutoTaint(after), change.at());
     nodeWrights.values().forEach(each -> onNode(each, after, change.at()));
-    vouched.entrySet().removeIf(each -> each.getKey().node.equals(name) && moved(each, after));
-    if (!Writer.isOperator(change.who()) && change.before() instanceof Node before) {
+    userWritten.entrySet().removeIf(each -> each.getKey().node.equals(name) && moved(each, after));
+    if (!ClientNames.isOperator(change.who()) && change.before() instanceof Node before) {
       repaired(before, after);
     }
   }
@@ -344,7 +344,7 @@ public final class ClusterState {
           .forEach(
               (ref, entry) -> {
                 if (!entry.stage().before(Stage.CONFIG)) {
-                  vouched.put(new Vouched(nodeWright, ref, after.getMetadata().getName()), entry);
+                  userWritten.put(new RecordKey(nodeWright, ref, after.getMetadata().getName()), entry);
                 }
               });
     }
@@ -360,15 +360,15 @@ public final class ClusterState {
     NodeWright after = (NodeWright) change.after();
     if (after == null) {
       NodeWrightView gone = nodeWrights.remove(name);
-      nodeWrightWent = change.at();
+      lastNodeWrightRemoval = change.at();
       since.keySet().removeIf(fact -> fact.nodeWright().equals(name));
-      if (gatesNew(gone)) {
-        gateChanged(change.at());
+      if (autoTaints(gone)) {
+        autoTaintChanged(change.at());
       }
       return;
     }
     NodeWrightView view = views().nodeWright(after);
-    boolean gated = gatesNew(nodeWrights.put(name, view));
+    boolean gated = autoTaints(nodeWrights.put(name, view));
     set(Fact.paused(name), view.paused(), change.at());
     set(Fact.disabled(name), view.disabled(), change.at());
     boolean sameSpec =
@@ -377,23 +377,23 @@ public final class ClusterState {
             && Objects.equals(
                 before.getMetadata().getDeletionTimestamp(),
                 after.getMetadata().getDeletionTimestamp());
-    if (gatesNew(view) ? !(gated && sameSpec) : gated) {
-      gateChanged(change.at());
+    if (autoTaints(view) ? !(gated && sameSpec) : gated) {
+      autoTaintChanged(change.at());
     } else if (!sameSpec) {
       nodes.values().forEach(node -> onNode(view, node, change.at()));
     }
   }
 
   /// Recomputes the facts that depend on which nodes await the runtime-required taint.
-  private void gateChanged(Instant at) {
-    nodes.forEach((name, node) -> set(Fact.heldOut(name), heldOut(node), at));
+  private void autoTaintChanged(Instant at) {
+    nodes.forEach((name, node) -> set(Fact.awaitsAutoTaint(name), awaitsAutoTaint(node), at));
     nodeWrights.values().forEach(each -> nodes.values().forEach(node -> onNode(each, node, at)));
   }
 
   private void job(Change<?> change) {
     JobFacts before = jobs.remove(change.name());
     if (before != null && before.unfinished()) {
-      workedUntil.put(new JobPlace(before.key().nodeWright(), before.key().node()), change.at());
+      workedUntil.put(new NodeWrightOnNode(before.key().nodeWright(), before.key().node()), change.at());
     }
     Optional<JobFacts> after =
         change.after() instanceof Job job ? views().job(job) : Optional.empty();
@@ -405,7 +405,7 @@ public final class ClusterState {
     String name = nodeWright.name();
     String nodeName = node.getMetadata().getName();
     NodeState record = record(node, name);
-    boolean inScope = selects(nodeWright, node) && !heldOut(node);
+    boolean inScope = selects(nodeWright, node) && !awaitsAutoTaint(node);
     set(Fact.unreadable(name, nodeName), record instanceof NodeState.Unreadable, at);
     set(Fact.incomplete(name, nodeName), inScope && !complete(nodeWright, node), at);
     set(Fact.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
@@ -425,14 +425,14 @@ public final class ClusterState {
 
   /// Whether a user-written record has since changed, other than by advancing with the same config.
   /// An unreadable record does not count, since it may be restored.
-  private boolean moved(Map.Entry<Vouched, PackageRecord> each, Node after) {
+  private boolean moved(Map.Entry<RecordKey, PackageRecord> each, Node after) {
     return record(after, each.getKey().nodeWright)
             instanceof NodeState.Known(SortedMap<PackageRef, PackageRecord> entries)
-        && !goesOn(each.getValue(), entries.get(each.getKey().ref));
+        && !sameOrAdvanced(each.getValue(), entries.get(each.getKey().ref));
   }
 
   /// Whether the record is unchanged, has completed `config`, or has reached a later stage.
-  private static boolean goesOn(PackageRecord before, @Nullable PackageRecord after) {
+  private static boolean sameOrAdvanced(PackageRecord before, @Nullable PackageRecord after) {
     return after != null
         && (after.at(before.stage(), before.state())
             || after.stage().after(Stage.CONFIG)
@@ -441,11 +441,11 @@ public final class ClusterState {
                 && after.state() == StageState.COMPLETE));
   }
 
-  private record JobPlace(String nodeWright, String node) {}
+  private record NodeWrightOnNode(String nodeWright, String node) {}
 
-  private record Vouched(String nodeWright, PackageRef ref, String node) {}
+  private record RecordKey(String nodeWright, PackageRef ref, String node) {}
 
-  private static boolean sameForUs(@Nullable Node before, @Nullable Node after) {
+  private static boolean sameExceptStatus(@Nullable Node before, @Nullable Node after) {
     return before != null
         && after != null
         && Objects.equals(before.getMetadata().getUid(), after.getMetadata().getUid())

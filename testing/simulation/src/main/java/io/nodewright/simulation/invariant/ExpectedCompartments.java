@@ -35,7 +35,7 @@ final class ExpectedCompartments {
   private final boolean unknown;
   private final Optional<DeploymentPolicySpec> policy;
   private final SortedMap<String, Compartment> named = new TreeMap<>();
-  private final SortedMap<String, String> homes = new TreeMap<>();
+  private final SortedMap<String, String> compartmentByNode = new TreeMap<>();
 
   /// @param of the NodeWright with the status being checked
   /// @param decidedOn the NodeWright with its previous status, which has the batch memberships
@@ -72,7 +72,7 @@ final class ExpectedCompartments {
 
   /// The compartment of a selected node.
   String of(String node) {
-    return homes.getOrDefault(node, DEFAULT);
+    return compartmentByNode.getOrDefault(node, DEFAULT);
   }
 
   /// Whether the compartment has no strategy. It then tracks no batches and never stops.
@@ -157,7 +157,7 @@ final class ExpectedCompartments {
             .toList();
     for (Node node : nodes) {
       String name = node.getMetadata().getName();
-      homes.put(
+      compartmentByNode.put(
           name,
           batchOf(name)
               .or(

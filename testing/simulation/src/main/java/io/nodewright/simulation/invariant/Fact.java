@@ -2,9 +2,9 @@ package io.nodewright.simulation.invariant;
 
 /// A condition of the cluster state whose history [ClusterState] tracks. Names that do not apply to
 /// it are empty.
-record Fact(What what, String nodeWright, String name, String node) {
+record Fact(Type what, String nodeWright, String name, String node) {
 
-  enum What {
+  enum Type {
     /// The NodeWright has the `pause` annotation.
     PAUSED,
     /// The NodeWright has the `disable` annotation.
@@ -30,46 +30,46 @@ record Fact(What what, String nodeWright, String name, String node) {
   }
 
   static Fact paused(String nodeWright) {
-    return new Fact(What.PAUSED, nodeWright, "", "");
+    return new Fact(Type.PAUSED, nodeWright, "", "");
   }
 
   static Fact disabled(String nodeWright) {
-    return new Fact(What.DISABLED, nodeWright, "", "");
+    return new Fact(Type.DISABLED, nodeWright, "", "");
   }
 
   static Fact ignored(String node) {
-    return new Fact(What.IGNORED, "", "", node);
+    return new Fact(Type.IGNORED, "", "", node);
   }
 
   static Fact tainted(String node) {
-    return new Fact(What.TAINTED, "", "", node);
+    return new Fact(Type.TAINTED, "", "", node);
   }
 
   static Fact lost(String node) {
-    return new Fact(What.LOST, "", "", node);
+    return new Fact(Type.LOST, "", "", node);
   }
 
-  static Fact heldOut(String node) {
-    return new Fact(What.HELD_OUT, "", "", node);
+  static Fact awaitsAutoTaint(String node) {
+    return new Fact(Type.HELD_OUT, "", "", node);
   }
 
   static Fact unreadable(String nodeWright, String node) {
-    return new Fact(What.UNREADABLE, nodeWright, "", node);
+    return new Fact(Type.UNREADABLE, nodeWright, "", node);
   }
 
   static Fact incomplete(String nodeWright, String node) {
-    return new Fact(What.INCOMPLETE, nodeWright, "", node);
+    return new Fact(Type.INCOMPLETE, nodeWright, "", node);
   }
 
   static Fact holdsBack(String nodeWright, String node) {
-    return new Fact(What.HOLDS_BACK, nodeWright, "", node);
+    return new Fact(Type.HOLDS_BACK, nodeWright, "", node);
   }
 
   static Fact notDone(String nodeWright, String name, String node) {
-    return new Fact(What.NOT_DONE, nodeWright, name, node);
+    return new Fact(Type.NOT_DONE, nodeWright, name, node);
   }
 
   static Fact taken(String jobName) {
-    return new Fact(What.TAKEN, "", jobName, "");
+    return new Fact(Type.TAKEN, "", jobName, "");
   }
 }

@@ -40,5 +40,5 @@ public final class Findings {
     return Collections.unmodifiableList(violations);
   }
 
-  public record Violation(String id, Instant at, String sentence) {}
+  public record Violation(String id, Instant at, String message) {}
 }

@@ -21,27 +21,27 @@ import java.util.Set;
 /// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that it lost its changes.
 final class ForgottenPackages {
 
-  private record OnNode(String node, Installation installation) {}
+  private record PackageOnNode(String node, Installation installation) {}
 
-  private final Set<OnNode> known = new HashSet<>();
-  private final Set<OnNode> forgotten = new HashSet<>();
-  private final Set<OnNode> reinstalling = new HashSet<>();
-  private final Map<OnNode, Instant> reinstalled = new HashMap<>();
+  private final Set<PackageOnNode> known = new HashSet<>();
+  private final Set<PackageOnNode> forgotten = new HashSet<>();
+  private final Set<PackageOnNode> reinstalling = new HashSet<>();
+  private final Map<PackageOnNode, Instant> reinstalled = new HashMap<>();
 
   /// Since when the operator must know the package's history on that host: [Instant#MIN] if always,
   /// and [Instant#MAX] while it is forgotten.
   Instant knownSince(String node, Installation installation) {
-    OnNode key = new OnNode(node, installation);
+    PackageOnNode key = new PackageOnNode(node, installation);
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);
   }
 
-  void ran(String node, Host.Moment what, Host.StageRun run) {
-    OnNode key = new OnNode(node, run.installation());
+  void ran(String node, Host.Milestone what, Host.StageRun run) {
+    PackageOnNode key = new PackageOnNode(node, run.installation());
     known.add(key);
     if (run.stage() == Stage.APPLY && forgotten.contains(key)) {
       reinstalling.add(key);
     } else if (run.stage() == Stage.CONFIG
-        && what == Host.Moment.CHECKED
+        && what == Host.Milestone.CHECKED
         && reinstalling.remove(key)) {
       forgotten.remove(key);
       reinstalled.put(key, run.at());
@@ -54,7 +54,7 @@ final class ForgottenPackages {
 
   /// Call this after each change of a spec or of a Node's annotations.
   void review(ClusterState state) {
-    for (OnNode key : known) {
+    for (PackageOnNode key : known) {
       Node node = state.nodes().get(key.node());
       if (node != null && untraceable(state, node, key.installation())) {
         forget(key);
@@ -73,7 +73,7 @@ final class ForgottenPackages {
     };
   }
 
-  private void forget(OnNode key) {
+  private void forget(PackageOnNode key) {
     forgotten.add(key);
     reinstalling.remove(key);
   }

@@ -36,7 +36,7 @@ final class HostAudit {
 
   /// Call this once the change is part of the cluster state.
   void applied(Change<?> change) {
-    if (change.object() instanceof NodeWright && !Moment.byOperator(change)) {
+    if (change.object() instanceof NodeWright && !CheckContext.byOperator(change)) {
       Optional.ofNullable(state.nodeWrights().get(change.name()))
           .ifPresent(view -> declared.specStored(view, change.at()));
     }
@@ -46,19 +46,19 @@ final class HostAudit {
       forgotten.rebootedForReapply(change.name());
     }
     if ((change.object() instanceof NodeWright || change.object() instanceof Node)
-        && (!Moment.byOperator(change) || change.after() == null)) {
+        && (!CheckContext.byOperator(change) || change.after() == null)) {
       forgotten.review(state);
     }
   }
 
-  void ran(String node, Host.Moment what, Host.StageRun run) {
+  void ran(String node, Host.Milestone what, Host.StageRun run) {
     forgotten.ran(node, what, run);
   }
 
   /// Describes every way in which the host differs from the NodeWright's spec.
   List<String> differences(NodeWrightView view, Node node) {
     List<String> found = new ArrayList<>();
-    for (OnHost each : packages(view, node)) {
+    for (PackageOnHost each : packages(view, node)) {
       if (each.toUninstall()) {
         found.addAll(leftovers(each));
       } else if (!view.deleting()) {
@@ -83,8 +83,8 @@ final class HostAudit {
     SortedMap<String, String> facts = new TreeMap<>();
     for (NodeWrightView view : state.nodeWrights().values()) {
       for (Node node : state.selected(view)) {
-        for (OnHost each : packages(view, node)) {
-          if (!knownSince(each).equals(Instant.MAX) && !vouched(each)) {
+        for (PackageOnHost each : packages(view, node)) {
+          if (!knownSince(each).equals(Instant.MAX) && !userWritten(each)) {
             facts.put(
                 "%s with %s%s"
                     .formatted(
@@ -99,7 +99,7 @@ final class HostAudit {
     return facts;
   }
 
-  private List<String> leftovers(OnHost of) {
+  private List<String> leftovers(PackageOnHost of) {
     if (knownSince(of).equals(Instant.MAX)) {
       return List.of();
     }
@@ -112,7 +112,7 @@ final class HostAudit {
         .toList();
   }
 
-  private static List<String> versionDifferences(OnHost of) {
+  private static List<String> versionDifferences(PackageOnHost of) {
     String version = of.spec().ref().version();
     if (!has(of.files(), version)) {
       return List.of("%s: the host has %s".formatted(of, of.files()));
@@ -127,10 +127,10 @@ final class HostAudit {
     return installed.version().equals(version) && installed.configured().equals(version);
   }
 
-  private List<String> configDifferences(OnHost of) {
+  private List<String> configDifferences(PackageOnHost of) {
     SortedMap<String, String> wanted = of.spec().configMap();
     if (!of.files().config().equals(wanted)) {
-      return vouched(of)
+      return userWritten(of)
           ? List.of()
           : List.of("%s has config %s, not %s".formatted(of, of.files().config(), wanted));
     }
@@ -147,7 +147,7 @@ final class HostAudit {
     return found;
   }
 
-  private static List<String> notInEffect(OnHost of, String key, Interrupt.Of interrupt) {
+  private static List<String> notInEffect(PackageOnHost of, String key, Interrupt.Of interrupt) {
     String wanted = of.spec().configMap().get(key);
     return of.host().inEffect(of.installation(), interrupt).stream()
         .filter(running -> !Objects.equals(running.config().get(key), wanted))
@@ -158,25 +158,25 @@ final class HostAudit {
         .toList();
   }
 
-  private Instant knownSince(OnHost of) {
+  private Instant knownSince(PackageOnHost of) {
     return forgotten.knownSince(of.node(), of.installation());
   }
 
-  private boolean vouched(OnHost of) {
-    return state.vouched(of.view().name(), of.spec().ref(), of.node());
+  private boolean userWritten(PackageOnHost of) {
+    return state.userWritten(of.view().name(), of.spec().ref(), of.node());
   }
 
-  private List<OnHost> packages(NodeWrightView view, Node node) {
+  private List<PackageOnHost> packages(NodeWrightView view, Node node) {
     String name = node.getMetadata().getName();
     return hosts.apply(name).stream()
         .flatMap(
             host ->
                 view.spec().packages().values().stream()
-                    .map(spec -> new OnHost(view, spec, name, host)))
+                    .map(spec -> new PackageOnHost(view, spec, name, host)))
         .toList();
   }
 
-  private record OnHost(NodeWrightView view, PackageSpec spec, String node, Host host) {
+  private record PackageOnHost(NodeWrightView view, PackageSpec spec, String node, Host host) {
 
     Installation installation() {
       return new Installation(view.name(), spec.name());

@@ -14,19 +14,19 @@ interface Invariant {
   String id();
 
   /// Called for each change that the API server stores.
-  default void changed(Moment moment, Change<?> change, Findings findings) {}
+  default void changed(CheckContext context, Change<?> change, Findings findings) {}
 
   /// Called when a stage starts, finishes its work or passes its checks on a host.
   default void ran(
-      Moment moment, String node, Host.Moment what, Host.StageRun run, Findings findings) {}
+      CheckContext context, String node, Host.Milestone what, Host.StageRun run, Findings findings) {}
 
   /// Called with the decision of each reconcile.
   default void decided(Instant at, Decision decision, Findings findings) {}
 
   /// Called after a user action has succeeded and its writes have been reported.
-  default void acted(Moment moment, UserAction action) {}
+  default void acted(CheckContext context, UserAction action) {}
 
   /// Called at the end of a run, once the cluster has converged and the operator has stopped
   /// writing.
-  default void settled(Moment moment, Findings findings) {}
+  default void settled(CheckContext context, Findings findings) {}
 }

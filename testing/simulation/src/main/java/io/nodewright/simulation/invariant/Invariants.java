@@ -2,7 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.node.Host;
-import io.nodewright.simulation.operator.WriteOrigin;
+import io.nodewright.simulation.operator.WriteDecisionTime;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiServer;
@@ -20,12 +20,12 @@ import java.util.function.Function;
 public final class Invariants {
 
   private final EventQueue queue;
-  private final WriteOrigin origin;
+  private final WriteDecisionTime origin;
   private final Duration lag;
-  private final Duration asked;
+  private final Duration liveReadLag;
   private final ClusterState state;
   private final HostAudit audit;
-  private final ExemptNodes exempt = new ExemptNodes();
+  private final SlotExemptNodes exempt = new SlotExemptNodes();
   private final Findings findings;
   private final List<Invariant> all;
 
@@ -33,66 +33,66 @@ public final class Invariants {
       Scenario scenario,
       EventQueue queue,
       ApiServer server,
-      WriteOrigin origin,
+      WriteDecisionTime origin,
       Function<String, Optional<Host>> hosts,
       Findings findings) {
     this.queue = queue;
     this.origin = origin;
-    this.lag = Lag.of(scenario);
-    this.asked = Lag.asked(scenario);
+    this.lag = LagBounds.of(scenario);
+    this.liveReadLag = LagBounds.liveRead(scenario);
     this.state = new ClusterState(server);
     this.findings = findings;
     this.audit = new HostAudit(state, hosts, scenario.settings().reapplyOnReboot());
     WriteDelays delays = new WriteDelays(scenario);
-    Windows windows = new Windows(scenario);
+    WindowSchedule windows = new WindowSchedule(scenario);
     this.all =
         List.of(
-            new Budget(Lag.clock(scenario)),
-            new MembersWork(),
-            new CordonsWithinBudget(),
-            new MaintenanceLimits(scenario, windows, exempt),
-            new DrainsEndWithWindow(scenario.maintenance(), windows, exempt),
-            new HealthIsPartOfWork(scenario.maintenance(), exempt),
-            new HostsRunTheSpec(audit),
-            new PendingConfigHolds(audit),
-            new WithdrawnEdits(delays),
-            new FirstNode(delays),
-            new ServingNodesStay(scenario.settings().reapplyOnReboot()),
-            new ReadyMeansDone(hosts),
-            new OrdersStay(),
-            new StopsStay(),
-            new GateKept(scenario.settings().reapplyOnReboot()),
-            new TaintsHold(),
-            new SpecsStay(),
-            new Order(),
-            new Dag(),
-            new Hold(),
-            new Once(scenario),
-            new DeletionEnds(),
-            new Size(),
-            new EntriesBegin(),
-            new CompleteStays(),
-            new OneUnfinishedJob(),
-            new EntryBeforeJob(),
-            new RecordBeforeMark(),
-            new DecidedOn(origin),
-            new ReadsItsWrites(scenario),
-            new OneLeader(),
-            new NoOldAttempt(),
-            new UninstallFromSettled(),
-            new StartsHeld(),
-            new LeftoversStay(scenario.settings().reapplyOnReboot()),
-            new ConfigEditsWait(),
-            new ErroringMeansTimedOut(),
-            new OthersKeys(),
-            new CordonsKept(),
-            new UncordonAlone(),
-            new QuietBeforeInterrupt(),
-            new InterruptAlone(),
-            new AllowanceSpent(),
-            new SkippedAtInterrupt(),
-            new UninstallInterruptEnds(),
-            new GenerationOfComplete());
+            new BatchSizeInvariant(LagBounds.clock(scenario)),
+            new BatchMembershipInvariant(),
+            new CordonBudgetInvariant(),
+            new MaintenancePolicyInvariant(scenario, windows, exempt),
+            new DrainWindowInvariant(scenario.maintenance(), windows, exempt),
+            new HealthCheckInvariant(scenario.maintenance(), exempt),
+            new HostStateInvariant(audit),
+            new PendingConfigInvariant(audit),
+            new RevertedConfigInvariant(delays),
+            new FirstNodeInvariant(delays),
+            new ServingNodeTaintInvariant(scenario.settings().reapplyOnReboot()),
+            new ReadyConditionInvariant(hosts),
+            new NodeOrderInvariant(),
+            new StoppedRolloutInvariant(),
+            new RuntimeRequiredTaintInvariant(scenario.settings().reapplyOnReboot()),
+            new UntoleratedTaintInvariant(),
+            new SpecUnchangedInvariant(),
+            new PriorityOrderInvariant(),
+            new DependencyOrderInvariant(),
+            new PausedJobsInvariant(),
+            new StageRunsOnceInvariant(scenario),
+            new FinalizerInvariant(),
+            new ObjectSizeInvariant(),
+            new NewRecordInvariant(),
+            new CompletedStageInvariant(),
+            new SingleUnfinishedJobInvariant(),
+            new RecordBeforeJobInvariant(),
+            new ResultRecordedInvariant(),
+            new StaleWriteInvariant(origin),
+            new ReadYourWritesInvariant(scenario),
+            new SingleLeaderInvariant(),
+            new OverlappingAttemptsInvariant(),
+            new UninstallStartInvariant(),
+            new PausedStagesInvariant(),
+            new LeftoverRecordInvariant(scenario.settings().reapplyOnReboot()),
+            new ConfigMapUpdateInvariant(),
+            new ErroringStatusInvariant(),
+            new KeyOwnershipInvariant(),
+            new CordonInvariant(),
+            new UncordonInvariant(),
+            new DrainBeforeInterruptInvariant(),
+            new ExclusiveInterruptInvariant(),
+            new RestartAllowanceInvariant(),
+            new SkippedStateInvariant(),
+            new UninstallInterruptInvariant(),
+            new ObservedGenerationInvariant());
   }
 
   public ClusterState state() {
@@ -101,30 +101,30 @@ public final class Invariants {
 
   /// Checks a stored change, and then applies it to the cluster state.
   public void changed(Change<?> change) {
-    Moment moment = moment();
-    exempt.observe(moment, change);
-    all.forEach(each -> each.changed(moment, change, findings));
+    CheckContext context = context();
+    exempt.observe(context, change);
+    all.forEach(each -> each.changed(context, change, findings));
     state.apply(change);
     audit.applied(change);
   }
 
   /// Checks a stage's progress on a host.
-  public void ran(String node, Host.Moment what, Host.StageRun run) {
-    Moment moment = moment();
-    all.forEach(each -> each.ran(moment, node, what, run, findings));
+  public void ran(String node, Host.Milestone what, Host.StageRun run) {
+    CheckContext context = context();
+    all.forEach(each -> each.ran(context, node, what, run, findings));
     audit.ran(node, what, run);
   }
 
   /// Reports a successful user action to the invariants.
   public void acted(UserAction action) {
-    Moment moment = moment();
-    all.forEach(each -> each.acted(moment, action));
+    CheckContext context = context();
+    all.forEach(each -> each.acted(context, action));
   }
 
   /// Runs the final checks, once the cluster has converged and the operator has stopped writing.
   public void settled() {
-    Moment moment = new Moment(queue.now(), state, queue.now(), lag, asked);
-    all.forEach(each -> each.settled(moment, findings));
+    CheckContext context = new CheckContext(queue.now(), state, queue.now(), lag, liveReadLag);
+    all.forEach(each -> each.settled(context, findings));
   }
 
   /// The installed and loaded files on each host, for each package in a spec.
@@ -137,9 +137,9 @@ public final class Invariants {
     all.forEach(each -> each.decided(at, decision, findings));
   }
 
-  private Moment moment() {
+  private CheckContext context() {
     Instant now = queue.now();
     Instant decided = origin.decidedAt();
-    return new Moment(now, state, decided.isAfter(now) ? now : decided, lag, asked);
+    return new CheckContext(now, state, decided.isAfter(now) ? now : decided, lag, liveReadLag);
   }
 }

@@ -21,7 +21,7 @@ final class PackageRollouts {
   ///
   /// @param knew the operator had seen every change before this time when it decided to create the
   ///   Job
-  record Start(String node, String version, int order, Instant at, Instant knew) {}
+  record JobStart(String node, String version, int order, Instant at, Instant knew) {}
 
   /// The version of each node's last `apply` or `upgrade` Job.
   private final Map<String, String> versionOn = new HashMap<>();
@@ -32,7 +32,7 @@ final class PackageRollouts {
   private final Set<String> members = new HashSet<>();
   private Instant reset = Instant.MIN;
   private Instant restartPossible = Instant.MIN;
-  private @Nullable Start first;
+  private @Nullable JobStart first;
   private @Nullable String zero;
   private boolean zeroExcused;
 
@@ -42,7 +42,7 @@ final class PackageRollouts {
   }
 
   /// The rollout's first Job, as long as no node has had order 0.
-  Optional<Start> waitingForZero() {
+  Optional<JobStart> waitingForZero() {
     return zero == null && !zeroExcused ? Optional.ofNullable(first) : Optional.empty();
   }
 
@@ -75,7 +75,7 @@ final class PackageRollouts {
 
   /// Records an `apply` or `upgrade` Job of the spec's version. If it has order 0, returns any
   /// other node that had 0 in the same rollout.
-  Optional<String> installs(Start job) {
+  Optional<String> installs(JobStart job) {
     if (!reset.isBefore(job.knew())) {
       return unattributed(job);
     }
@@ -92,13 +92,13 @@ final class PackageRollouts {
 
   /// Like [#installs], for any other Job. A node that started in an earlier rollout may still have
   /// its old order.
-  Optional<String> continues(Start job) {
+  Optional<String> continues(JobStart job) {
     boolean member =
         first != null && first.version().equals(job.version()) && members.contains(job.node());
     return member ? claim(job) : unattributed(job);
   }
 
-  private Optional<String> unattributed(Start job) {
+  private Optional<String> unattributed(JobStart job) {
     if (job.order() == 0) {
       unattributedZero.add(job.version());
       zeroExcused |= first != null && first.version().equals(job.version());
@@ -106,7 +106,7 @@ final class PackageRollouts {
     return Optional.empty();
   }
 
-  private Optional<String> claim(Start job) {
+  private Optional<String> claim(JobStart job) {
     if (job.order() != 0) {
       return Optional.empty();
     }
@@ -120,7 +120,7 @@ final class PackageRollouts {
     return Optional.empty();
   }
 
-  private void begin(Start job) {
+  private void begin(JobStart job) {
     first = job;
     zero = null;
     zeroExcused = unattributedZero.contains(job.version());

@@ -11,7 +11,7 @@ final class WorkloadPods {
 
   private WorkloadPods() {}
 
-  static boolean isOne(Pod pod) {
+  static boolean isWorkload(Pod pod) {
     return Workload.NAMESPACE.equals(pod.getMetadata().getNamespace());
   }
 
@@ -22,19 +22,19 @@ final class WorkloadPods {
   }
 
   /// Whether an interrupt must wait for the Pod, even if it is terminating.
-  static boolean holds(Pod pod, NodeWrightView nodeWright) {
-    return isOne(pod) && alive(pod) && (spared(pod, nodeWright) || !stays(pod));
+  static boolean blocksInterrupt(Pod pod, NodeWrightView nodeWright) {
+    return isWorkload(pod) && alive(pod) && (isProtected(pod, nodeWright) || !skippedByDrain(pod));
   }
 
   /// Whether the NodeWright's `podNonInterruptLabels` match the Pod.
-  static boolean spared(Pod pod, NodeWrightView nodeWright) {
-    return isOne(pod)
+  static boolean isProtected(Pod pod, NodeWrightView nodeWright) {
+    return isWorkload(pod)
         && !nodeWright.spec().protectedPods().empty()
         && nodeWright.spec().protectedPods().matches(labels(pod));
   }
 
   /// Whether it is a DaemonSet or mirror Pod, which drains skip.
-  static boolean stays(Pod pod) {
+  static boolean skippedByDrain(Pod pod) {
     return NullDefaults.map(pod.getMetadata().getAnnotations())
             .containsKey("kubernetes.io/config.mirror")
         || NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()

@@ -37,7 +37,7 @@ record WriteDelays(Scenario scenario) {
               || window.fault() instanceof Fault.NodesFail
               || window.fault() instanceof Fault.SlowShutdown
               || window.fault() instanceof Fault.SlowSteps);
-      case Disturbance.Act act ->
+      case Disturbance.TimedAction act ->
           act.action() instanceof UserAction.KillOperator
               || act.action() instanceof UserAction.TakeOver
               || act.action() instanceof UserAction.BreakWatches

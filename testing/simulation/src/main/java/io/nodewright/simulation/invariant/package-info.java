@@ -3,7 +3,7 @@
 /// its bugs.
 ///
 /// A write is checked only against what its decision must have known: facts older than the run's
-/// longest watch delay ([Moment#known]).
+/// longest watch delay ([CheckContext#known]).
 @NullMarked
 package io.nodewright.simulation.invariant;
 

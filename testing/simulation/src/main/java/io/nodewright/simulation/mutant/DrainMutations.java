@@ -25,20 +25,20 @@ final class DrainMutations {
   }
 
   FleetSnapshot seen(FleetSnapshot seen) {
-    FleetSnapshot spoilt = seen;
+    FleetSnapshot mutated = seen;
     if (!safeguards.on(Safeguard.CORDON_BEFORE_DRAIN)) {
-      spoilt = withNodes(spoilt, asIfCordoned(spoilt.nodes()));
+      mutated = withNodes(mutated, asIfCordoned(mutated.nodes()));
     }
     if (!safeguards.on(Safeguard.TERMINATING_PODS)) {
-      spoilt = withPods(spoilt, withoutTerminating(spoilt.pods()));
+      mutated = withPods(mutated, withoutTerminating(mutated.pods()));
     }
     if (!safeguards.on(Safeguard.RESTART_ALLOWANCE)) {
-      spoilt = withJobs(spoilt, withoutAllowance(spoilt.jobs()));
+      mutated = withJobs(mutated, withoutAllowance(mutated.jobs()));
     }
     if (!safeguards.on(Safeguard.LOST_PODS)) {
-      spoilt = withJobs(spoilt, withoutLost(spoilt.jobs()));
+      mutated = withJobs(mutated, withoutLost(mutated.jobs()));
     }
-    return spoilt;
+    return mutated;
   }
 
   /// Hides the Pods whose Job was deleted.
@@ -64,10 +64,10 @@ final class DrainMutations {
 
   /// Makes every node appear cordoned.
   private static SortedMap<String, NodeView> asIfCordoned(SortedMap<String, NodeView> nodes) {
-    SortedMap<String, NodeView> spoilt = new TreeMap<>();
+    SortedMap<String, NodeView> mutated = new TreeMap<>();
     nodes.forEach(
-        (name, node) -> spoilt.put(name, node.toBuilder().name(name).unschedulable(true).build()));
-    return spoilt;
+        (name, node) -> mutated.put(name, node.toBuilder().name(name).unschedulable(true).build()));
+    return mutated;
   }
 
   /// Hides terminating Pods, so that a drain appears finished early.
@@ -82,11 +82,11 @@ final class DrainMutations {
   /// Makes an interrupt fail at its first restart.
   private static SortedMap<String, List<JobFacts>> withoutAllowance(
       SortedMap<String, List<JobFacts>> jobs) {
-    SortedMap<String, List<JobFacts>> spoilt = new TreeMap<>();
+    SortedMap<String, List<JobFacts>> mutated = new TreeMap<>();
     jobs.forEach(
         (node, all) ->
-            spoilt.put(node, all.stream().map(DrainMutations::withoutAllowance).toList()));
-    return spoilt;
+            mutated.put(node, all.stream().map(DrainMutations::withoutAllowance).toList()));
+    return mutated;
   }
 
   private static JobFacts withoutAllowance(JobFacts job) {

@@ -27,35 +27,35 @@ final class RolloutMutations {
   }
 
   FleetSnapshot seen(FleetSnapshot seen, String subject) {
-    FleetSnapshot spoilt = seen;
+    FleetSnapshot mutated = seen;
     if (!safeguards.on(Safeguard.GATED_FIRST)) {
-      spoilt = Mutations.with(seen, withoutNews(seen.nodes()), seen.nodeWrights());
+      mutated = Mutations.with(seen, withoutNewNodes(seen.nodes()), seen.nodeWrights());
     }
     boolean others =
         safeguards.on(Safeguard.ORDER)
             && safeguards.on(Safeguard.BARRIER)
             && safeguards.on(Safeguard.GATE_OF_ALL);
     if (!others) {
-      return with(spoilt, name -> !name.equals(subject), this::ofOther);
+      return with(mutated, name -> !name.equals(subject), this::ofOther);
     }
     boolean batches = safeguards.on(Safeguard.STOPS) && safeguards.on(Safeguard.BATCH_SIZE);
-    return batches ? spoilt : with(spoilt, subject::equals, this::ofSubject);
+    return batches ? mutated : with(mutated, subject::equals, this::ofSubject);
   }
 
   private static FleetSnapshot with(
-      FleetSnapshot seen, Predicate<String> whom, UnaryOperator<NodeWrightView> how) {
+      FleetSnapshot seen, Predicate<String> selected, UnaryOperator<NodeWrightView> how) {
     SortedMap<String, NodeWrightView> views = new TreeMap<>();
     seen.nodeWrights()
-        .forEach((name, view) -> views.put(name, whom.test(name) ? how.apply(view) : view));
+        .forEach((name, view) -> views.put(name, selected.test(name) ? how.apply(view) : view));
     return Mutations.with(seen, seen.nodes(), views);
   }
 
   /// Makes no node appear new.
-  private static SortedMap<String, NodeView> withoutNews(SortedMap<String, NodeView> nodes) {
-    SortedMap<String, NodeView> spoilt = new TreeMap<>();
+  private static SortedMap<String, NodeView> withoutNewNodes(SortedMap<String, NodeView> nodes) {
+    SortedMap<String, NodeView> mutated = new TreeMap<>();
     nodes.forEach(
-        (name, node) -> spoilt.put(name, node.toBuilder().name(name).untouched(false).build()));
-    return spoilt;
+        (name, node) -> mutated.put(name, node.toBuilder().name(name).untouched(false).build()));
+    return mutated;
   }
 
   private NodeWrightView ofOther(NodeWrightView view) {
@@ -84,18 +84,18 @@ final class RolloutMutations {
   private NodeWrightView ofSubject(NodeWrightView view) {
 
     if (!safeguards.on(Safeguard.STOPS)) {
-      SortedMap<String, CompartmentStatus> goingOn = new TreeMap<>();
-      view.status().compartments().forEach((name, each) -> goingOn.put(name, goingOn(each)));
+      SortedMap<String, CompartmentStatus> resumed = new TreeMap<>();
+      view.status().compartments().forEach((name, each) -> resumed.put(name, withoutStop(each)));
       return copy(
           view,
           view.disabled(),
           view.spec(),
-          copy(view.status(), goingOn, view.status().conditions()));
+          copy(view.status(), resumed, view.status().conditions()));
     }
     return copy(view, view.disabled(), allAtOnce(view.spec()), view.status());
   }
 
-  private static CompartmentStatus goingOn(CompartmentStatus each) {
+  private static CompartmentStatus withoutStop(CompartmentStatus each) {
     BatchState batch = each.batch();
     return new CompartmentStatus(
         each.matched(),

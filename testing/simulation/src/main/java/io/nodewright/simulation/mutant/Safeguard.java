@@ -99,21 +99,21 @@ public enum Safeguard {
   /// An unchanged status is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");
 
-  private final String word;
+  private final String cliName;
 
-  Safeguard(String word) {
-    this.word = word;
+  Safeguard(String cliName) {
+    this.cliName = cliName;
   }
 
   /// The name on the command line.
-  public String word() {
-    return word;
+  public String cliName() {
+    return cliName;
   }
 
   /// Parses a command-line name; empty if it is unknown.
   public static Optional<Safeguard> of(String word) {
     for (Safeguard each : values()) {
-      if (each.word.equals(word.toLowerCase(Locale.ROOT))) {
+      if (each.cliName.equals(word.toLowerCase(Locale.ROOT))) {
         return Optional.of(each);
       }
     }

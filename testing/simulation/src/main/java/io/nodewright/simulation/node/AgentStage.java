@@ -3,9 +3,9 @@ package io.nodewright.simulation.node;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.host.StateTree;
-import io.nodewright.agent.record.History;
+import io.nodewright.agent.record.VersionHistory;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.Messages;
+import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.ResourceId;
 import io.nodewright.agent.step.StepDecision;
 import io.nodewright.agent.step.StepJournal;
@@ -23,7 +23,7 @@ final class AgentStage {
   private final Mode mode;
 
   /// The steps that have not finished. The first one is running.
-  private final Deque<Script> remaining = new ArrayDeque<>();
+  private final Deque<PackageStep> remaining = new ArrayDeque<>();
 
   AgentStage(Kubelet kubelet, StageIdentity identity) {
     this.kubelet = kubelet;
@@ -34,11 +34,11 @@ final class AgentStage {
   /// Runs up to the middle of a step, so that a failure or a kill leaves that step half done.
   void start(Host.StageRun run) throws AgentFailure {
     StepJournal journal = journal(mode);
-    if (!kubelet.faults().staleMarkersCount()) {
+    if (!kubelet.faults().keepsStaleMarkers()) {
       journal.begin();
     }
     remaining.clear();
-    remaining.addAll(Script.of(mode));
+    remaining.addAll(PackageStep.of(mode));
     startNext(journal, run);
     if (remaining.size() > 1 && run.at().toEpochMilli() % 2 == 0) {
       finishOne(journal, run);
@@ -57,7 +57,7 @@ final class AgentStage {
   }
 
   private void finishOne(StepJournal journal, Host.StageRun run) throws AgentFailure {
-    Script script = remaining.removeFirst();
+    PackageStep script = remaining.removeFirst();
     kubelet.host().stepFinished(script, run);
     journal.succeeded(script.step());
     startNext(journal, run);
@@ -80,16 +80,16 @@ final class AgentStage {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();
     PackageConfig manifest =
-        Script.manifest(
+        PackageStep.manifest(
             image.substring(image.lastIndexOf('/') + 1), identity.packaged().ref().version());
     StateTree state = kubelet.host().agentState(identity.packaged().nodeWright(), clock);
-    Messages discarded = new Messages(OutputStream.nullOutputStream(), clock, Path.of(""));
+    AgentLog discarded = new AgentLog(OutputStream.nullOutputStream(), clock, Path.of(""));
     return new StepJournal(
         of,
         manifest,
         ResourceId.parse(identity.resourceId()),
         state,
-        new History(state, manifest.name(), discarded, clock),
+        new VersionHistory(state, manifest.name(), discarded, clock),
         clock);
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /// The kubelet's view of one container.
 ///
 /// @param before the previous run, if there was one; at most one element
-record ContainerRecord(State state, List<State.Ended> before, int restarts) {
+record ContainerRecord(State state, List<State.Terminated> before, int restarts) {
 
   ContainerRecord {
     before = List.copyOf(before);
@@ -22,30 +22,30 @@ record ContainerRecord(State state, List<State.Ended> before, int restarts) {
 
   /// Starts the container. Every run after the first counts as a restart.
   ContainerRecord runs(Instant now) {
-    List<State.Ended> last = lastRun();
+    List<State.Terminated> last = lastRun();
     return new ContainerRecord(
         new State.Running(now), last, last.isEmpty() ? restarts : restarts + 1);
   }
 
   ContainerRecord ends(int code, String reason, Instant now) {
     Instant started = state instanceof State.Running(Instant since) ? since : now;
-    return new ContainerRecord(new State.Ended(code, reason, started, now), before, restarts);
+    return new ContainerRecord(new State.Terminated(code, reason, started, now), before, restarts);
   }
 
   boolean succeeded() {
-    return state instanceof State.Ended ended && ended.code == 0;
+    return state instanceof State.Terminated ended && ended.code == 0;
   }
 
   boolean failed() {
-    return state instanceof State.Ended ended && ended.code != 0;
+    return state instanceof State.Terminated ended && ended.code != 0;
   }
 
   boolean everRan() {
     return !(state instanceof State.Waiting) || !before.isEmpty();
   }
 
-  private List<State.Ended> lastRun() {
-    return state instanceof State.Ended ended ? List.of(ended) : before;
+  private List<State.Terminated> lastRun() {
+    return state instanceof State.Terminated ended ? List.of(ended) : before;
   }
 
   sealed interface State {
@@ -54,6 +54,6 @@ record ContainerRecord(State state, List<State.Ended> before, int restarts) {
 
     record Running(Instant since) implements State {}
 
-    record Ended(int code, String reason, Instant since, Instant at) implements State {}
+    record Terminated(int code, String reason, Instant since, Instant at) implements State {}
   }
 }

@@ -23,10 +23,10 @@ public final class Host {
   private final List<StageRun> worked = new ArrayList<>();
   private final List<StageRun> checked = new ArrayList<>();
   private final SortedMap<Installation, PackageFiles> packages = new TreeMap<>();
-  private final RunningState running = new RunningState();
+  private final LoadedFiles running = new LoadedFiles();
   private final Map<String, StateTree> agentState = new HashMap<>();
   private final Map<String, List<String>> podsOfJob = new HashMap<>();
-  private final Map<String, Integer> beginnings = new HashMap<>();
+  private final Map<String, Integer> starts = new HashMap<>();
   private final List<Listener> listeners = new ArrayList<>();
 
   /// Registers a listener, which is called synchronously as stages progress.
@@ -77,11 +77,11 @@ public final class Host {
 
   void began(StageRun run) {
     begun.add(run);
-    listeners.forEach(each -> each.happened(Moment.BEGAN, run));
+    listeners.forEach(each -> each.happened(Milestone.BEGAN, run));
   }
 
   /// Registers a Pod, and returns how many Pods of its Job came to this host before it.
-  int meets(String job, String podUid) {
+  int registerPod(String job, String podUid) {
     List<String> pods = podsOfJob.computeIfAbsent(job, _ -> new ArrayList<>());
     if (!pods.contains(podUid)) {
       pods.add(podUid);
@@ -105,13 +105,13 @@ public final class Host {
     running.restarted(unit, installed());
   }
 
-  void stepStarted(Script script, StageRun run) {
+  void stepStarted(PackageStep script, StageRun run) {
     files(run).start(script, run);
   }
 
-  void stepFinished(Script script, StageRun run) {
+  void stepFinished(PackageStep script, StageRun run) {
     files(run).finish(script, run);
-    if (script == Script.CONFIGURE && files(run).firstConfig()) {
+    if (script == PackageStep.CONFIGURE && files(run).firstConfig()) {
       running.firstConfigured(run.installation(), run.config());
     }
   }
@@ -121,13 +121,13 @@ public final class Host {
   }
 
   /// Counts a start of the step, and returns the number of earlier starts.
-  int begins(String step) {
-    return beginnings.merge(step, 1, Integer::sum) - 1;
+  int countStart(String step) {
+    return starts.merge(step, 1, Integer::sum) - 1;
   }
 
   void worked(StageRun run) {
     worked.add(run);
-    listeners.forEach(each -> each.happened(Moment.WORKED, run));
+    listeners.forEach(each -> each.happened(Milestone.WORKED, run));
   }
 
   void checked(StageRun run) {
@@ -135,11 +135,11 @@ public final class Host {
     if (run.stage() == Stage.CONFIG) {
       files(run).configChecked();
     }
-    listeners.forEach(each -> each.happened(Moment.CHECKED, run));
+    listeners.forEach(each -> each.happened(Milestone.CHECKED, run));
   }
 
   /// The milestones of a stage run.
-  public enum Moment {
+  public enum Milestone {
     /// The stage's work started.
     BEGAN,
     /// The stage's work succeeded.
@@ -151,7 +151,7 @@ public final class Host {
   /// Observes the stage runs on a host.
   @FunctionalInterface
   public interface Listener {
-    void happened(Moment moment, StageRun run);
+    void happened(Milestone milestone, StageRun run);
   }
 
   /// One run of a stage on this host.

@@ -14,10 +14,10 @@ import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.Metadata;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +34,7 @@ import java.util.function.Function;
 /// node's.
 public final class Kubelet {
 
-  private static final Duration SEEN = Duration.ofMillis(20);
+  private static final Duration WATCH_DELAY = Duration.ofMillis(20);
   private static final Duration REMOVAL = Duration.ofMillis(100);
 
   private final Machine machine;
@@ -44,9 +44,9 @@ public final class Kubelet {
   private final FaultPlan faults;
   private final FaultCounts counts;
   private final NodeLeases leases;
-  private final NodeStatusReport nodeStatus;
-  private final Map<String, PodWork> works = new LinkedHashMap<>();
-  private final Map<PodRun, Runnable> held = new LinkedHashMap<>();
+  private final NodeStatusWriter nodeStatus;
+  private final Map<String, PodWorker> workers = new LinkedHashMap<>();
+  private final Map<ContainerRunner, Runnable> deferred = new LinkedHashMap<>();
   private final Set<String> images = new HashSet<>();
   private boolean up;
 
@@ -64,7 +64,7 @@ public final class Kubelet {
     this.faults = faults;
     this.counts = counts;
     this.leases = leases;
-    this.nodeStatus = new NodeStatusReport(machine, client, queue);
+    this.nodeStatus = new NodeStatusWriter(machine, client, queue);
     server.subscribe(Kind.POD, this::podChanged);
   }
 
@@ -87,8 +87,8 @@ public final class Kubelet {
     up = true;
     leases.renewed(node());
     nodeStatus.start(statusAfter);
-    List<Runnable> waiting = new ArrayList<>(held.values());
-    held.clear();
+    List<Runnable> waiting = new ArrayList<>(deferred.values());
+    deferred.clear();
     waiting.forEach(Runnable::run);
     for (Pod pod : server.list(Kind.POD)) {
       if (node().equals(pod.getSpec().getNodeName())) {
@@ -108,20 +108,20 @@ public final class Kubelet {
       nodeStatus.stop();
     }
     if (containersToo) {
-      works.values().forEach(PodWork::drop);
-      works.clear();
-      held.clear();
+      workers.values().forEach(PodWorker::drop);
+      workers.clear();
+      deferred.clear();
     }
     // After a restart, the kubelet treats the Pods that it ignored as new.
-    works.values().removeIf(PodWork::silent);
+    workers.values().removeIf(PodWorker::ignored);
   }
 
   /// Evicts a Pod as under node pressure: its phase becomes Failed, with `DisruptionTarget`.
   ///
   /// @param reason such as `Evicted`, `Preempting` or `Terminated`
   public void evict(String pod, String reason) {
-    Optional<PodWork> work =
-        server.get(Kind.POD, pod).map(each -> works.get(each.getMetadata().getUid()));
+    Optional<PodWorker> work =
+        server.get(Kind.POD, pod).map(each -> workers.get(each.getMetadata().getUid()));
     if (up && work.isPresent()) {
       counts.fired("pod evicted by its kubelet");
       work.get().evict(reason, "The node had to end it: " + reason);
@@ -134,20 +134,20 @@ public final class Kubelet {
       return;
     }
     if (change.type() == Change.Type.DELETED) {
-      PodWork gone = works.remove(pod.getMetadata().getUid());
+      PodWorker gone = workers.remove(pod.getMetadata().getUid());
       if (gone != null) {
         gone.vanished();
       }
       return;
     }
     Pod before = change.before();
-    boolean news =
+    boolean relevant =
         before == null
             || !java.util.Objects.equals(
                 before.getMetadata().getDeletionGracePeriodSeconds(),
                 pod.getMetadata().getDeletionGracePeriodSeconds());
-    if (news && up) {
-      after(SEEN, "kubelet sees a pod", () -> seeLatest(pod));
+    if (relevant && up) {
+      after(WATCH_DELAY, "kubelet sees a pod", () -> seeLatest(pod));
     }
   }
 
@@ -162,10 +162,10 @@ public final class Kubelet {
 
   private void see(Pod pod) {
     String uid = pod.getMetadata().getUid();
-    PodWork work = works.get(uid);
+    PodWorker work = workers.get(uid);
     if (work == null) {
-      work = new PodWork(this, pod);
-      works.put(uid, work);
+      work = new PodWorker(this, pod);
+      workers.put(uid, work);
       begin(work, pod);
     }
     if (Metadata.deleting(pod)) {
@@ -174,11 +174,11 @@ public final class Kubelet {
     }
   }
 
-  private void begin(PodWork work, Pod pod) {
-    if (PodWork.terminal(pod)) {
-      work.isOver();
+  private void begin(PodWorker work, Pod pod) {
+    if (PodWorker.terminal(pod)) {
+      work.markFinished();
     } else if (pod.getStatus().getStartTime() == null) {
-      work.meet();
+      work.admit();
     } else {
       Instant started = Times.parse(pod.getStatus().getStartTime()).orElse(Instant.EPOCH);
       work.takeOver(started.isBefore(machine.since()));
@@ -195,7 +195,7 @@ public final class Kubelet {
       client.edit(
           Kind.POD,
           pod.getMetadata().getName(),
-          Part.STATUS,
+          ObjectPart.STATUS,
           stored -> {
             stored.setStatus(status.apply(stored));
             return stored;
@@ -204,17 +204,17 @@ public final class Kubelet {
   }
 
   /// Runs the action now if the kubelet is up, or else when it restarts.
-  void whenUp(PodRun run, Runnable act) {
+  void whenUp(ContainerRunner run, Runnable act) {
     if (up) {
       act.run();
     } else {
-      held.put(run, act);
+      deferred.put(run, act);
     }
   }
 
   /// Cancels the Pod's action that [#whenUp] deferred.
-  void forget(PodRun run) {
-    held.remove(run);
+  void forget(ContainerRunner run) {
+    deferred.remove(run);
   }
 
   void removeSoon(Pod pod) {
@@ -228,7 +228,7 @@ public final class Kubelet {
             .get(Kind.POD, name)
             .filter(each -> each.getMetadata().getUid().equals(pod.getMetadata().getUid()));
     if (up && stored.isPresent()) {
-      client.delete(Kind.POD, name, Deletion.of(pod.getMetadata().getUid()).withGrace(0));
+      client.delete(Kind.POD, name, DeleteRequest.of(pod.getMetadata().getUid()).withGrace(0));
     }
   }
 
@@ -238,7 +238,7 @@ public final class Kubelet {
     if (images.contains(image) && "IfNotPresent".equals(container.getImagePullPolicy())) {
       return true;
     }
-    boolean there = faults.imageThere(pod, image, misses);
+    boolean there = faults.imageAvailable(pod, image, misses);
     if (there) {
       images.add(image);
     }

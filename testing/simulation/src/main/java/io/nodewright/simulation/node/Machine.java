@@ -24,7 +24,7 @@ public final class Machine {
   private final Instant since;
   private int boots;
   private boolean on;
-  private boolean scrapped;
+  private boolean decommissioned;
 
   /// Creates a machine that is powered off.
   ///
@@ -72,7 +72,7 @@ public final class Machine {
   /// Boots the machine, and delays its status update so that Pods run before the API server has the
   /// new boot ID.
   public void powerOn(Duration statusAfter) {
-    if (!on && !scrapped) {
+    if (!on && !decommissioned) {
       on = true;
       boots++;
       host.booted();
@@ -90,9 +90,9 @@ public final class Machine {
   }
 
   /// Cuts the power permanently, which also cancels a pending boot.
-  public void scrap() {
+  public void decommission() {
     powerOff();
-    scrapped = true;
+    decommissioned = true;
   }
 
   /// Cuts the power, and boots again after `down`.

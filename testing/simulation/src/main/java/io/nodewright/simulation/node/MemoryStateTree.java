@@ -29,7 +29,7 @@ final class MemoryStateTree implements StateTree {
   }
 
   @Override
-  public boolean holds(String path) {
+  public boolean exists(String path) {
     return files.containsKey(path);
   }
 
@@ -74,7 +74,7 @@ final class MemoryStateTree implements StateTree {
   }
 
   @Override
-  public String shown(String path) {
+  public String displayPath(String path) {
     return path;
   }
 

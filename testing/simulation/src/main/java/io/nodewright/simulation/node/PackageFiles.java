@@ -28,7 +28,7 @@ final class PackageFiles {
   /// empty, nothing is fully installed and any version removes everything.
   private final Set<String> removers = new HashSet<>();
 
-  void start(Script script, Host.StageRun run) {
+  void start(PackageStep script, Host.StageRun run) {
     String version = run.ref().version();
     switch (script) {
       case INSTALL_PAYLOAD, UPGRADE_PAYLOAD -> payload = PARTIAL + version;
@@ -40,7 +40,7 @@ final class PackageFiles {
     }
   }
 
-  void finish(Script script, Host.StageRun run) {
+  void finish(PackageStep script, Host.StageRun run) {
     String version = run.ref().version();
     switch (script) {
       case INSTALL_PAYLOAD, UPGRADE_PAYLOAD -> payload = version;

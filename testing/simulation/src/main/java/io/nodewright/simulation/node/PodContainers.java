@@ -139,7 +139,7 @@ final class PodContainers {
   }
 
   private static ContainerRecord unseen(ContainerRecord record, Instant now) {
-    return record.state() instanceof ContainerRecord.State.Ended
+    return record.state() instanceof ContainerRecord.State.Terminated
         ? record
         : record.ends(UNKNOWN_CODE, "ContainerStatusUnknown", now);
   }
@@ -179,7 +179,7 @@ final class PodContainers {
         records.set(
             i,
             new ContainerRecord(
-                new ContainerRecord.State.Ended(
+                new ContainerRecord.State.Terminated(
                     NullDefaults.number(ended.getExitCode(), 0),
                     NullDefaults.text(ended.getReason()),
                     Times.parse(ended.getStartedAt()).orElse(Instant.EPOCH),

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 /// Maps a Pod's init containers to package steps, and applies their effects to the host.
 final class PodSteps {
 
-  private static final int OF_A_PACKAGE = 3;
+  private static final int STAGE_CONTAINERS = 3;
   private static final String INTERRUPT = "interrupt";
 
   private final Kubelet kubelet;
@@ -33,7 +33,7 @@ final class PodSteps {
             .map(OwnerReference::getName)
             .findFirst()
             .orElse("");
-    this.attempt = kubelet.host().meets(job, pod.getMetadata().getUid());
+    this.attempt = kubelet.host().registerPod(job, pod.getMetadata().getUid());
     this.identity = StageIdentity.of(pod);
     this.agent =
         identity
@@ -61,7 +61,7 @@ final class PodSteps {
     int earlier =
         kubelet
             .host()
-            .begins(
+            .countStart(
                 String.join(
                     "|",
                     nodeWright,
@@ -120,7 +120,7 @@ final class PodSteps {
     if (init.get(index).getName().equals(INTERRUPT)) {
       return Step.INTERRUPT;
     }
-    if (init.size() != OF_A_PACKAGE) {
+    if (init.size() != STAGE_CONTAINERS) {
       return Step.WORK;
     }
     return switch (index) {

@@ -16,4 +16,4 @@ public record Environment(
     Evictor evictor,
     FaultPlan faults,
     FaultCounts counts,
-    WriteOrigin origin) {}
+    WriteDecisionTime origin) {}

@@ -2,7 +2,7 @@ package io.nodewright.simulation.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.simulation.fault.RequestFacts;
-import io.nodewright.simulation.fault.RequestFate;
+import io.nodewright.simulation.fault.RequestOutcome;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
@@ -24,18 +24,18 @@ final class Network {
   private static final Duration LATENCY = Duration.ofMillis(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private final Environment world;
+  private final Environment environment;
   private final String instance;
   private final SimulatedScheduler scheduler;
-  private final WritePlan plan;
+  private final WriteFaultPlan plan;
   private final Map<String, Instant> lastDecisions = new HashMap<>();
   private final SortedMap<Long, InFlight> inFlight = new TreeMap<>();
   private long requests;
 
   private record InFlight(EventQueue.Entry scheduled, Runnable arrive) {}
 
-  Network(Environment world, String instance, SimulatedScheduler scheduler, WritePlan plan) {
-    this.world = world;
+  Network(Environment environment, String instance, SimulatedScheduler scheduler, WriteFaultPlan plan) {
+    this.environment = environment;
     this.instance = instance;
     this.scheduler = scheduler;
     this.plan = plan;
@@ -44,16 +44,16 @@ final class Network {
   /// Sends a request and blocks the calling task until it is answered or times out.
   <T> T send(String verb, Kind<?> kind, String name, Function<ApiClient, T> call) {
     RequestFacts request =
-        new RequestFacts(instance, verb, kind.name(), name, requests++, world.queue().now());
+        new RequestFacts(instance, verb, kind.name(), name, requests++, environment.queue().now());
     Exchange<T> exchange = new Exchange<>(request, call);
-    WritePlan.Fate planned = request.writes() ? plan.next() : WritePlan.Fate.GOES_ON;
+    WriteFaultPlan.WriteOutcome planned = request.writes() ? plan.next() : WriteFaultPlan.WriteOutcome.GOES_ON;
     scheduler.block(
         wake -> {
           switch (planned) {
-            case GOES_ON -> exchange.travel(world.faults().request(request), wake);
+            case GOES_ON -> exchange.travel(environment.faults().request(request), wake);
             case ANSWER_IS_LOST ->
-                exchange.travel(new RequestFate.AnswerLost(LATENCY, TIMEOUT), wake);
-            case DIES_BEFORE -> world.queue().soon("crash", plan::die);
+                exchange.travel(new RequestOutcome.ResponseLost(LATENCY, TIMEOUT), wake);
+            case DIES_BEFORE -> environment.queue().soon("crash", plan::die);
             case DIES_AFTER -> exchange.serveAfter(LATENCY, plan::die);
           }
         });
@@ -61,7 +61,7 @@ final class Network {
   }
 
   void decided(String nodeWright) {
-    lastDecisions.put(nodeWright, world.queue().now());
+    lastDecisions.put(nodeWright, environment.queue().now());
   }
 
   /// Handles the death of the process: each request in flight may or may not arrive.
@@ -69,10 +69,10 @@ final class Network {
     inFlight.forEach(
         (number, request) -> {
           if (random.happens(0.5, "arrives", number)) {
-            world.counts().fired("operator died, its request arrived");
+            environment.counts().fired("operator died, its request arrived");
           } else {
             request.scheduled().cancel();
-            world.counts().fired("operator died, its request was lost");
+            environment.counts().fired("operator died, its request was lost");
           }
         });
     inFlight.clear();
@@ -82,8 +82,8 @@ final class Network {
   void frozen(Instant until) {
     for (InFlight request : inFlight.values()) {
       request.scheduled().cancel();
-      world.queue().at(until, "late request", request.arrive());
-      world.counts().fired("late request of a frozen operator");
+      environment.queue().at(until, "late request", request.arrive());
+      environment.counts().fired("late request of a frozen operator");
     }
     inFlight.clear();
   }
@@ -92,7 +92,7 @@ final class Network {
     private final RequestFacts request;
     private final Function<ApiClient, T> call;
     private final String what;
-    private final SimulatedScheduler.Cause cause = scheduler.cause();
+    private final SimulatedScheduler.ReconcileOrigin cause = scheduler.cause();
     private final Instant lastDecision =
         lastDecisions.getOrDefault(cause.nodeWright(), cause.decidedAt());
     private boolean answered;
@@ -105,24 +105,24 @@ final class Network {
       this.what = request.verb() + " " + request.kind();
     }
 
-    void travel(RequestFate fate, Runnable wake) {
+    void travel(RequestOutcome fate, Runnable wake) {
       switch (fate) {
-        case RequestFate.Served(Duration there, Duration back) -> {
+        case RequestOutcome.Served(Duration there, Duration back) -> {
           answered = true;
           serveAfter(there, () -> scheduler.callAfter(back, what, wake));
         }
-        case RequestFate.Refused(Duration after, int code) -> {
-          world.counts().fired("request refused with " + code);
+        case RequestOutcome.Rejected(Duration after, int code) -> {
+          environment.counts().fired("request refused with " + code);
           answered = true;
           failure = new ApiFailure(code, "Injected", "injected failure");
           scheduler.callAfter(after, what, wake);
         }
-        case RequestFate.NeverArrived(Duration after) -> {
-          world.counts().fired("request never arrived");
+        case RequestOutcome.RequestLost(Duration after) -> {
+          environment.counts().fired("request never arrived");
           scheduler.callAfter(after, what, wake);
         }
-        case RequestFate.AnswerLost(Duration there, Duration after) -> {
-          world.counts().fired("answer lost");
+        case RequestOutcome.ResponseLost(Duration there, Duration after) -> {
+          environment.counts().fired("answer lost");
           serveAfter(there, () -> {});
           scheduler.callAfter(after, what, wake);
         }
@@ -133,16 +133,16 @@ final class Network {
       Runnable arrive =
           () -> {
             inFlight.remove(request.number());
-            world.origin().serve(cause.decidedAt(), lastDecision, this::serve);
+            environment.origin().serve(cause.decidedAt(), lastDecision, this::serve);
             then.run();
           };
       inFlight.put(
-          request.number(), new InFlight(world.queue().after(latency, what, arrive), arrive));
+          request.number(), new InFlight(environment.queue().after(latency, what, arrive), arrive));
     }
 
     private void serve() {
       try {
-        result = call.apply(world.server().as(Writer.name(instance, cause.nodeWright())));
+        result = call.apply(environment.server().as(ClientNames.name(instance, cause.nodeWright())));
       } catch (ApiFailure e) {
         failure = e;
       }

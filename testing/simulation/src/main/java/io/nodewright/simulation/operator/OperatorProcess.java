@@ -44,20 +44,20 @@ final class OperatorProcess implements ReconcileHooks {
   private final Map<String, EventQueue.Entry> queued = new HashMap<>();
 
   OperatorProcess(
-      Environment world,
+      Environment environment,
       OperatorSettings settings,
       String instance,
       SeededRandom random,
-      WritePlan plan,
+      WriteFaultPlan plan,
       DecisionListener listener) {
     this.random = random;
     this.listener = listener;
-    queue = world.queue();
+    queue = environment.queue();
     safeguards = settings.safeguards();
     scheduler = new SimulatedScheduler(queue, random);
-    network = new Network(world, instance, scheduler, plan);
+    network = new Network(environment, instance, scheduler, plan);
     fence = WriteFence.closed(scheduler::nanoTime, LEASE);
-    api = new SimulatedApi(world, instance, scheduler, network, fence);
+    api = new SimulatedApi(environment, instance, scheduler, network, fence);
     controller =
         new Controller(
             safeguards.applyTo(api),
@@ -109,7 +109,7 @@ final class OperatorProcess implements ReconcileHooks {
   }
 
   void breakWatches(Duration until, boolean emptyFirst) {
-    api.watches().forEach(watch -> watch.breakOff(until, emptyFirst));
+    api.watches().forEach(watch -> watch.disconnectAndRelist(until, emptyFirst));
   }
 
   @Override

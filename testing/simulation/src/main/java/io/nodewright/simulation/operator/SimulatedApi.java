@@ -12,9 +12,9 @@ import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.simulation.server.ApiFailure;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import io.nodewright.simulation.server.PatchKind;
 import io.nodewright.simulation.server.WatchStream;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 
 /// The Kubernetes API of the simulated cluster, as one operator process sees it.
 final class SimulatedApi implements KubeApi {
-  private final Environment world;
+  private final Environment environment;
   private final String instance;
   private final SimulatedScheduler scheduler;
   private final Network network;
@@ -35,12 +35,12 @@ final class SimulatedApi implements KubeApi {
   private int opened;
 
   SimulatedApi(
-      Environment world,
+      Environment environment,
       String instance,
       SimulatedScheduler scheduler,
       Network network,
       WriteFence fence) {
-    this.world = world;
+    this.environment = environment;
     this.instance = instance;
     this.scheduler = scheduler;
     this.network = network;
@@ -72,7 +72,7 @@ final class SimulatedApi implements KubeApi {
     fence.check();
     if (object instanceof Event event) {
       // Exempt from faults, so that invariants can require a warning.
-      world
+      environment
           .server()
           .as(instance)
           .event(
@@ -98,7 +98,7 @@ final class SimulatedApi implements KubeApi {
           case STRATEGIC_MERGE -> PatchKind.STRATEGIC;
           default -> throw new IllegalStateException(type + " is not simulated");
         };
-    Part part = ref.subresource().isEmpty() ? Part.OBJECT : Part.STATUS;
+    ObjectPart part = ref.subresource().isEmpty() ? ObjectPart.OBJECT : ObjectPart.STATUS;
     return network.send(
         "patch", kind, ref.name(), client -> client.patch(kind, ref.name(), form, body, part));
   }
@@ -122,9 +122,9 @@ final class SimulatedApi implements KubeApi {
         pod,
         client -> {
           if (NullDefaults.list(options.getDryRun()).isEmpty()) {
-            world.evictor().evict(client, pod, deletion(options));
+            environment.evictor().evict(client, pod, deletion(options));
           } else {
-            Optional<String> refusal = world.evictor().refusal(pod);
+            Optional<String> refusal = environment.evictor().refusal(pod);
             if (refusal.isPresent()) {
               throw ApiFailure.budget(refusal.get());
             }
@@ -141,12 +141,12 @@ final class SimulatedApi implements KubeApi {
         new Informer<>(query, store, scheduler, listed.andThen(_ -> synced.complete(null)));
     WatchStream<T> watch =
         WatchStream.open(
-            world.queue(),
-            world.server(),
+            environment.queue(),
+            environment.server(),
             Kind.of(query.type()),
             instance + "/watch-" + opened++,
-            world.faults(),
-            world.counts(),
+            environment.faults(),
+            environment.counts(),
             informer);
     watches.add(watch);
     return new Watch(
@@ -161,13 +161,13 @@ final class SimulatedApi implements KubeApi {
     return List.copyOf(watches);
   }
 
-  private static Deletion deletion(DeleteOptions options) {
+  private static DeleteRequest deletion(DeleteOptions options) {
     String uid =
         options.getPreconditions() == null
             ? ""
             : NullDefaults.text(options.getPreconditions().getUid());
-    Deletion deletion =
-        Deletion.of(uid)
+    DeleteRequest deletion =
+        DeleteRequest.of(uid)
             .withGrace(Objects.requireNonNullElse(options.getGracePeriodSeconds(), -1L));
     return "Foreground".equals(options.getPropagationPolicy()) ? deletion.foreground() : deletion;
   }

@@ -21,7 +21,7 @@ final class SimulatedScheduler implements Scheduler {
   private final Instant started;
   private final Set<Coroutine> tasks = new LinkedHashSet<>();
   private @Nullable Coroutine current;
-  private Cause cause = new Cause("", Instant.EPOCH);
+  private ReconcileOrigin cause = new ReconcileOrigin("", Instant.EPOCH);
   private Duration clockSkew = Duration.ZERO;
   private Instant frozenUntil = Instant.MIN;
   private boolean dead;
@@ -29,7 +29,7 @@ final class SimulatedScheduler implements Scheduler {
 
   /// The reconcile on whose behalf code is running. Tasks inherit it, so that invariants can
   /// attribute writes.
-  record Cause(String nodeWright, Instant decidedAt) {}
+  record ReconcileOrigin(String nodeWright, Instant decidedAt) {}
 
   SimulatedScheduler(EventQueue queue, SeededRandom random) {
     this.queue = queue;
@@ -54,7 +54,7 @@ final class SimulatedScheduler implements Scheduler {
 
   @Override
   public void after(Duration delay, Runnable body) {
-    Cause inherited = cause;
+    ReconcileOrigin inherited = cause;
     callAfter(delay, "task", () -> resume(new Coroutine(body), inherited));
   }
 
@@ -79,7 +79,7 @@ final class SimulatedScheduler implements Scheduler {
   void block(Consumer<Runnable> arrange) {
     Coroutine task =
         Objects.requireNonNull(current, "a reconcile or watch callback tried to block");
-    Cause own = cause;
+    ReconcileOrigin own = cause;
     arrange.accept(() -> resume(task, own));
     task.suspend();
   }
@@ -99,12 +99,12 @@ final class SimulatedScheduler implements Scheduler {
     }
   }
 
-  Cause cause() {
+  ReconcileOrigin cause() {
     return cause;
   }
 
   void reconciling(String nodeWright) {
-    cause = new Cause(nodeWright, queue.now());
+    cause = new ReconcileOrigin(nodeWright, queue.now());
   }
 
   void shiftClock(Duration by) {
@@ -125,7 +125,7 @@ final class SimulatedScheduler implements Scheduler {
     return dead;
   }
 
-  private void resume(Coroutine task, Cause own) {
+  private void resume(Coroutine task, ReconcileOrigin own) {
     current = task;
     cause = own;
     if (task.resume()) {

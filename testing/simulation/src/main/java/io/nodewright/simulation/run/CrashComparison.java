@@ -2,8 +2,8 @@ package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
-import io.nodewright.simulation.operator.WritePlan.Fate;
+import io.nodewright.simulation.operator.WriteFaultPlan;
+import io.nodewright.simulation.operator.WriteFaultPlan.WriteOutcome;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Scenario;
 import java.util.List;
@@ -16,8 +16,8 @@ import java.util.List;
 final class CrashComparison {
 
   private static final String ID = "V-crash";
-  private static final List<Fate> FATES =
-      List.of(Fate.DIES_BEFORE, Fate.DIES_AFTER, Fate.ANSWER_IS_LOST);
+  private static final List<WriteOutcome> WRITE_FAULTS =
+      List.of(WriteOutcome.DIES_BEFORE, WriteOutcome.DIES_AFTER, WriteOutcome.ANSWER_IS_LOST);
 
   private final Safeguards safeguards;
   private final Findings findings;
@@ -31,12 +31,12 @@ final class CrashComparison {
   void sample(Scenario made, int samples) {
     Scenario scenario = made.with(List.of());
     SeededRandom random = new SeededRandom(made.seed()).part("crash");
-    Run.Outcome plain = Run.of(scenario, safeguards, WritePlan.none(), new RunObserver());
-    if (!plain.right() || plain.writes() == 0) {
+    ScenarioRun.Outcome plain = ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), new RunObserver());
+    if (!plain.passed() || plain.writes() == 0) {
       plain
           .findings()
           .violations()
-          .forEach(each -> findings.violated(each.id(), each.at(), each.sentence()));
+          .forEach(each -> findings.violated(each.id(), each.at(), each.message()));
       return;
     }
     for (int i = 0; i < samples; i++) {
@@ -44,19 +44,19 @@ final class CrashComparison {
           scenario,
           plain,
           random.roll((int) plain.writes(), "write", i),
-          random.pick(FATES, "fate", i));
+          random.pick(WRITE_FAULTS, "fate", i));
     }
   }
 
-  private void hit(Scenario scenario, Run.Outcome plain, long write, Fate fate) {
-    Run.Outcome hit =
-        Run.of(scenario, safeguards, WritePlan.hitting(write, fate), new RunObserver());
+  private void hit(Scenario scenario, ScenarioRun.Outcome plain, long write, WriteOutcome outcome) {
+    ScenarioRun.Outcome hit =
+        ScenarioRun.of(scenario, safeguards, WriteFaultPlan.hitting(write, outcome), new RunObserver());
     findings.checked(ID);
     String difference = plain.end().difference(hit.end());
-    String what = "write %d %s".formatted(write, fate);
-    if (!hit.right()) {
+    String what = "write %d %s".formatted(write, outcome);
+    if (!hit.passed()) {
       Findings.Violation first = hit.findings().violations().getFirst();
-      findings.violated(ID, first.at(), what + ": " + first.id() + " " + first.sentence());
+      findings.violated(ID, first.at(), what + ": " + first.id() + " " + first.message());
     } else if (!difference.isEmpty()) {
       findings.violated(ID, scenario.begin(), what + " ends otherwise: " + difference);
     }

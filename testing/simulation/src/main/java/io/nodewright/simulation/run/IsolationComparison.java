@@ -4,12 +4,12 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.SpecDraft;
+import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.Objects;
 final class IsolationComparison {
 
   private static final String ID = "V-isolation";
-  private static final Duration SAME = Duration.ofSeconds(30);
+  private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
   private static final Comparator<NodeWright> IN_ORDER =
       Comparator.comparingInt(IsolationComparison::priority)
@@ -43,48 +43,48 @@ final class IsolationComparison {
     if (scenario.nodes().size() < 2) {
       return;
     }
-    Scenario made = untied(scenario);
-    String sick = new SeededRandom(made.seed()).part("isolation").pick(made.nodes(), "sick").name();
+    Scenario made = decoupled(scenario);
+    String broken = new SeededRandom(made.seed()).part("isolation").pick(made.nodes(), "sick").name();
     String first = made.nodeWrights().stream().min(IN_ORDER).orElseThrow().getMetadata().getName();
     findings.checked(ID);
-    Progress sound = progress(made);
-    Progress with = progress(made.with(sickness(made, first, sick)));
+    CompletionTimes healthy = progress(made);
+    CompletionTimes with = progress(made.with(failures(made, first, broken)));
     for (Scenario.NodePlan node : made.nodes()) {
       String pair = first + " " + node.name();
-      Duration at = sound.completeAt().get(pair);
-      if (node.name().equals(sick) || at == null) {
+      Duration at = healthy.completeAt().get(pair);
+      if (node.name().equals(broken) || at == null) {
         continue;
       }
       Duration other = with.completeAt().get(pair);
-      if (other == null || other.minus(at).compareTo(SAME) > 0) {
+      if (other == null || other.minus(at).compareTo(TOLERANCE) > 0) {
         findings.violated(
             ID,
             scenario.begin().plus(at),
-            "%s is complete after %s, with %s sick after %s".formatted(pair, at, sick, other));
+            "%s is complete after %s, with %s sick after %s".formatted(pair, at, broken, other));
       }
     }
   }
 
   /// Removes everything that couples nodes by design: budgets, policies, barriers, and workloads,
   /// which move from one drained node to the next.
-  private static Scenario untied(Scenario from) {
+  private static Scenario decoupled(Scenario from) {
     return new Scenario(
         from.seed(),
         from.settings(),
         from.nodes(),
         from.policies(),
-        from.nodeWrights().stream().map(IsolationComparison::untied).toList(),
+        from.nodeWrights().stream().map(IsolationComparison::decoupled).toList(),
         List.of(),
         List.of(),
-        from.calm());
+        from.faultsEnd());
   }
 
-  private static NodeWright untied(NodeWright from) {
+  private static NodeWright decoupled(NodeWright from) {
     NodeWrightSpec spec = from.getSpec();
     NodeWright nodeWright = new NodeWright();
     nodeWright.setMetadata(from.getMetadata());
     nodeWright.setSpec(
-        SpecDraft.withOrder(SpecDraft.withRollout(spec, null, "", null), priority(from), "node"));
+        NodeWrightSpecs.withOrder(NodeWrightSpecs.withRollout(spec, null, "", null), priority(from), "node"));
     return nodeWright;
   }
 
@@ -92,14 +92,14 @@ final class IsolationComparison {
     return Objects.requireNonNullElse(of.getSpec().priority(), 200);
   }
 
-  private Progress progress(Scenario scenario) {
-    Progress progress = new Progress();
-    Run.of(scenario, safeguards, WritePlan.none(), progress);
+  private CompletionTimes progress(Scenario scenario) {
+    CompletionTimes progress = new CompletionTimes();
+    ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), progress);
     return progress;
   }
 
   /// Makes the NodeWright `first` fail on that node only, and all others fail everywhere.
-  private static List<Disturbance> sickness(Scenario made, String first, String node) {
+  private static List<Disturbance> failures(Scenario made, String first, String node) {
     List<Disturbance> all = new ArrayList<>();
     for (NodeWright each : made.nodeWrights()) {
       String name = each.getMetadata().getName();
@@ -109,11 +109,11 @@ final class IsolationComparison {
             new Disturbance.FaultWindow(
                 all.size(),
                 Duration.ZERO,
-                made.calm(),
-                new Fault.StepGoesWrong(name, of, "", where, 1_000, Fault.Wrong.WORK_FAILS)));
+                made.faultsEnd(),
+                new Fault.StepGoesWrong(name, of, "", where, 1_000, Fault.StepFailure.WORK_FAILS)));
       }
       all.add(
-          new Disturbance.Act(
+          new Disturbance.TimedAction(
               all.size(),
               Duration.ofSeconds(20),
               new UserAction.SpoilRecord(node, name, "{not-json")));

@@ -31,13 +31,13 @@ public class RunObserver {
   }
 
   /// Called for each user action. `done` is false if it was rejected or had no effect.
-  void action(Instant at, Disturbance.Act act, boolean done) {}
+  void action(Instant at, Disturbance.TimedAction act, boolean done) {}
 
   /// Called when the faults end and everything is repaired.
-  void calm(Instant at) {}
+  void faultsEnded(Instant at) {}
 
   /// Called when a stage starts, finishes its work or passes its checks on a host.
-  void ran(Instant at, String node, Host.Moment moment, Host.StageRun run) {}
+  void ran(Instant at, String node, Host.Milestone milestone, Host.StageRun run) {}
 
   /// Called with the decision of each reconcile.
   void decided(Instant at, Decision decision) {}

@@ -1,6 +1,6 @@
 package io.nodewright.simulation.run;
 
-import io.nodewright.simulation.scenario.Mix;
+import io.nodewright.simulation.scenario.ScenarioKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,12 +14,12 @@ final class SeedQueue {
 
   private static final int WINDOW = 2_000;
 
-  private final Mix mix;
+  private final ScenarioKind mix;
   private final long end;
   private final Queue<Long> window = new ArrayDeque<>();
   private long next;
 
-  SeedQueue(Mix mix, long from, long count) {
+  SeedQueue(ScenarioKind mix, long from, long count) {
     this.mix = mix;
     this.next = from;
     this.end = from + count;

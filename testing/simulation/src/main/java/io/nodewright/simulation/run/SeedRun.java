@@ -3,7 +3,7 @@ package io.nodewright.simulation.run;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.scenario.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,11 +25,11 @@ public final class SeedRun {
     long seed = scenario.seed();
     Result result = once(scenario, safeguards, new RunObserver());
     Findings compared = result.compared();
-    if (result.right() && Math.floorMod(seed, CRASHES) == 0) {
+    if (result.passed() && Math.floorMod(seed, CRASHES) == 0) {
       new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
     }
     // Under a MaintenancePolicy, a broken node is meant to block the others.
-    if (result.right()
+    if (result.passed()
         && Math.floorMod(seed, ISOLATIONS) == 1
         && scenario.maintenance().limits().isEmpty()) {
       new IsolationComparison(safeguards, compared).compare(scenario);
@@ -39,7 +39,7 @@ public final class SeedRun {
 
   /// Runs the scenario, followed by only the [StatusComparison].
   static Result once(Scenario scenario, Safeguards safeguards, RunObserver observer) {
-    Run.Outcome outcome = Run.of(scenario, safeguards, WritePlan.none(), observer);
+    ScenarioRun.Outcome outcome = ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), observer);
     Findings compared = new Findings();
     StatusComparison.compare(outcome, safeguards, compared);
     return new Result(scenario.seed(), outcome.findings(), compared, outcome.faults());
@@ -52,7 +52,7 @@ public final class SeedRun {
   public record Result(long seed, Findings run, Findings compared, FaultCounts faults) {
 
     /// Whether every invariant held.
-    public boolean right() {
+    public boolean passed() {
       return run.violations().isEmpty() && compared.violations().isEmpty();
     }
 

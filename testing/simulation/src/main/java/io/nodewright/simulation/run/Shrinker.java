@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Minimizes a failing scenario by removing disturbances one at a time, as long as the same
-/// invariant is still violated. After [#MOST_TRIES] runs or [#LONGEST], it returns the best result
+/// invariant is still violated. After [#MAX_RUNS] runs or [#TIME_LIMIT], it returns the best result
 /// so far.
 public final class Shrinker {
 
-  static final int MOST_TRIES = 60;
+  static final int MAX_RUNS = 60;
 
   /// The wall-clock time after which no further run starts.
-  static final Duration LONGEST = Duration.ofSeconds(20);
+  static final Duration TIME_LIMIT = Duration.ofSeconds(20);
 
   private final Safeguards safeguards;
 
@@ -27,7 +27,7 @@ public final class Shrinker {
   /// The ids of the disturbances that can all be removed together.
   ///
   /// @param invariant the id of the invariant that must still be violated
-  public Set<Integer> leftOut(Scenario failing, String invariant) {
+  public Set<Integer> removable(Scenario failing, String invariant) {
     long begun = System.nanoTime();
     int tries = 0;
     Set<Integer> out = new TreeSet<>();
@@ -38,7 +38,7 @@ public final class Shrinker {
         if (out.contains(each.id())) {
           continue;
         }
-        if (tries == MOST_TRIES || System.nanoTime() - begun > LONGEST.toNanos()) {
+        if (tries == MAX_RUNS || System.nanoTime() - begun > TIME_LIMIT.toNanos()) {
           return out;
         }
         tries++;

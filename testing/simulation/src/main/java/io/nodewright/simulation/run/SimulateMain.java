@@ -1,7 +1,7 @@
 package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.mutant.Safeguard;
-import io.nodewright.simulation.scenario.Mix;
+import io.nodewright.simulation.scenario.ScenarioKind;
 import io.nodewright.simulation.scenario.Scenario;
 import java.io.PrintStream;
 import java.util.List;
@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 public final class SimulateMain {
 
   /// With at least this many seeds, coverage counts are printed.
-  private static final long LONG = 5_000;
+  private static final long REPORT_THRESHOLD = 5_000;
 
   /// With at least this many seeds, a coverage count of zero fails the run. The rarest fault then
   /// occurs about a dozen times.
-  private static final long ALL_MET = 50_000;
+  private static final long COVERAGE_THRESHOLD = 50_000;
 
-  private static final int WRONG_USE = 2;
+  private static final int USAGE_ERROR = 2;
   private static final String HELP =
       """
       Usage: ./nodewright simulate [--seeds N] [--from S] [--report] [--only KIND] [--mutant NAME]
@@ -57,12 +57,12 @@ public final class SimulateMain {
       help();
       return 0;
     }
-    Options options;
+    SimulatorOptions options;
     try {
-      options = Options.of(arguments);
+      options = SimulatorOptions.of(arguments);
     } catch (IllegalArgumentException e) {
       System.err.println(e.getMessage());
-      return WRONG_USE;
+      return USAGE_ERROR;
     }
     return options.one() >= 0 ? one(options) : many(options);
   }
@@ -74,26 +74,26 @@ public final class SimulateMain {
   private void help() {
     out.print(HELP);
     for (Safeguard each : Safeguard.values()) {
-      out.println("                        " + each.word());
+      out.println("                        " + each.cliName());
     }
   }
 
-  private int one(Options options) {
+  private int one(SimulatorOptions options) {
     Scenario scenario = options.mix().scenario(options.one()).without(options.without());
     SeedRun.Result outcome =
         SeedRun.once(scenario, options.safeguards(), new Timeline(scenario, out::println));
     outcome
         .violations()
         .forEach(
-            each -> out.println("%s at %s: %s".formatted(each.id(), each.at(), each.sentence())));
-    out.println(outcome.right() ? "every invariant held" : "violated");
-    return outcome.right() ? 0 : 1;
+            each -> out.println("%s at %s: %s".formatted(each.id(), each.at(), each.message())));
+    out.println(outcome.passed() ? "every invariant held" : "violated");
+    return outcome.passed() ? 0 : 1;
   }
 
-  private int many(Options options) {
+  private int many(SimulatorOptions options) {
     long begun = System.nanoTime();
-    Tally tally;
-    try (ProgressLine progress = new ProgressLine(SimulateMain::note, options.seeds())) {
+    SeedResults tally;
+    try (ProgressPrinter progress = new ProgressPrinter(SimulateMain::note, options.seeds())) {
       tally =
           new Simulator(
                   options.safeguards(), Runtime.getRuntime().availableProcessors(), options.mix())
@@ -102,20 +102,20 @@ public final class SimulateMain {
                   options.seeds(),
                   options.most(),
                   result -> {
-                    progress.through(result.right());
-                    if (!result.right()) {
-                      tell(result, options);
+                    progress.finished(result.passed());
+                    if (!result.passed()) {
+                      reportFailure(result, options);
                     }
                   });
     }
     double seconds = (System.nanoTime() - begun) / 1e9;
-    Report report = tally.report();
-    if (options.report() || tally.seeds() >= LONG) {
+    CoverageReport report = tally.report();
+    if (options.report() || tally.seeds() >= REPORT_THRESHOLD) {
       report.lines().forEach(out::println);
     }
     boolean meetsAll =
-        tally.seeds() >= ALL_MET && options.mutant() == null && options.mix().hasEverything();
-    List<String> zeros = meetsAll ? report.zeros() : List.of();
+        tally.seeds() >= COVERAGE_THRESHOLD && options.mutant() == null && options.mix().hasEverything();
+    List<String> zeros = meetsAll ? report.gaps() : List.of();
     tally
         .failuresByInvariant()
         .forEach((id, seeds) -> out.println("%s failed in %d seeds".formatted(id, seeds)));
@@ -132,15 +132,15 @@ public final class SimulateMain {
 
   /// Prints a failed seed's violation at once, and its minimized disturbances after shrinking.
   /// Other seeds keep running and printing in the meantime.
-  private void tell(SeedRun.Result result, Options options) {
+  private void reportFailure(SeedRun.Result result, SimulatorOptions options) {
     var first = result.first();
     out.println(
-        "seed %d: %s at %s: %s".formatted(result.seed(), first.id(), first.at(), first.sentence()));
+        "seed %d: %s at %s: %s".formatted(result.seed(), first.id(), first.at(), first.message()));
     if (result.compared().broken() && !first.id().equals(StatusComparison.ID)) {
       return; // a derived scenario failed, which the seed alone cannot replay
     }
     Scenario whole = options.mix().scenario(result.seed());
-    Set<Integer> needless = new Shrinker(options.safeguards()).leftOut(whole, first.id());
+    Set<Integer> needless = new Shrinker(options.safeguards()).removable(whole, first.id());
     String needed =
         whole.without(needless).disturbances().stream()
             .map(each -> "  %s%n".formatted(each))
@@ -151,8 +151,8 @@ public final class SimulateMain {
             : " --without "
                 + needless.stream().map(String::valueOf).collect(Collectors.joining(","));
     String same =
-        (options.mix() == Mix.ALL ? "" : " --only " + options.mix().word())
-            + (options.mutant() == null ? "" : " --mutant " + options.mutant().word());
+        (options.mix() == ScenarioKind.ALL ? "" : " --only " + options.mix().cliName())
+            + (options.mutant() == null ? "" : " --mutant " + options.mutant().cliName());
     // A single call, so that other threads' output is not interleaved.
     out.print(
         "seed %d fails with these disturbances:%n%s  replay: ./nodewright simulate --seed %d%s%s%n"

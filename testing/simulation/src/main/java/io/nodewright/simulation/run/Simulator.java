@@ -1,7 +1,7 @@
 package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.scenario.Mix;
+import io.nodewright.simulation.scenario.ScenarioKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -18,9 +18,9 @@ public final class Simulator {
 
   private final Safeguards safeguards;
   private final int threads;
-  private final Mix mix;
+  private final ScenarioKind mix;
 
-  public Simulator(Safeguards safeguards, int threads, Mix mix) {
+  public Simulator(Safeguards safeguards, int threads, ScenarioKind mix) {
     this.safeguards = safeguards;
     this.threads = threads;
     this.mix = mix;
@@ -30,16 +30,16 @@ public final class Simulator {
   ///
   /// @param mostViolations the number of failing seeds after which no more are started
   /// @param watcher called concurrently with each result, on the thread that ran the seed
-  public Tally run(long from, long count, int mostViolations, Consumer<SeedRun.Result> watcher) {
+  public SeedResults run(long from, long count, int mostViolations, Consumer<SeedRun.Result> watcher) {
     SeedQueue seedQueue = new SeedQueue(mix, from, count);
     AtomicLong failed = new AtomicLong();
-    Tally all = new Tally();
+    SeedResults all = new SeedResults();
     try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
-      List<Future<Tally>> parts = new ArrayList<>();
+      List<Future<SeedResults>> parts = new ArrayList<>();
       for (int i = 0; i < threads; i++) {
         parts.add(workers.submit(() -> part(seedQueue, failed, mostViolations, watcher)));
       }
-      for (Future<Tally> part : parts) {
+      for (Future<SeedResults> part : parts) {
         all.add(part.get());
       }
     } catch (InterruptedException e) {
@@ -51,16 +51,16 @@ public final class Simulator {
     return all;
   }
 
-  private Tally part(
+  private SeedResults part(
       SeedQueue seedQueue,
       AtomicLong failed,
       int mostViolations,
       Consumer<SeedRun.Result> watcher) {
-    Tally tally = new Tally();
+    SeedResults tally = new SeedResults();
     OptionalLong seed = seedQueue.next();
     while (seed.isPresent() && failed.get() < mostViolations) {
       SeedRun.Result result = SeedRun.of(mix.scenario(seed.getAsLong()), safeguards);
-      if (!result.right()) {
+      if (!result.passed()) {
         failed.incrementAndGet();
       }
       watcher.accept(result);

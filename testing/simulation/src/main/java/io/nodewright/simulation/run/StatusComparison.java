@@ -2,7 +2,7 @@ package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
@@ -20,27 +20,27 @@ final class StatusComparison {
   private StatusComparison() {}
 
   /// Runs the scenario again without the actions that erase statuses, if it has any.
-  static void compare(Run.Outcome wiped, Safeguards safeguards, Findings findings) {
+  static void compare(ScenarioRun.Outcome wiped, Safeguards safeguards, Findings findings) {
     Scenario scenario = wiped.scenario();
     List<Disturbance> others =
         scenario.disturbances().stream().filter(each -> !wipes(each)).toList();
     if (others.size() == scenario.disturbances().size()) {
       return;
     }
-    Run.Outcome intact =
-        Run.of(scenario.with(others), safeguards, WritePlan.none(), new RunObserver());
-    if (!intact.right()) {
-      if (wiped.right()) {
+    ScenarioRun.Outcome intact =
+        ScenarioRun.of(scenario.with(others), safeguards, WriteFaultPlan.none(), new RunObserver());
+    if (!intact.passed()) {
+      if (wiped.passed()) {
         Findings.Violation first = intact.findings().violations().getFirst();
-        findings.violated(first.id(), first.at(), "without the wipes: " + first.sentence());
+        findings.violated(first.id(), first.at(), "without the wipes: " + first.message());
       }
       return;
     }
     findings.checked(ID);
-    if (!wiped.right()) {
+    if (!wiped.passed()) {
       Findings.Violation first = wiped.findings().violations().getFirst();
       findings.violated(
-          ID, first.at(), "only with the wipes: " + first.id() + " " + first.sentence());
+          ID, first.at(), "only with the wipes: " + first.id() + " " + first.message());
       return;
     }
     wiped
@@ -58,7 +58,7 @@ final class StatusComparison {
   }
 
   private static boolean wipes(Disturbance disturbance) {
-    return disturbance instanceof Disturbance.Act act
+    return disturbance instanceof Disturbance.TimedAction act
         && (act.action() instanceof UserAction.WipeStatus
             || act.action() instanceof UserAction.WipePolicyStatus);
   }

@@ -5,7 +5,7 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.Shown;
+import io.nodewright.simulation.scenario.DurationFormat;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,35 +37,35 @@ public final class Timeline extends RunObserver {
                 lines.accept(
                     "  nodewright %s %s".formatted(each.getMetadata().getName(), each.getSpec())));
     scenario.disturbances().forEach(each -> lines.accept("  " + each));
-    lines.accept("  calm at " + Shown.span(scenario.calm()));
+    lines.accept("  calm at " + DurationFormat.span(scenario.faultsEnd()));
   }
 
   @Override
   void changed(Change<?> change) {
     super.changed(change);
-    String what = ChangeText.of(change);
+    String what = ChangeSummary.of(change);
     if (!what.isEmpty()) {
       line(change.at(), change.who(), change.kind().name() + " " + change.name(), what);
     }
   }
 
   @Override
-  void action(Instant at, Disturbance.Act act, boolean done) {
+  void action(Instant at, Disturbance.TimedAction act, boolean done) {
     line(at, "action", act.action().toString(), done ? "" : "refused, or nothing to do");
   }
 
   @Override
-  void calm(Instant at) {
+  void faultsEnded(Instant at) {
     line(at, "calm", "everything is put right", "");
   }
 
   @Override
-  void ran(Instant at, String node, Host.Moment moment, Host.StageRun run) {
+  void ran(Instant at, String node, Host.Milestone milestone, Host.StageRun run) {
     line(
         at,
         "host " + node,
         "%s of %s".formatted(run.stage().word(), run.ref()),
-        moment + (run.config().isEmpty() ? "" : " with " + run.config()));
+        milestone + (run.config().isEmpty() ? "" : " with " + run.config()));
   }
 
   @Override
@@ -91,6 +91,6 @@ public final class Timeline extends RunObserver {
 
   private void line(Instant at, String who, String about, String what) {
     lines.accept(
-        "%s  %-24s %-40s %s".formatted(Shown.span(since(at)), who, about, what).stripTrailing());
+        "%s  %-24s %-40s %s".formatted(DurationFormat.span(since(at)), who, about, what).stripTrailing());
   }
 }

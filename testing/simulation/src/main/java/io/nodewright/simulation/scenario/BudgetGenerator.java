@@ -33,14 +33,14 @@ final class BudgetGenerator {
         base.nodeWrights().stream().map(each -> limited(each, budget)).toList(),
         base.workloads(),
         withTaints(nodes),
-        base.calm());
+        base.faultsEnd());
   }
 
   private static NodeWright limited(NodeWright from, int count) {
     NodeWright limited = new NodeWright();
     limited.setMetadata(from.getMetadata());
     limited.setSpec(
-        SpecDraft.withRollout(from.getSpec(), new InterruptionBudget(null, count), "", null));
+        NodeWrightSpecs.withRollout(from.getSpec(), new InterruptionBudget(null, count), "", null));
     return limited;
   }
 
@@ -50,12 +50,12 @@ final class BudgetGenerator {
     for (Scenario.NodePlan node : nodes) {
       if (random.roll(3, "tainted", node.name()) > 0) {
         Duration from =
-            random.between(Duration.ofSeconds(1), base.calm().dividedBy(2), "from", node.name());
-        all.add(new Disturbance.Act(++id, from, new UserAction.Taint(node.name(), true)));
+            random.between(Duration.ofSeconds(1), base.faultsEnd().dividedBy(2), "from", node.name());
+        all.add(new Disturbance.TimedAction(++id, from, new UserAction.Taint(node.name(), true)));
         all.add(
-            new Disturbance.Act(
+            new Disturbance.TimedAction(
                 ++id,
-                random.between(from, base.calm(), "to", node.name()),
+                random.between(from, base.faultsEnd(), "to", node.name()),
                 new UserAction.Taint(node.name(), false)));
       }
     }

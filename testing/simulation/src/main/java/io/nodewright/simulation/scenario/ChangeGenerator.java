@@ -26,7 +26,7 @@ final class ChangeGenerator {
     this.base = base;
   }
 
-  static Scenario of(long seed, Size size) {
+  static Scenario of(long seed, ScenarioSize size) {
     SeededRandom random = new SeededRandom(seed).part("changes");
     Scenario cluster =
         new ChangeGenerator(random, ScenarioGenerator.interrupting(seed, size)).cluster();
@@ -39,15 +39,15 @@ final class ChangeGenerator {
     List<Disturbance> all = new ArrayList<>(of.disturbances());
     all.addFirst(
         new Disturbance.FaultWindow(
-            Disturbance.nextId(all), Duration.ZERO, of.calm(), new Fault.SlowShutdown("web")));
+            Disturbance.nextId(all), Duration.ZERO, of.faultsEnd(), new Fault.SlowShutdown("web")));
     return of.with(all);
   }
 
   private Scenario cluster() {
     boolean faults = random.roll(3, "faults") == 0;
-    Maintenance maintenance = maintenance();
+    MaintenanceSetup maintenance = maintenance();
     List<Disturbance> disturbances = new ArrayList<>(faults ? base.disturbances() : List.of());
-    if (maintenance.limits().stream().anyMatch(Maintenance.Limit::healthCheck)) {
+    if (maintenance.limits().stream().anyMatch(MaintenanceSetup.Limit::healthCheck)) {
       addUnhealthyNode(disturbances);
     }
     List<NodeWright> nodeWrights =
@@ -56,7 +56,7 @@ final class ChangeGenerator {
         .anyMatch(each -> NullDefaults.flag(each.getSpec().runtimeRequired(), false))) {
       // The operator adds no auto-taint annotation to a node that registers with the taint.
       disturbances.add(
-          new Disturbance.Act(
+          new Disturbance.TimedAction(
               Disturbance.nextId(disturbances),
               random.between(Duration.ZERO, Duration.ofSeconds(30), "joins"),
               new UserAction.AddGatedNode("j0", "east", false)));
@@ -70,20 +70,20 @@ final class ChangeGenerator {
         nodeWrights,
         faults
             ? base.workloads()
-            : List.of(new Workload("web", Workload.Form.REPLICAS, 3, 0, grace, false)),
+            : List.of(new Workload("web", Workload.Type.REPLICAS, 3, 0, grace, false)),
         disturbances,
-        base.calm(),
+        base.faultsEnd(),
         maintenance);
   }
 
-  private Maintenance maintenance() {
+  private MaintenanceSetup maintenance() {
     if (random.roll(2, "policy") == 0) {
-      return Maintenance.NONE;
+      return MaintenanceSetup.NONE;
     }
-    return new Maintenance(
-        random.roll(4, "scheduled") == 0 ? Night.SPRING_FORWARD : Night.ORDINARY,
+    return new MaintenanceSetup(
+        random.roll(4, "scheduled") == 0 ? MaintenanceCalendar.SPRING_FORWARD : MaintenanceCalendar.ORDINARY,
         List.of(
-            new Maintenance.Limit(
+            new MaintenanceSetup.Limit(
                     "all",
                     "",
                     1 + random.roll(2, "unavailable"),
@@ -97,25 +97,25 @@ final class ChangeGenerator {
     int id = Disturbance.nextId(disturbances);
     String node = random.pick(base.nodes(), "unhealthy").name();
     Duration from = random.between(Duration.ofSeconds(1), Duration.ofSeconds(20), "fails");
-    Duration to = random.between(from, base.calm(), "recovers");
-    disturbances.add(new Disturbance.Act(id, from, new UserAction.FailHealthCheck(node, true)));
-    disturbances.add(new Disturbance.Act(id + 1, to, new UserAction.FailHealthCheck(node, false)));
+    Duration to = random.between(from, base.faultsEnd(), "recovers");
+    disturbances.add(new Disturbance.TimedAction(id, from, new UserAction.FailHealthCheck(node, true)));
+    disturbances.add(new Disturbance.TimedAction(id + 1, to, new UserAction.FailHealthCheck(node, false)));
   }
 
   private NodeWright configured(NodeWright from) {
     String name = from.getMetadata().getName();
     NodeWrightSpec spec =
-        SpecDraft.withPackages(
+        NodeWrightSpecs.withPackages(
             from.getSpec(),
             packages -> {
               packages.replaceAll((key, each) -> configured(random.part(name, key), each));
               return packages;
             });
     if (random.roll(4, "barrier", name) == 0) {
-      spec = SpecDraft.withOrder(spec, 10, "all");
+      spec = NodeWrightSpecs.withOrder(spec, 10, "all");
     }
     if (random.roll(6, "runtime required", name) == 0) {
-      spec = SpecDraft.withGate(spec, null, true, true, false);
+      spec = NodeWrightSpecs.withRuntimeRequired(spec, null, true, true, false);
     }
     NodeWright to = new NodeWright();
     to.setMetadata(from.getMetadata());

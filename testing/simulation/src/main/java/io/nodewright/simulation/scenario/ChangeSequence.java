@@ -53,14 +53,14 @@ final class ChangeSequence {
         change();
       }
     }
-    Duration calm = Collections.max(List.of(base.calm(), now.plus(between(1, 40))));
+    Duration faultsEnd = Collections.max(List.of(base.faultsEnd(), now.plus(between(1, 40))));
     if (roll(2) == 0) {
       for (int wipes = 1 + roll(3); wipes > 0; wipes--) {
-        wipe(random.between(Duration.ofSeconds(1), calm, "wipe", wipes));
+        wipe(random.between(Duration.ofSeconds(1), faultsEnd, "wipe", wipes));
       }
     }
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
-    return base.with(all, calm);
+    return base.with(all, faultsEnd);
   }
 
   /// The window closes before the change, or while nodes are draining for it.
@@ -120,7 +120,7 @@ final class ChangeSequence {
       now = now.plus(between(20, 90));
     }
     if (roll(2) == 0) {
-      Fault.Wrong how = pick(List.of(Fault.Wrong.WORK_FAILS, Fault.Wrong.CHECK_FAILS));
+      Fault.StepFailure how = pick(List.of(Fault.StepFailure.WORK_FAILS, Fault.StepFailure.CHECK_FAILS));
       Fault fails = new Fault.StepGoesWrong(nodeWright, name, "upgrade", "", 1_000, how);
       all.add(new Disturbance.FaultWindow(nextId++, from, now, fails));
     }
@@ -171,7 +171,7 @@ final class ChangeSequence {
   }
 
   private void wipe(Duration time) {
-    List<Maintenance.Limit> policies = base.maintenance().limits();
+    List<MaintenanceSetup.Limit> policies = base.maintenance().limits();
     at(
         time,
         !policies.isEmpty() && roll(2) == 0
@@ -186,7 +186,7 @@ final class ChangeSequence {
   }
 
   private void at(Duration time, UserAction action) {
-    all.add(new Disturbance.Act(nextId++, time, action));
+    all.add(new Disturbance.TimedAction(nextId++, time, action));
   }
 
   private String node() {

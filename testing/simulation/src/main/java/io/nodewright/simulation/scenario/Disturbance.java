@@ -18,10 +18,10 @@ public sealed interface Disturbance {
   }
 
   /// A user action at one point in time.
-  record Act(int id, Duration from, UserAction action) implements Disturbance {
+  record TimedAction(int id, Duration from, UserAction action) implements Disturbance {
     @Override
     public String toString() {
-      return "#%d at %s: %s".formatted(id, Shown.span(from), action);
+      return "#%d at %s: %s".formatted(id, DurationFormat.span(from), action);
     }
   }
 
@@ -29,7 +29,7 @@ public sealed interface Disturbance {
   record FaultWindow(int id, Duration from, Duration to, Fault fault) implements Disturbance {
     @Override
     public String toString() {
-      return "#%d from %s to %s: %s".formatted(id, Shown.span(from), Shown.span(to), fault);
+      return "#%d from %s to %s: %s".formatted(id, DurationFormat.span(from), DurationFormat.span(to), fault);
     }
   }
 }

@@ -58,7 +58,7 @@ public sealed interface Fault {
   /// @param node empty for all nodes
   /// @param times how many attempts fail
   record StepGoesWrong(
-      String nodeWright, String name, String stage, String node, int times, Wrong how)
+      String nodeWright, String name, String stage, String node, int times, StepFailure how)
       implements Fault {}
 
   /// A version of a NodeWright's packages always fails on a random share of the nodes.
@@ -73,7 +73,7 @@ public sealed interface Fault {
   record SlowShutdown(String app) implements Fault {}
 
   /// How a step fails.
-  enum Wrong {
+  enum StepFailure {
     /// The work container exits with 1.
     WORK_FAILS,
     /// The interrupt exits with 1, as when a unit is unknown or a reboot does not happen.

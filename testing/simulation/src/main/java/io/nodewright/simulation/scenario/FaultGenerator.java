@@ -2,7 +2,7 @@ package io.nodewright.simulation.scenario;
 
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.simulation.random.SeededRandom;
-import io.nodewright.simulation.scenario.Fault.Wrong;
+import io.nodewright.simulation.scenario.Fault.StepFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -18,14 +18,14 @@ final class FaultGenerator {
   private static final List<String> STAGES =
       List.of("", "apply", "apply", "config", "upgrade", "uninstall");
 
-  private static final List<Wrong> OF_STAGES =
+  private static final List<StepFailure> OF_STAGES =
       List.of(
-          Wrong.WORK_FAILS,
-          Wrong.CHECK_FAILS,
-          Wrong.COPY_FAILS,
-          Wrong.HANGS,
-          Wrong.OUT_OF_MEMORY,
-          Wrong.KILLED_AFTER_WORK);
+          StepFailure.WORK_FAILS,
+          StepFailure.CHECK_FAILS,
+          StepFailure.COPY_FAILS,
+          StepFailure.HANGS,
+          StepFailure.OUT_OF_MEMORY,
+          StepFailure.KILLED_AFTER_WORK);
 
   private final SeededRandom random;
   private final Scenario of;

@@ -33,10 +33,10 @@ final class FleetGenerator {
   private static final List<Integer> BUDGETS = List.of(0, 1, 2, 3, -1, -25, -50, -99);
 
   private final SeededRandom random;
-  private final Size size;
+  private final ScenarioSize size;
   private final boolean longNames;
 
-  FleetGenerator(SeededRandom random, Size size) {
+  FleetGenerator(SeededRandom random, ScenarioSize size) {
     this.random = random;
     this.size = size;
     this.longNames = random.roll(25, "long names") == 0;
@@ -108,7 +108,7 @@ final class FleetGenerator {
   }
 
   private NodeWrightSpec spec(int number) {
-    return SpecDraft.of(
+    return NodeWrightSpecs.of(
         random.roll(4, "selector", number) == 0 ? "east" : "",
         random.pick(BUDGETS, "budget", number),
         random.roll(4, "policy", number) == 0 ? POLICY : "",

@@ -32,8 +32,8 @@ final class InterruptGenerator {
     List<Disturbance> all = new ArrayList<>(of.disturbances());
     int next = Disturbance.nextId(all);
     for (UserAction edit : configEdits()) {
-      Duration at = random.between(FIRST, of.calm(), "edit at", next);
-      all.add(new Disturbance.Act(next++, at, edit));
+      Duration at = random.between(FIRST, of.faultsEnd(), "edit at", next);
+      all.add(new Disturbance.TimedAction(next++, at, edit));
     }
     all.addAll(disturbances(next));
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
@@ -45,7 +45,7 @@ final class InterruptGenerator {
         of.nodeWrights().stream().map(this::interrupting).toList(),
         workloads(),
         all,
-        of.calm());
+        of.faultsEnd());
   }
 
   private List<Workload> workloads() {
@@ -53,27 +53,27 @@ final class InterruptGenerator {
     int replicas = 2 + random.roll(4, "replicas");
     int needed =
         random.roll(3, "budget") == 0 ? 0 : Math.max(1, replicas - 1 - random.roll(2, "max"));
-    all.add(workload("web", Workload.Form.REPLICAS, replicas, needed, false));
+    all.add(workload("web", Workload.Type.REPLICAS, replicas, needed, false));
     if (random.roll(2, "protected") == 0) {
-      all.add(workload("training", Workload.Form.REPLICAS, 1, 0, true));
+      all.add(workload("training", Workload.Type.REPLICAS, 1, 0, true));
     }
     if (random.roll(3, "daemon") == 0) {
-      all.add(workload("logs", Workload.Form.DAEMON, 1, 0, false));
+      all.add(workload("logs", Workload.Type.DAEMON, 1, 0, false));
     }
     if (random.roll(4, "mirror") == 0) {
-      all.add(workload("proxy", Workload.Form.MIRROR, 1, 0, false));
+      all.add(workload("proxy", Workload.Type.MIRROR, 1, 0, false));
     }
     if (random.roll(3, "bare") == 0) {
-      all.add(workload("shell", Workload.Form.BARE, 1, 0, false));
+      all.add(workload("shell", Workload.Type.BARE, 1, 0, false));
     }
     if (random.roll(4, "finished") == 0) {
-      all.add(workload("migration", Workload.Form.FINISHED, 1, 0, false));
+      all.add(workload("migration", Workload.Type.FINISHED, 1, 0, false));
     }
     return all;
   }
 
   private Workload workload(
-      String app, Workload.Form form, int replicas, int needed, boolean isProtected) {
+      String app, Workload.Type form, int replicas, int needed, boolean isProtected) {
     int grace = List.of(1, 5, 30).get(random.roll(3, "grace", app));
     return new Workload(app, form, replicas, needed, grace, isProtected);
   }
@@ -81,7 +81,7 @@ final class InterruptGenerator {
   private NodeWright interrupting(NodeWright from) {
     String name = from.getMetadata().getName();
     NodeWrightSpec spec =
-        SpecDraft.withPackages(
+        NodeWrightSpecs.withPackages(
             from.getSpec(),
             packages -> {
               packages.replaceAll((key, definition) -> interrupting(name, key, definition));
@@ -90,12 +90,12 @@ final class InterruptGenerator {
     NodeWright to = new NodeWright();
     to.setMetadata(from.getMetadata());
     to.setSpec(
-        SpecDraft.withDrain(
+        NodeWrightSpecs.withDrain(
             spec,
             random.roll(2, "spares", name) == 0
                 ? null
                 : new LabelSelectorBuilder()
-                    .withMatchLabels(Map.of(Workload.SPARED, "yes"))
+                    .withMatchLabels(Map.of(Workload.PROTECTED_LABEL, "yes"))
                     .build(),
             drain(name)));
     return to;
@@ -153,15 +153,15 @@ final class InterruptGenerator {
     int cordons = random.roll(4, "cordons");
     for (int i = 0; i < cordons; i++) {
       String node = node("cordoned", i);
-      Duration at = random.between(FIRST, of.calm(), "cordon at", i);
+      Duration at = random.between(FIRST, of.faultsEnd(), "cordon at", i);
       all.add(
-          new Disturbance.Act(
+          new Disturbance.TimedAction(
               first + all.size(), at, new UserAction.Cordon(node, random.roll(2, "on", i) == 0)));
     }
     if (random.roll(3, "reboots") == 0) {
-      Duration at = random.between(FIRST, of.calm(), "reboot at");
+      Duration at = random.between(FIRST, of.faultsEnd(), "reboot at");
       all.add(
-          new Disturbance.Act(
+          new Disturbance.TimedAction(
               first + all.size(),
               at,
               new UserAction.Reboot(
@@ -172,13 +172,13 @@ final class InterruptGenerator {
       all.add(goesWrong(first + all.size()));
     }
     if (random.roll(3, "pods change late") == 0) {
-      Duration from = random.between(Duration.ZERO, of.calm(), "late from");
+      Duration from = random.between(Duration.ZERO, of.faultsEnd(), "late from");
       Duration most = random.between(Duration.ofSeconds(1), Duration.ofSeconds(6), "late by");
       all.add(
           new Disturbance.FaultWindow(
               first + all.size(),
               from,
-              earlier(from.plusSeconds(60), of.calm()),
+              earlier(from.plusSeconds(60), of.faultsEnd()),
               new Fault.LateWatches("Pod", most)));
     }
     return all;
@@ -190,12 +190,12 @@ final class InterruptGenerator {
         nodeWright.getSpec().packages() == null
             ? List.of()
             : List.copyOf(nodeWright.getSpec().packages().keySet());
-    Fault.Wrong how =
-        random.roll(3, "hangs") == 0 ? Fault.Wrong.INTERRUPT_HANGS : Fault.Wrong.INTERRUPT_FAILS;
+    Fault.StepFailure how =
+        random.roll(3, "hangs") == 0 ? Fault.StepFailure.INTERRUPT_HANGS : Fault.StepFailure.INTERRUPT_FAILS;
     return new Disturbance.FaultWindow(
         id,
         Duration.ZERO,
-        of.calm(),
+        of.faultsEnd(),
         new Fault.StepGoesWrong(
             nodeWright.getMetadata().getName(),
             random.pick(packages.stream().sorted().toList(), "wrong package"),

@@ -18,11 +18,11 @@ final class MaintenanceGenerator {
     while (nodes.size() < MIN_NODES) {
       nodes.add(new Scenario.NodePlan("p" + nodes.size(), nodes.size() % 2 == 0 ? "east" : "west"));
     }
-    Maintenance maintenance =
-        new Maintenance(
-            random.pick(List.of(Night.values()), "night"),
+    MaintenanceSetup maintenance =
+        new MaintenanceSetup(
+            random.pick(List.of(MaintenanceCalendar.values()), "night"),
             List.of(
-                new Maintenance.Limit(
+                new MaintenanceSetup.Limit(
                         "all",
                         "",
                         1 + random.roll(3, "all"),
@@ -30,7 +30,7 @@ final class MaintenanceGenerator {
                         10 * random.roll(2, "soak"),
                         random.roll(2, "health check") == 0)
                     .varied(random),
-                new Maintenance.Limit("east", "east", 1 + random.roll(2, "east"), 1, 0)
+                new MaintenanceSetup.Limit("east", "east", 1 + random.roll(2, "east"), 1, 0)
                     .varied(random)));
     List<Disturbance> disturbances = new ArrayList<>(base.disturbances());
     int id = disturbances.stream().mapToInt(Disturbance::id).max().orElse(-1);
@@ -40,8 +40,8 @@ final class MaintenanceGenerator {
             new UserAction.TakeOver(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ZERO))) {
       id++;
       disturbances.add(
-          new Disturbance.Act(
-              id, random.between(Duration.ZERO, base.calm().dividedBy(2), "at", id), action));
+          new Disturbance.TimedAction(
+              id, random.between(Duration.ZERO, base.faultsEnd().dividedBy(2), "at", id), action));
     }
     new PolicyDisturbances(random, base, nodes, disturbances).add();
     disturbances.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
@@ -53,7 +53,7 @@ final class MaintenanceGenerator {
         base.nodeWrights(),
         base.workloads(),
         disturbances,
-        base.calm(),
+        base.faultsEnd(),
         maintenance);
   }
 }

@@ -52,10 +52,10 @@ record PolicyDisturbances(
   }
 
   private Duration time(Duration from, String key) {
-    return random.between(from, base.calm(), key);
+    return random.between(from, base.faultsEnd(), key);
   }
 
   private void at(Duration time, UserAction action) {
-    all.add(new Disturbance.Act(Disturbance.nextId(all), time, action));
+    all.add(new Disturbance.TimedAction(Disturbance.nextId(all), time, action));
   }
 }

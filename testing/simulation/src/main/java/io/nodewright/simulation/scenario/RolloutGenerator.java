@@ -23,8 +23,8 @@ final class RolloutGenerator {
   /// The names of the scenario's DeploymentPolicies.
   static final List<String> POLICIES = List.of(FleetGenerator.POLICY, "bold");
 
-  private static final int MOST_NODES = 5;
-  private static final int MOST_TINY_NODES = 3;
+  private static final int MAX_NODES = 5;
+  private static final int MAX_TINY_NODES = 3;
 
   private final SeededRandom random;
   private final Scenario of;
@@ -44,10 +44,10 @@ final class RolloutGenerator {
             nodeWrights(),
             of.workloads(),
             of.disturbances(),
-            of.calm());
+            of.faultsEnd());
     List<Disturbance> all = new ArrayList<>(of.disturbances());
     int next = Disturbance.nextId(all);
-    all.addAll(new RolloutFaults(random.part("troubles"), plain, next).all());
+    all.addAll(new RolloutDisturbances(random.part("troubles"), plain, next).all());
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
     return plain.with(all);
   }
@@ -55,7 +55,7 @@ final class RolloutGenerator {
   /// Adds nodes to a small cluster, so that some have to wait for a later batch.
   private List<NodePlan> nodes() {
     List<NodePlan> all = new ArrayList<>(of.nodes());
-    int most = tiny() ? MOST_TINY_NODES : MOST_NODES;
+    int most = tiny() ? MAX_TINY_NODES : MAX_NODES;
     int more = Math.min(random.roll(4, "more nodes"), Math.max(0, most - all.size()));
     for (int i = 0; i < more; i++) {
       all.add(new NodePlan("m" + i, random.roll(2, "zone", i) == 0 ? "east" : "west"));
@@ -88,7 +88,7 @@ final class RolloutGenerator {
       all.add(
           named(
               random.roll(2, "before") == 0 ? "aaron" : "zeta",
-              SpecDraft.withPackages(
+              NodeWrightSpecs.withPackages(
                   first,
                   packages ->
                       new TreeMap<>(packages).headMap(packages.keySet().iterator().next(), true))));
@@ -109,21 +109,21 @@ final class RolloutGenerator {
     int batches = random.roll(5, "batches", name);
     if (batches < 3) {
       spec =
-          SpecDraft.withRollout(
+          NodeWrightSpecs.withRollout(
               spec, null, random.pick(POLICIES, "policy", name), options(name)); // the most common case
     } else if (batches == 3) {
       spec =
-          SpecDraft.withRollout(
+          NodeWrightSpecs.withRollout(
               spec, new InterruptionBudget(null, 1 + random.roll(2, "count", name)), "", null);
     }
     spec =
-        SpecDraft.withOrder(
+        NodeWrightSpecs.withOrder(
             spec,
             List.of(200, 100, 50).get(random.roll(3, "priority", name)),
             random.roll(3, "all", name) == 0 ? "all" : "node");
     boolean required = random.roll(2, "required", name) == 0;
     spec =
-        SpecDraft.withGate(
+        NodeWrightSpecs.withRuntimeRequired(
             spec,
             random.roll(5, "tolerates", name) == 0 ? List.of(maintenance()) : null,
             required,

@@ -17,7 +17,7 @@ import java.util.Set;
 /// @param nodeWrights the initial NodeWrights
 /// @param workloads empty in scenarios without interrupts
 /// @param disturbances sorted by start time
-/// @param calm the time after the start at which all faults end and everything is repaired;
+/// @param faultsEnd the time after the start at which all faults end and everything is repaired;
 ///   timelines show it as "calm"
 public record Scenario(
     long seed,
@@ -27,8 +27,8 @@ public record Scenario(
     List<NodeWright> nodeWrights,
     List<Workload> workloads,
     List<Disturbance> disturbances,
-    Duration calm,
-    Maintenance maintenance) {
+    Duration faultsEnd,
+    MaintenanceSetup maintenance) {
 
   /// A scenario without MaintenancePolicies.
   public Scenario(
@@ -39,7 +39,7 @@ public record Scenario(
       List<NodeWright> nodeWrights,
       List<Workload> workloads,
       List<Disturbance> disturbances,
-      Duration calm) {
+      Duration faultsEnd) {
     this(
         seed,
         settings,
@@ -48,8 +48,8 @@ public record Scenario(
         nodeWrights,
         workloads,
         disturbances,
-        calm,
-        Maintenance.NONE);
+        faultsEnd,
+        MaintenanceSetup.NONE);
   }
 
   public Scenario {
@@ -70,13 +70,13 @@ public record Scenario(
         nodeWrights,
         workloads,
         disturbances.stream().filter(each -> !ids.contains(each.id())).toList(),
-        calm,
+        faultsEnd,
         maintenance);
   }
 
   /// A copy with other disturbances.
   public Scenario with(List<Disturbance> others) {
-    return with(others, calm);
+    return with(others, faultsEnd);
   }
 
   /// A copy with other disturbances, whose faults end at `until`.

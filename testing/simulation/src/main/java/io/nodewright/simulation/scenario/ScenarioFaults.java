@@ -3,13 +3,13 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodFacts;
-import io.nodewright.simulation.fault.PodFate;
+import io.nodewright.simulation.fault.PodAdmission;
 import io.nodewright.simulation.fault.RequestFacts;
-import io.nodewright.simulation.fault.RequestFate;
+import io.nodewright.simulation.fault.RequestOutcome;
 import io.nodewright.simulation.fault.StepFacts;
-import io.nodewright.simulation.fault.StepFate;
+import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.fault.WatchFacts;
-import io.nodewright.simulation.fault.WatchFate;
+import io.nodewright.simulation.fault.WatchDelivery;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
@@ -21,11 +21,11 @@ import java.util.Optional;
 /// numbers, so removing one leaves the others unchanged.
 public class ScenarioFaults implements FaultPlan {
 
-  private static final Duration GIVES_UP = Duration.ofSeconds(4);
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(4);
 
   private final List<Disturbance.FaultWindow> windows;
   private final Instant begin;
-  private final Instant calm;
+  private final Instant faultsEnd;
   private final SeededRandom random;
   private final FaultCounts counts;
   private final EventQueue queue;
@@ -40,13 +40,13 @@ public class ScenarioFaults implements FaultPlan {
             .map(Disturbance.FaultWindow.class::cast)
             .toList();
     this.begin = queue.now();
-    this.calm = begin.plus(scenario.calm());
+    this.faultsEnd = begin.plus(scenario.faultsEnd());
     this.random = new SeededRandom(scenario.seed()).part("luck");
     this.counts = counts;
   }
 
   @Override
-  public RequestFate request(RequestFacts request) {
+  public RequestOutcome request(RequestFacts request) {
     Duration there =
         Duration.ofMillis(2 + random.roll(8, "there", request.who(), request.number()));
     Duration back = Duration.ofMillis(1 + random.roll(4, "back", request.who(), request.number()));
@@ -62,20 +62,20 @@ public class ScenarioFaults implements FaultPlan {
         }
         case Fault.ApiErrors(double share, int code) -> {
           if (random.happens(share, "error", keys)) {
-            return new RequestFate.Refused(there.plus(back), code);
+            return new RequestOutcome.Rejected(there.plus(back), code);
           }
         }
         case Fault.Outage() -> {
-          return new RequestFate.NeverArrived(GIVES_UP);
+          return new RequestOutcome.RequestLost(CLIENT_TIMEOUT);
         }
         case Fault.LostAnswers(double share) -> {
           if (request.writes() && random.happens(share, "lost answer", keys)) {
-            return new RequestFate.AnswerLost(there, GIVES_UP);
+            return new RequestOutcome.ResponseLost(there, CLIENT_TIMEOUT);
           }
         }
         case Fault.LostRequests(double share) -> {
           if (random.happens(share, "lost request", keys)) {
-            return new RequestFate.NeverArrived(GIVES_UP);
+            return new RequestOutcome.RequestLost(CLIENT_TIMEOUT);
           }
         }
         case Fault.Conflicts(String kind, String name, double share) -> {
@@ -84,17 +84,17 @@ public class ScenarioFaults implements FaultPlan {
               && isFor(name, request.name())
               && random.happens(share, "conflict", keys)) {
             counts.fired("conflict on a chosen object");
-            return new RequestFate.Refused(there.plus(back), 409);
+            return new RequestOutcome.Rejected(there.plus(back), 409);
           }
         }
         default -> {}
       }
     }
-    return new RequestFate.Served(there, back);
+    return new RequestOutcome.Served(there, back);
   }
 
   @Override
-  public WatchFate watch(WatchFacts change) {
+  public WatchDelivery watch(WatchFacts change) {
     for (Disturbance.FaultWindow window : windows) {
       if (!on(window, change.at())) {
         continue;
@@ -103,28 +103,28 @@ public class ScenarioFaults implements FaultPlan {
       switch (window.fault()) {
         case Fault.LateWatches(String kind, Duration most) when isFor(kind, change.kind()) -> {
           counts.fired("watch late");
-          return new WatchFate.Delivered(random.between(Duration.ZERO, most, "late", keys));
+          return new WatchDelivery.Delivered(random.between(Duration.ZERO, most, "late", keys));
         }
         case Fault.MergedWatches(String kind, Duration lag) when isFor(kind, change.kind()) -> {
-          return new WatchFate.Merged(lag);
+          return new WatchDelivery.Merged(lag);
         }
         case Fault.RedeliveredWatches(String kind, Duration again)
             when isFor(kind, change.kind()) && random.happens(0.3, "again", keys) -> {
-          return new WatchFate.Redelivered(Duration.ofMillis(2), again);
+          return new WatchDelivery.Redelivered(Duration.ofMillis(2), again);
         }
         case Fault.BrokenWatches(String kind, double share, Duration until, boolean empty)
             when isFor(kind, change.kind()) && random.happens(share, "breaks", keys) -> {
-          return new WatchFate.Broken(until, empty);
+          return new WatchDelivery.Disconnected(until, empty);
         }
         default -> {}
       }
     }
-    return new WatchFate.Delivered(
+    return new WatchDelivery.Delivered(
         Duration.ofMillis(2 + random.roll(20, "lag", change.subscriber(), change.version())));
   }
 
   @Override
-  public PodFate pod(PodFacts pod) {
+  public PodAdmission pod(PodFacts pod) {
     for (Disturbance.FaultWindow window : windows) {
       if (!on(window, pod.at())) {
         continue;
@@ -133,21 +133,21 @@ public class ScenarioFaults implements FaultPlan {
         case Fault.PodsRefused(String node, double share, String reason)
             when isFor(node, pod.node())
                 && random.happens(share, "refuses", window.id(), pod.uid()) -> {
-          return new PodFate.Refused(Duration.ofMillis(150), reason);
+          return new PodAdmission.Rejected(Duration.ofMillis(150), reason);
         }
         case Fault.PodsIgnored(String node, double share)
             when isFor(node, pod.node())
                 && random.happens(share, "ignores", window.id(), pod.uid()) -> {
-          return new PodFate.NeverAcknowledged();
+          return new PodAdmission.NeverAcknowledged();
         }
         default -> {}
       }
     }
-    return PodFate.ACCEPTED;
+    return PodAdmission.ACCEPTED;
   }
 
   @Override
-  public boolean imageThere(PodFacts pod, String image, int pull) {
+  public boolean imageAvailable(PodFacts pod, String image, int pull) {
     return windows.stream()
         .noneMatch(
             window ->
@@ -157,7 +157,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public StepFate step(StepFacts step) {
+  public StepOutcome step(StepFacts step) {
     Duration takes =
         random.between(
             Duration.ofMillis(100),
@@ -180,9 +180,9 @@ public class ScenarioFaults implements FaultPlan {
                   random.between(Duration.ZERO, most, "slow", window.id(), step.node(), step.at()));
         }
         case Fault.StepGoesWrong wrong when isFor(wrong, step) -> {
-          Optional<StepFate> fate = fate(wrong.how(), step.step(), takes);
-          if (fate.isPresent()) {
-            return fate.get();
+          Optional<StepOutcome> result = outcome(wrong.how(), step.step(), takes);
+          if (result.isPresent()) {
+            return result.get();
           }
         }
         case Fault.NodesFail(String nodeWright, String version, double share)
@@ -191,12 +191,12 @@ public class ScenarioFaults implements FaultPlan {
                 && isFor(version, step.version())
                 && random.happens(share, "node fails", window.id(), step.node()) -> {
           counts.fired("node fails by luck");
-          return new StepFate.Exits(takes, 1);
+          return new StepOutcome.Exits(takes, 1);
         }
         default -> {}
       }
     }
-    return new StepFate.Exits(takes, 0);
+    return new StepOutcome.Exits(takes, 0);
   }
 
   @Override
@@ -210,11 +210,11 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public Duration endsAfterAsked(PodFacts pod) {
+  public Duration shutdownTime(PodFacts pod) {
     Fault slow = new Fault.SlowShutdown(pod.job());
     return windows.stream().anyMatch(window -> on(window, pod.at()) && window.fault().equals(slow))
         ? Duration.ofHours(1)
-        : FaultPlan.super.endsAfterAsked(pod);
+        : FaultPlan.super.shutdownTime(pod);
   }
 
   private static boolean isFor(Fault.StepGoesWrong wrong, StepFacts step) {
@@ -225,29 +225,29 @@ public class ScenarioFaults implements FaultPlan {
         && isFor(wrong.node(), step.node());
   }
 
-  private static Optional<StepFate> fate(Fault.Wrong how, StepFacts.Step step, Duration takes) {
+  private static Optional<StepOutcome> outcome(Fault.StepFailure how, StepFacts.Step step, Duration takes) {
     return switch (how) {
-      case WORK_FAILS -> only(step, StepFacts.Step.WORK, new StepFate.Exits(takes, 1));
-      case INTERRUPT_FAILS -> only(step, StepFacts.Step.INTERRUPT, new StepFate.Exits(takes, 1));
-      case INTERRUPT_HANGS -> only(step, StepFacts.Step.INTERRUPT, new StepFate.Hangs());
-      case CHECK_FAILS -> only(step, StepFacts.Step.CHECK, new StepFate.Exits(takes, 1));
-      case COPY_FAILS -> only(step, StepFacts.Step.COPY, new StepFate.Exits(takes, 1));
-      case HANGS -> only(step, StepFacts.Step.WORK, new StepFate.Hangs());
-      case OUT_OF_MEMORY -> only(step, StepFacts.Step.WORK, new StepFate.OutOfMemory(takes));
+      case WORK_FAILS -> only(step, StepFacts.Step.WORK, new StepOutcome.Exits(takes, 1));
+      case INTERRUPT_FAILS -> only(step, StepFacts.Step.INTERRUPT, new StepOutcome.Exits(takes, 1));
+      case INTERRUPT_HANGS -> only(step, StepFacts.Step.INTERRUPT, new StepOutcome.Hangs());
+      case CHECK_FAILS -> only(step, StepFacts.Step.CHECK, new StepOutcome.Exits(takes, 1));
+      case COPY_FAILS -> only(step, StepFacts.Step.COPY, new StepOutcome.Exits(takes, 1));
+      case HANGS -> only(step, StepFacts.Step.WORK, new StepOutcome.Hangs());
+      case OUT_OF_MEMORY -> only(step, StepFacts.Step.WORK, new StepOutcome.OutOfMemory(takes));
       case KILLED_AFTER_WORK ->
-          only(step, StepFacts.Step.WORK, new StepFate.KilledAfterWork(takes));
+          only(step, StepFacts.Step.WORK, new StepOutcome.KilledAfterWork(takes));
     };
   }
 
-  private static Optional<StepFate> only(
-      StepFacts.Step step, StepFacts.Step wanted, StepFate fate) {
-    return step == wanted ? Optional.of(fate) : Optional.empty();
+  private static Optional<StepOutcome> only(
+      StepFacts.Step step, StepFacts.Step wanted, StepOutcome result) {
+    return step == wanted ? Optional.of(result) : Optional.empty();
   }
 
   private boolean on(Disturbance.FaultWindow window, Instant at) {
     return !at.isBefore(begin.plus(window.from()))
         && at.isBefore(begin.plus(window.to()))
-        && at.isBefore(calm);
+        && at.isBefore(faultsEnd);
   }
 
   private static boolean isFor(String wanted, String name) {

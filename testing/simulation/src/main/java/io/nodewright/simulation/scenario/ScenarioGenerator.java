@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Generates a scenario from a seed. Most are small ([Size]), because small ones find most bugs and
+/// Generates a scenario from a seed. Most are small ([ScenarioSize]), because small ones find most bugs and
 /// are cheap to run. Most have several disturbances at once, and some have none.
 public final class ScenarioGenerator {
 
-  /// One in this many scenarios gets a combination of faults from [StormGenerator].
-  private static final int STORMY = 4;
+  /// One in this many scenarios gets a combination of faults from [RaceGenerator].
+  private static final int WITH_RACE = 4;
 
   /// One in this many scenarios, except large ones, has interrupts and workloads. They use a
   /// separate random source, so they do not affect other draws.
@@ -26,16 +26,16 @@ public final class ScenarioGenerator {
   /// controller.
   private static final int UNDER_BUDGET = 6;
 
-  /// One in this many small scenarios is of the kind [Mix#CHANGES].
+  /// One in this many small scenarios is of the kind [ScenarioKind#CHANGES].
   private static final int MOSTLY_CHANGES = 12;
 
   /// One in this many other scenarios gets a short sequence of changes on top of its disturbances.
   private static final int SOME_CHANGES = 8;
 
   private final SeededRandom random;
-  private final Size size;
+  private final ScenarioSize size;
 
-  private ScenarioGenerator(SeededRandom random, Size size) {
+  private ScenarioGenerator(SeededRandom random, ScenarioSize size) {
     this.random = random;
     this.size = size;
   }
@@ -43,9 +43,9 @@ public final class ScenarioGenerator {
   /// The scenario that a seed produces when no kind is selected.
   public static Scenario of(long seed) {
     SeededRandom random = new SeededRandom(seed);
-    Size size = Size.of(random);
+    ScenarioSize size = ScenarioSize.of(random);
     SeededRandom changes = random.part("changes");
-    if (size == Size.SMALL && changes.roll(MOSTLY_CHANGES, "mostly") == 0) {
+    if (size == ScenarioSize.SMALL && changes.roll(MOSTLY_CHANGES, "mostly") == 0) {
       return ChangeGenerator.of(seed, size);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
@@ -54,9 +54,9 @@ public final class ScenarioGenerator {
         : scenario;
   }
 
-  private static Scenario ofAnyKind(long seed, SeededRandom random, Size size) {
+  private static Scenario ofAnyKind(long seed, SeededRandom random, ScenarioSize size) {
     boolean interrupts =
-        size != Size.LARGE && random.part("interrupts").roll(INTERRUPTING, "has") == 0;
+        size != ScenarioSize.LARGE && random.part("interrupts").roll(INTERRUPTING, "has") == 0;
     if (interrupts && random.part("budgets").roll(UNDER_BUDGET, "has") == 0) {
       return underBudget(seed, size);
     }
@@ -66,29 +66,29 @@ public final class ScenarioGenerator {
 
   /// A basic scenario of that size, without interrupts. It usually differs from what [#of(long)]
   /// returns for the seed.
-  public static Scenario of(long seed, Size size) {
+  public static Scenario of(long seed, ScenarioSize size) {
     return new ScenarioGenerator(new SeededRandom(seed), size).make(seed);
   }
 
   /// A scenario with package interrupts and workloads to drain.
-  public static Scenario interrupting(long seed, Size size) {
+  public static Scenario interrupting(long seed, ScenarioSize size) {
     return new InterruptGenerator(new SeededRandom(seed).part("interrupts"), of(seed, size))
         .scenario();
   }
 
   /// A scenario with DeploymentPolicies, priorities and the runtime-required taint.
-  public static Scenario rollingOut(long seed, Size size) {
+  public static Scenario rollingOut(long seed, ScenarioSize size) {
     return rollingOut(of(seed, size));
   }
 
   /// A scenario with interrupts and workloads, as well as DeploymentPolicies, priorities and the
   /// runtime-required taint.
-  public static Scenario withBoth(long seed, Size size) {
+  public static Scenario withBoth(long seed, ScenarioSize size) {
     return rollingOut(interrupting(seed, size));
   }
 
   /// A scenario with interrupts, a tight budget and taints from another controller.
-  public static Scenario underBudget(long seed, Size size) {
+  public static Scenario underBudget(long seed, ScenarioSize size) {
     return new BudgetGenerator(new SeededRandom(seed).part("budgets"), interrupting(seed, size))
         .scenario();
   }
@@ -100,7 +100,7 @@ public final class ScenarioGenerator {
 
   private Scenario make(long seed) {
     FleetGenerator fleet = new FleetGenerator(random.part("fleet"), size);
-    Duration calm = size.calm(random);
+    Duration faultsEnd = size.faultsEnd(random);
     Scenario undisturbed =
         new Scenario(
             seed,
@@ -110,7 +110,7 @@ public final class ScenarioGenerator {
             fleet.nodeWrights(),
             List.of(),
             List.of(),
-            calm);
+            faultsEnd);
     return undisturbed.with(disturbances(undisturbed));
   }
 
@@ -130,19 +130,19 @@ public final class ScenarioGenerator {
     UserActionGenerator actionGenerator = new UserActionGenerator(random.part("deeds"), of);
     FaultGenerator faultGenerator = new FaultGenerator(random.part("troubles"), of);
     for (int i = 0; i < actions; i++) {
-      Duration at = random.between(Duration.ofMillis(500), of.calm(), "at", i);
-      for (UserActionGenerator.Timed each : actionGenerator.actions(i, at)) {
-        all.add(new Disturbance.Act(all.size(), each.at(), each.action()));
+      Duration at = random.between(Duration.ofMillis(500), of.faultsEnd(), "at", i);
+      for (UserActionGenerator.ScheduledAction each : actionGenerator.actions(i, at)) {
+        all.add(new Disturbance.TimedAction(all.size(), each.at(), each.action()));
       }
     }
     for (int i = 0; i < faults; i++) {
-      Duration from = random.between(Duration.ZERO, of.calm(), "from", i);
+      Duration from = random.between(Duration.ZERO, of.faultsEnd(), "from", i);
       Duration lasts = random.between(Duration.ofSeconds(2), Duration.ofMinutes(2), "lasts", i);
-      Duration to = from.plus(lasts).compareTo(of.calm()) > 0 ? of.calm() : from.plus(lasts);
+      Duration to = from.plus(lasts).compareTo(of.faultsEnd()) > 0 ? of.faultsEnd() : from.plus(lasts);
       all.add(new Disturbance.FaultWindow(all.size(), from, to, faultGenerator.fault(i)));
     }
-    if (random.roll(STORMY, "storm") == 0) {
-      all.addAll(new StormGenerator(random.part("storms"), of, all.size()).storm());
+    if (random.roll(WITH_RACE, "storm") == 0) {
+      all.addAll(new RaceGenerator(random.part("storms"), of, all.size()).race());
     }
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
     return all;

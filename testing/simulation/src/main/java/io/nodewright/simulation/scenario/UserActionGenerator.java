@@ -27,10 +27,10 @@ final class UserActionGenerator {
   /// One action, or a pair of related ones.
   ///
   /// @param number the group's index, which keys its random draws
-  List<Timed> actions(int number, Duration at) {
+  List<ScheduledAction> actions(int number, Duration at) {
     return switch (random.roll(10, "family", number)) {
       case 0, 1, 2 -> specs(number, at);
-      case 3 -> lives(number, at);
+      case 3 -> lifecycle(number, at);
       case 4 -> commands(number, at);
       case 5, 6 -> nodes(number, at);
       case 7 -> records(number, at);
@@ -39,7 +39,7 @@ final class UserActionGenerator {
     };
   }
 
-  private List<Timed> specs(int number, Duration at) {
+  private List<ScheduledAction> specs(int number, Duration at) {
     String nodeWright = nodeWright(number);
     String name = name(number, nodeWright);
     return switch (random.roll(9, "spec", number)) {
@@ -62,42 +62,42 @@ final class UserActionGenerator {
           one(at, new UserAction.ChangeAgentImage(nodeWright, name, "example/agent:8." + number));
       case 7 ->
           List.of(
-              new Timed(at, new UserAction.RemovePackage(nodeWright, name)),
-              new Timed(later(number, at, 90), new UserAction.AddPackage(nodeWright, name)));
+              new ScheduledAction(at, new UserAction.RemovePackage(nodeWright, name)),
+              new ScheduledAction(later(number, at, 90), new UserAction.AddPackage(nodeWright, name)));
       default ->
           random.roll(3, "cancel", number) == 0
               ? one(at, new UserAction.AskUninstall(nodeWright, name, true))
               : List.of(
-                  new Timed(at, new UserAction.AskUninstall(nodeWright, name, true)),
-                  new Timed(
+                  new ScheduledAction(at, new UserAction.AskUninstall(nodeWright, name, true)),
+                  new ScheduledAction(
                       later(number, at, 30), new UserAction.AskUninstall(nodeWright, name, false)));
     };
   }
 
-  private List<Timed> lives(int number, Duration at) {
+  private List<ScheduledAction> lifecycle(int number, Duration at) {
     String nodeWright = nodeWright(number);
     return switch (random.roll(6, "life", number)) {
       case 0 -> one(at, new UserAction.DeleteNodeWright(nodeWright));
       case 1 ->
           List.of(
-              new Timed(at, new UserAction.DeleteNodeWright(nodeWright)),
-              new Timed(later(number, at, 60), new UserAction.CreateNodeWright(nodeWright)));
+              new ScheduledAction(at, new UserAction.DeleteNodeWright(nodeWright)),
+              new ScheduledAction(later(number, at, 60), new UserAction.CreateNodeWright(nodeWright)));
       case 2, 3 ->
           List.of(
-              new Timed(at, new UserAction.Pause(nodeWright, true)),
-              new Timed(later(number, at, 60), new UserAction.Pause(nodeWright, false)));
+              new ScheduledAction(at, new UserAction.Pause(nodeWright, true)),
+              new ScheduledAction(later(number, at, 60), new UserAction.Pause(nodeWright, false)));
       case 4 ->
           List.of(
-              new Timed(at, new UserAction.Disable(nodeWright, true)),
-              new Timed(later(number, at, 60), new UserAction.Disable(nodeWright, false)));
+              new ScheduledAction(at, new UserAction.Disable(nodeWright, true)),
+              new ScheduledAction(later(number, at, 60), new UserAction.Disable(nodeWright, false)));
       default ->
           List.of(
-              new Timed(at, new UserAction.DeletePolicy(FleetGenerator.POLICY)),
-              new Timed(later(number, at, 60), new UserAction.CreatePolicy(FleetGenerator.POLICY)));
+              new ScheduledAction(at, new UserAction.DeletePolicy(FleetGenerator.POLICY)),
+              new ScheduledAction(later(number, at, 60), new UserAction.CreatePolicy(FleetGenerator.POLICY)));
     };
   }
 
-  private List<Timed> commands(int number, Duration at) {
+  private List<ScheduledAction> commands(int number, Duration at) {
     String nodeWright = nodeWright(number);
     return switch (random.roll(5, "command", number)) {
       case 0 -> one(at, new UserAction.Reset(nodeWright, ""));
@@ -114,7 +114,7 @@ final class UserActionGenerator {
     };
   }
 
-  private List<Timed> nodes(int number, Duration at) {
+  private List<ScheduledAction> nodes(int number, Duration at) {
     String node = node(number);
     Duration later = later(number, at, 60);
     return switch (random.roll(13, "node", number)) {
@@ -123,42 +123,42 @@ final class UserActionGenerator {
       case 2, 3 -> one(at, new UserAction.RecreateNode(node, seconds(number, 60)));
       case 4 ->
           List.of(
-              new Timed(at, new UserAction.Relabel(node, "zone", "north")),
-              new Timed(later, new UserAction.Relabel(node, "zone", "east")));
+              new ScheduledAction(at, new UserAction.Relabel(node, "zone", "north")),
+              new ScheduledAction(later, new UserAction.Relabel(node, "zone", "east")));
       case 5 ->
           List.of(
-              new Timed(at, new UserAction.Taint(node, true)),
-              new Timed(later, new UserAction.Taint(node, false)));
+              new ScheduledAction(at, new UserAction.Taint(node, true)),
+              new ScheduledAction(later, new UserAction.Taint(node, false)));
       case 6 ->
           List.of(
-              new Timed(at, new UserAction.Cordon(node, true)),
-              new Timed(later, new UserAction.Cordon(node, false)));
+              new ScheduledAction(at, new UserAction.Cordon(node, true)),
+              new ScheduledAction(later, new UserAction.Cordon(node, false)));
       case 7, 8 ->
           List.of(
-              new Timed(at, new UserAction.Ignore(node, true)),
-              new Timed(later, new UserAction.Ignore(node, false)));
+              new ScheduledAction(at, new UserAction.Ignore(node, true)),
+              new ScheduledAction(later, new UserAction.Ignore(node, false)));
       case 9, 10 -> one(at, new UserAction.Reboot(node, seconds(number, 90)));
       case 11 ->
           random.roll(2, "back", number) == 0
               ? one(at, new UserAction.PowerOff(node))
               : List.of(
-                  new Timed(at, new UserAction.PowerOff(node)),
-                  new Timed(later, new UserAction.PowerOn(node)));
+                  new ScheduledAction(at, new UserAction.PowerOff(node)),
+                  new ScheduledAction(later, new UserAction.PowerOn(node)));
       default -> one(at, new UserAction.RestartKubelet(node, seconds(number, 20)));
     };
   }
 
-  private List<Timed> records(int number, Duration at) {
+  private List<ScheduledAction> records(int number, Duration at) {
     String nodeWright = nodeWright(number);
     String node = node(number);
     return List.of(
-        new Timed(
+        new ScheduledAction(
             at,
             new UserAction.SpoilRecord(node, nodeWright, random.pick(BAD_RECORDS, "text", number))),
-        new Timed(later(number, at, 60), new UserAction.RepairRecord(node, nodeWright)));
+        new ScheduledAction(later(number, at, 60), new UserAction.RepairRecord(node, nodeWright)));
   }
 
-  private List<Timed> objects(int number, Duration at) {
+  private List<ScheduledAction> objects(int number, Duration at) {
     String nodeWright = nodeWright(number);
     String node = node(number);
     return switch (random.roll(9, "object", number)) {
@@ -171,18 +171,18 @@ final class UserActionGenerator {
       case 7 -> one(at, new UserAction.EditConfigMap(nodeWright, name(number, nodeWright)));
       default ->
           List.of(
-              new Timed(
+              new ScheduledAction(
                   at,
                   new UserAction.TakeJobName(
                       nodeWright,
                       name(number, nodeWright),
                       random.pick(JOB_STAGES, "stage", number),
                       node)),
-              new Timed(later(number, at, 60), new UserAction.GiveNamesBack()));
+              new ScheduledAction(later(number, at, 60), new UserAction.GiveNamesBack()));
     };
   }
 
-  private List<Timed> processes(int number, Duration at) {
+  private List<ScheduledAction> processes(int number, Duration at) {
     return switch (random.roll(6, "process", number)) {
       case 0, 1, 2 -> one(at, new UserAction.KillOperator(seconds(number, 30)));
       case 3 ->
@@ -196,11 +196,11 @@ final class UserActionGenerator {
                       : Duration.ofMillis(500 + random.roll(20_000, "standstill", number))));
       case 4 ->
           List.of(
-              new Timed(
+              new ScheduledAction(
                   at,
                   new UserAction.ShiftClock(
                       Duration.ofSeconds(random.roll(240, "shift", number) - 120L))),
-              new Timed(later(number, at, 90), new UserAction.ShiftClock(Duration.ZERO)));
+              new ScheduledAction(later(number, at, 90), new UserAction.ShiftClock(Duration.ZERO)));
       default ->
           one(
               at,
@@ -210,13 +210,13 @@ final class UserActionGenerator {
     };
   }
 
-  private static List<Timed> one(Duration at, UserAction action) {
-    return List.of(new Timed(at, action));
+  private static List<ScheduledAction> one(Duration at, UserAction action) {
+    return List.of(new ScheduledAction(at, action));
   }
 
   private Duration later(int number, Duration at, int mostSeconds) {
     Duration later = at.plus(seconds(number, mostSeconds));
-    return later.compareTo(of.calm()) > 0 ? of.calm() : later;
+    return later.compareTo(of.faultsEnd()) > 0 ? of.faultsEnd() : later;
   }
 
   private Duration seconds(int number, int most) {
@@ -244,5 +244,5 @@ final class UserActionGenerator {
     return java.util.Objects.requireNonNull(nodeWright.getSpec().packages()).keySet().stream();
   }
 
-  record Timed(Duration at, UserAction action) {}
+  record ScheduledAction(Duration at, UserAction action) {}
 }

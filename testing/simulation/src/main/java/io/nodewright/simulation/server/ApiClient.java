@@ -9,10 +9,10 @@ import java.util.function.UnaryOperator;
 public final class ApiClient {
 
   private final ApiServer server;
-  private final Writes writes;
+  private final WriteOperations writes;
   private final String who;
 
-  ApiClient(ApiServer server, Writes writes, String who) {
+  ApiClient(ApiServer server, WriteOperations writes, String who) {
     this.server = server;
     this.writes = writes;
     this.who = who;
@@ -48,7 +48,7 @@ public final class ApiClient {
   ///   does not apply or the result is invalid; 403 if admission rejects it
   /// @throws IllegalStateException if the patch touches a field that is not simulated
   public <T extends HasMetadata> T patch(
-      Kind<T> kind, String name, PatchKind form, String body, Part part) {
+      Kind<T> kind, String name, PatchKind form, String body, ObjectPart part) {
     return writes.patch(who, kind, name, form, body, part);
   }
 
@@ -59,14 +59,14 @@ public final class ApiClient {
   ///   with the stored object, so it must replace them instead.
   /// @throws ApiFailure 404, 422 or 403
   public <T extends HasMetadata> T edit(
-      Kind<T> kind, String name, Part part, UnaryOperator<T> change) {
+      Kind<T> kind, String name, ObjectPart part, UnaryOperator<T> change) {
     return writes.edit(who, kind, name, part, change);
   }
 
   /// Replaces an object (PUT).
   ///
   /// @throws ApiFailure 409 if its resourceVersion is outdated; 404, 422 or 403
-  public <T extends HasMetadata> T replace(Kind<T> kind, T object, Part part) {
+  public <T extends HasMetadata> T replace(Kind<T> kind, T object, ObjectPart part) {
     return writes.replace(who, kind, object, part);
   }
 
@@ -74,7 +74,7 @@ public final class ApiClient {
   ///
   /// @return the object if finalizers or a grace period keep it; empty if it is gone
   /// @throws ApiFailure 404; 409 if the UID precondition fails
-  public <T extends HasMetadata> Optional<T> delete(Kind<T> kind, String name, Deletion deletion) {
+  public <T extends HasMetadata> Optional<T> delete(Kind<T> kind, String name, DeleteRequest deletion) {
     return writes.delete(who, kind, name, deletion);
   }
 

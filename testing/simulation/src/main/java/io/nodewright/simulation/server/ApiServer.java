@@ -19,20 +19,20 @@ import org.jspecify.annotations.Nullable;
 public final class ApiServer {
 
   private final EventQueue queue;
-  private final Map<Kind<?>, Shelf<?>> shelves = new LinkedHashMap<>();
+  private final Map<Kind<?>, KindStore<?>> stores = new LinkedHashMap<>();
   private final List<Consumer<Change<?>>> observers = new ArrayList<>();
   private final EventLog events = new EventLog();
   private final StoredViews views = new StoredViews();
-  private final Writes writes;
+  private final WriteOperations writes;
   private long version = 1;
-  private long made;
+  private long idsIssued;
 
   public ApiServer(EventQueue queue, Admission admission) {
     this.queue = queue;
     for (Kind<?> kind : Kind.ALL) {
-      shelves.put(kind, new Shelf<>());
+      stores.put(kind, new KindStore<>());
     }
-    this.writes = new Writes(this, queue, admission);
+    this.writes = new WriteOperations(this, queue, admission);
   }
 
   /// A client whose writes are attributed to `who` in [Change#who()].
@@ -45,12 +45,12 @@ public final class ApiServer {
   }
 
   public <T extends HasMetadata> Optional<T> get(Kind<T> kind, String name) {
-    return Optional.ofNullable(shelf(kind).byName.get(name));
+    return Optional.ofNullable(storeOf(kind).byName.get(name));
   }
 
   /// All objects of a kind, sorted by name.
   public <T extends HasMetadata> List<T> list(Kind<T> kind) {
-    return List.copyOf(shelf(kind).byName.values());
+    return List.copyOf(storeOf(kind).byName.values());
   }
 
   /// The resource version of the last change.
@@ -62,7 +62,7 @@ public final class ApiServer {
   /// must schedule any writes of its own on the event queue.
   public <T extends HasMetadata> Subscription subscribe(
       Kind<T> kind, Consumer<Change<T>> listener) {
-    List<Consumer<Change<T>>> listeners = shelf(kind).listeners;
+    List<Consumer<Change<T>>> listeners = storeOf(kind).listeners;
     listeners.add(listener);
     return () -> listeners.remove(listener);
   }
@@ -81,40 +81,40 @@ public final class ApiServer {
   }
 
   String nextUid() {
-    made++;
-    return "%08x-0000-4000-8000-%012x".formatted(made, made);
+    idsIssued++;
+    return "%08x-0000-4000-8000-%012x".formatted(idsIssued, idsIssued);
   }
 
   /// A unique suffix for `generateName`.
   String nextSuffix() {
-    made++;
-    return Long.toString(made, Character.MAX_RADIX);
+    idsIssued++;
+    return Long.toString(idsIssued, Character.MAX_RADIX);
   }
 
   <T extends HasMetadata> void store(
       String who, Kind<T> kind, String name, @Nullable T before, @Nullable T after, long number) {
-    Shelf<T> shelf = shelf(kind);
+    KindStore<T> kindStore = storeOf(kind);
     if (after == null) {
-      shelf.byName.remove(name);
+      kindStore.byName.remove(name);
     } else {
-      shelf.byName.put(name, after);
+      kindStore.byName.put(name, after);
     }
     Change<T> change = new Change<>(number, queue.now(), who, kind, name, before, after);
     observers.forEach(observer -> observer.accept(change));
     // Copied because a listener may subscribe or unsubscribe during the call.
-    List.copyOf(shelf.listeners).forEach(listener -> listener.accept(change));
+    List.copyOf(kindStore.listeners).forEach(listener -> listener.accept(change));
   }
 
   @SuppressWarnings("unchecked") // store() adds only objects of the matching kind
-  private <T extends HasMetadata> Shelf<T> shelf(Kind<T> kind) {
-    Shelf<?> shelf = shelves.get(kind);
-    if (shelf == null) {
+  private <T extends HasMetadata> KindStore<T> storeOf(Kind<T> kind) {
+    KindStore<?> kindStore = stores.get(kind);
+    if (kindStore == null) {
       throw new IllegalStateException("no such kind: " + kind);
     }
-    return (Shelf<T>) shelf;
+    return (KindStore<T>) kindStore;
   }
 
-  private static final class Shelf<T extends HasMetadata> {
+  private static final class KindStore<T extends HasMetadata> {
     private final java.util.SortedMap<String, T> byName = new java.util.TreeMap<>();
     private final List<Consumer<Change<T>>> listeners = new ArrayList<>();
   }

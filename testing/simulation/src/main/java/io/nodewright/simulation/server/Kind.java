@@ -35,7 +35,7 @@ public final class Kind<T extends HasMetadata> {
             into.setStatus(from.getStatus());
             return into;
           },
-          Generations.NONE);
+          GenerationTracking.NONE);
 
   public static final Kind<NodeWright> NODEWRIGHT =
       new Kind<>(
@@ -53,7 +53,7 @@ public final class Kind<T extends HasMetadata> {
             into.setStatus(from.getStatus());
             return into;
           },
-          Generations.OF_SPEC);
+          GenerationTracking.OF_SPEC);
 
   public static final Kind<DeploymentPolicy> DEPLOYMENT_POLICY =
       new Kind<>(
@@ -69,7 +69,7 @@ public final class Kind<T extends HasMetadata> {
           DeploymentPolicy::getSpec,
           _ -> null,
           (into, _) -> into,
-          Generations.OF_SPEC);
+          GenerationTracking.OF_SPEC);
 
   public static final Kind<MaintenancePolicy> MAINTENANCE_POLICY =
       new Kind<>(
@@ -89,7 +89,7 @@ public final class Kind<T extends HasMetadata> {
             into.setStatus(from.getStatus());
             return into;
           },
-          Generations.OF_SPEC);
+          GenerationTracking.OF_SPEC);
 
   public static final Kind<Job> JOB =
       new Kind<>(
@@ -103,7 +103,7 @@ public final class Kind<T extends HasMetadata> {
             into.setStatus(from.getStatus());
             return into;
           },
-          Generations.OF_SPEC);
+          GenerationTracking.OF_SPEC);
 
   public static final Kind<Pod> POD =
       new Kind<>(
@@ -117,7 +117,7 @@ public final class Kind<T extends HasMetadata> {
             into.setStatus(from.getStatus());
             return into;
           },
-          Generations.OF_SPEC);
+          GenerationTracking.OF_SPEC);
 
   public static final Kind<ConfigMap> CONFIG_MAP =
       new Kind<>(
@@ -135,7 +135,7 @@ public final class Kind<T extends HasMetadata> {
           ConfigMap::getData,
           _ -> null,
           (into, _) -> into,
-          Generations.NONE);
+          GenerationTracking.NONE);
 
   public static final Kind<Lease> LEASE =
       new Kind<>(
@@ -146,7 +146,7 @@ public final class Kind<T extends HasMetadata> {
           Lease::getSpec,
           _ -> null,
           (into, _) -> into,
-          Generations.NONE);
+          GenerationTracking.NONE);
 
   public static final List<Kind<?>> ALL =
       List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, MAINTENANCE_POLICY, JOB, POD, CONFIG_MAP, LEASE);
@@ -158,7 +158,7 @@ public final class Kind<T extends HasMetadata> {
   private final Function<T, @Nullable Object> spec;
   private final Function<T, @Nullable Object> status;
   private final BiFunction<T, T, T> takeStatus;
-  private final Generations generations;
+  private final GenerationTracking generations;
 
   private Kind(
       String name,
@@ -168,7 +168,7 @@ public final class Kind<T extends HasMetadata> {
       Function<T, @Nullable Object> spec,
       Function<T, @Nullable Object> status,
       BiFunction<T, T, T> takeStatus,
-      Generations generations) {
+      GenerationTracking generations) {
     this.name = name;
     this.plural = plural;
     this.type = type;
@@ -210,7 +210,7 @@ public final class Kind<T extends HasMetadata> {
   }
 
   boolean countsGenerations() {
-    return generations == Generations.OF_SPEC;
+    return generations == GenerationTracking.OF_SPEC;
   }
 
   boolean sameSpec(T one, T other) {
@@ -231,7 +231,7 @@ public final class Kind<T extends HasMetadata> {
     return name;
   }
 
-  private enum Generations {
+  private enum GenerationTracking {
     NONE,
     OF_SPEC
   }

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// objects are immutable, so they are looked up by identity.
 public final class StoredViews {
 
-  private final Views<NodeWright, NodeWrightView> nodeWrights =
-      new Views<>(
+  private final ViewCache<NodeWright, NodeWrightView> nodeWrights =
+      new ViewCache<>(
           (stored, known) ->
               known == null
                   ? NodeWrightViews.of(stored)
                   : NodeWrightViews.of(stored, known.object, known.view));
-  private final Views<Job, Optional<JobFacts>> jobs = new Views<>((job, _) -> JobViews.of(job));
+  private final ViewCache<Job, Optional<JobFacts>> jobs = new ViewCache<>((job, _) -> JobViews.of(job));
 
   StoredViews() {}
 
@@ -38,19 +38,19 @@ public final class StoredViews {
 
   /// Caches two versions of each object, because a change is checked against both its old and its
   /// new state.
-  private static final class Views<T extends HasMetadata, V> {
+  private static final class ViewCache<T extends HasMetadata, V> {
 
-    private final BiFunction<T, @Nullable Seen<T, V>, V> codec;
-    private final Map<String, Latest<T, V>> byUid = new HashMap<>();
+    private final BiFunction<T, @Nullable Decoded<T, V>, V> codec;
+    private final Map<String, RecentVersions<T, V>> byUid = new HashMap<>();
 
-    private Views(BiFunction<T, @Nullable Seen<T, V>, V> codec) {
+    private ViewCache(BiFunction<T, @Nullable Decoded<T, V>, V> codec) {
       this.codec = codec;
     }
 
     @SuppressWarnings("ReferenceEquality") // stored objects are immutable
     private V of(T stored) {
-      Latest<T, V> known = byUid.get(stored.getMetadata().getUid());
-      Seen<T, V> newest = known == null ? null : known.newest;
+      RecentVersions<T, V> known = byUid.get(stored.getMetadata().getUid());
+      Decoded<T, V> newest = known == null ? null : known.newest;
       if (newest != null && newest.object == stored) {
         return newest.view;
       }
@@ -58,12 +58,12 @@ public final class StoredViews {
         return known.before.view;
       }
       V view = codec.apply(stored, newest);
-      byUid.put(stored.getMetadata().getUid(), new Latest<>(new Seen<>(stored, view), newest));
+      byUid.put(stored.getMetadata().getUid(), new RecentVersions<>(new Decoded<>(stored, view), newest));
       return view;
     }
   }
 
-  private record Seen<T, V>(T object, V view) {}
+  private record Decoded<T, V>(T object, V view) {}
 
-  private record Latest<T, V>(Seen<T, V> newest, @Nullable Seen<T, V> before) {}
+  private record RecentVersions<T, V>(Decoded<T, V> newest, @Nullable Decoded<T, V> before) {}
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.WatchFacts;
-import io.nodewright.simulation.fault.WatchFate;
+import io.nodewright.simulation.fault.WatchDelivery;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +27,8 @@ public final class WatchStream<T extends HasMetadata> {
   private final FaultPlan faults;
   private final FaultCounts counts;
   private final Listener<T> listener;
-  private final List<EventQueue.Entry> onTheWay = new ArrayList<>();
-  private final Map<String, Merging<T>> merging = new HashMap<>();
+  private final List<EventQueue.Entry> inFlight = new ArrayList<>();
+  private final Map<String, CoalescedEvent<T>> merging = new HashMap<>();
   private final Map<String, Change<T>> delivered = new HashMap<>();
   private @Nullable Subscription subscription;
   private Instant lastDelivery;
@@ -63,10 +63,10 @@ public final class WatchStream<T extends HasMetadata> {
       FaultPlan faults,
       FaultCounts counts,
       Listener<T> listener) {
-    WatchStream<T> line =
+    WatchStream<T> stream =
         new WatchStream<>(queue, server, kind, subscriber, faults, counts, listener);
-    line.listAfter(LIST_LATENCY, false);
-    return line;
+    stream.listAfter(LIST_LATENCY, false);
+    return stream;
   }
 
   /// Closes the watch and drops undelivered events.
@@ -79,7 +79,7 @@ public final class WatchStream<T extends HasMetadata> {
   ///
   /// @param until the time until the subscriber relists
   /// @param emptyFirst whether the first list is wrongly empty
-  public void breakOff(Duration until, boolean emptyFirst) {
+  public void disconnectAndRelist(Duration until, boolean emptyFirst) {
     disconnect();
     listAfter(until, emptyFirst);
   }
@@ -89,14 +89,14 @@ public final class WatchStream<T extends HasMetadata> {
       subscription.end();
       subscription = null;
     }
-    onTheWay.forEach(EventQueue.Entry::cancel);
-    onTheWay.clear();
+    inFlight.forEach(EventQueue.Entry::cancel);
+    inFlight.clear();
     merging.clear();
     delivered.clear();
   }
 
   private void listAfter(Duration wait, boolean empty) {
-    onTheWay.add(queue.after(wait, "list", () -> list(wait, empty)));
+    inFlight.add(queue.after(wait, "list", () -> list(wait, empty)));
   }
 
   private void list(Duration wait, boolean empty) {
@@ -108,7 +108,7 @@ public final class WatchStream<T extends HasMetadata> {
       listAfter(wait, false);
       return;
     }
-    onTheWay.clear();
+    inFlight.clear();
     lastDelivery = queue.now();
     subscription = server.subscribe(kind, this::changed);
     listener.listed(
@@ -120,38 +120,38 @@ public final class WatchStream<T extends HasMetadata> {
     if (!listener.selects(change.object()) && (before == null || !listener.selects(before))) {
       return;
     }
-    WatchFate fate =
+    WatchDelivery delivery =
         faults.watch(
             new WatchFacts(subscriber, kind.name(), change.name(), change.number(), queue.now()));
-    if (fate instanceof WatchFate.Broken(Duration until, boolean emptyFirst)) {
+    if (delivery instanceof WatchDelivery.Disconnected(Duration until, boolean emptyFirst)) {
       counts.fired(emptyFirst ? "watch broken, empty list" : "watch broken");
-      breakOff(until, emptyFirst);
+      disconnectAndRelist(until, emptyFirst);
       return;
     }
-    Merging<T> waiting = merging.get(change.name());
+    CoalescedEvent<T> waiting = merging.get(change.name());
     // A deletion is never merged with the object's creation, or with a new object of the same name:
     // a watch that reports a deletion has always reported the creation.
     if (waiting != null
-        && waiting.entry.waits()
+        && waiting.entry.pending()
         && sameObject(waiting.latest, change)
         && !(waiting.begins && change.after() == null)) {
       waiting.latest = change;
       return;
     }
-    switch (fate) {
-      case WatchFate.Delivered(Duration lag) -> deliver(change, lag);
-      case WatchFate.Merged(Duration lag) -> {
+    switch (delivery) {
+      case WatchDelivery.Delivered(Duration lag) -> deliver(change, lag);
+      case WatchDelivery.Merged(Duration lag) -> {
         counts.fired("watch merged");
-        Merging<T> held = new Merging<>(change);
-        held.entry = schedule(lag, () -> tell(held.latest));
+        CoalescedEvent<T> held = new CoalescedEvent<>(change);
+        held.entry = schedule(lag, () -> emit(held.latest));
         merging.put(change.name(), held);
       }
-      case WatchFate.Redelivered(Duration lag, Duration again) -> {
+      case WatchDelivery.Redelivered(Duration lag, Duration again) -> {
         counts.fired("watch redelivered");
         deliver(change, lag);
-        onTheWay.add(queue.at(lastDelivery.plus(again), "redelivery", () -> tellAgain(change)));
+        inFlight.add(queue.at(lastDelivery.plus(again), "redelivery", () -> redeliver(change)));
       }
-      case WatchFate.Broken _ -> throw new IllegalStateException("handled above");
+      case WatchDelivery.Disconnected _ -> throw new IllegalStateException("handled above");
     }
   }
 
@@ -161,24 +161,24 @@ public final class WatchStream<T extends HasMetadata> {
   }
 
   private void deliver(Change<T> change, Duration lag) {
-    schedule(lag, () -> tell(change));
+    schedule(lag, () -> emit(change));
   }
 
   private EventQueue.Entry schedule(Duration lag, Runnable act) {
     Instant due = queue.now().plus(lag);
     lastDelivery = due.isBefore(lastDelivery) ? lastDelivery : due;
-    onTheWay.removeIf(entry -> !entry.waits());
+    inFlight.removeIf(entry -> !entry.pending());
     EventQueue.Entry entry = queue.at(lastDelivery, "watch", act);
-    onTheWay.add(entry);
+    inFlight.add(entry);
     return entry;
   }
 
-  private void tell(Change<T> change) {
+  private void emit(Change<T> change) {
     delivered.put(change.name(), change);
     listener.changed(change);
   }
 
-  private void tellAgain(Change<T> change) {
+  private void redeliver(Change<T> change) {
     Change<T> latest = delivered.get(change.name());
     listener.changed(change);
     if (latest != null && latest.number() > change.number()) {
@@ -200,12 +200,12 @@ public final class WatchStream<T extends HasMetadata> {
     void changed(Change<T> change);
   }
 
-  private static final class Merging<T extends HasMetadata> {
+  private static final class CoalescedEvent<T extends HasMetadata> {
     private final boolean begins;
     private Change<T> latest;
     private EventQueue.Entry entry = EventQueue.Entry.NONE;
 
-    private Merging(Change<T> first) {
+    private CoalescedEvent(Change<T> first) {
       this.begins = first.before() == null;
       this.latest = first;
     }

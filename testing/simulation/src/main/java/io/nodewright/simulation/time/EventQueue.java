@@ -11,7 +11,7 @@ public final class EventQueue {
 
   private final PriorityQueue<Entry> entries = new PriorityQueue<>();
   private Instant now;
-  private long put;
+  private long scheduled;
   private long ran;
 
   public EventQueue(Instant start) {
@@ -28,7 +28,7 @@ public final class EventQueue {
   /// @param when a time in the past counts as now
   /// @param what the event's name in error messages and hot-loop reports
   public Entry at(Instant when, String what, Runnable act) {
-    Entry entry = new Entry(when.isBefore(now) ? now : when, put++, what, act);
+    Entry entry = new Entry(when.isBefore(now) ? now : when, scheduled++, what, act);
     entries.add(entry);
     return entry;
   }
@@ -78,7 +78,7 @@ public final class EventQueue {
   }
 
   /// The name of the earliest event; empty if the queue is empty.
-  public String nextWhat() {
+  public String nextName() {
     dropCanceled();
     Entry entry = entries.peek();
     return entry == null ? "" : entry.what;
@@ -108,7 +108,7 @@ public final class EventQueue {
     }
 
     private enum State {
-      WAITS,
+      PENDING,
       RAN,
       CANCELED
     }
@@ -117,7 +117,7 @@ public final class EventQueue {
     private final long order;
     private final String what;
     private final Runnable act;
-    private State state = State.WAITS;
+    private State state = State.PENDING;
 
     private Entry(Instant when, long order, String what, Runnable act) {
       this.when = when;
@@ -128,14 +128,14 @@ public final class EventQueue {
 
     /// Cancels the event. Has no effect if it has already run.
     public void cancel() {
-      if (state == State.WAITS) {
+      if (state == State.PENDING) {
         state = State.CANCELED;
       }
     }
 
     /// Whether the event has neither run nor been canceled.
-    public boolean waits() {
-      return state == State.WAITS;
+    public boolean pending() {
+      return state == State.PENDING;
     }
 
     public Instant when() {

@@ -5,7 +5,7 @@ import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
 import io.nodewright.api.v1alpha1.MaintenancePolicySpec.MaintenanceWindow;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -51,7 +51,7 @@ final class MaintenanceEdits {
     client.edit(
         Kind.MAINTENANCE_POLICY,
         policy,
-        Part.OBJECT,
+        ObjectPart.OBJECT,
         stored -> {
           stored.setSpec(spec);
           return stored;

@@ -11,8 +11,8 @@ import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
-import io.nodewright.simulation.server.Specs;
+import io.nodewright.simulation.server.ObjectPart;
+import io.nodewright.simulation.server.ShallowCopies;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,12 +31,12 @@ final class NodeUserActions {
   private static final String ZONE = "zone";
 
   private final VirtualCluster cluster;
-  private final Machines machines;
+  private final MachineFactory machines;
   private final EventQueue queue;
   private final ApiClient client;
-  private final SortedMap<String, Spoilt> spoilt = new TreeMap<>();
+  private final SortedMap<String, CorruptedRecord> corrupted = new TreeMap<>();
 
-  NodeUserActions(VirtualCluster cluster, Machines machines, EventQueue queue) {
+  NodeUserActions(VirtualCluster cluster, MachineFactory machines, EventQueue queue) {
     this.cluster = cluster;
     this.machines = machines;
     this.queue = queue;
@@ -49,22 +49,22 @@ final class NodeUserActions {
     }
   }
 
-  void addGated(UserAction.AddGatedNode add) {
+  void addTainted(UserAction.AddGatedNode add) {
     if (!cluster.machines().containsKey(add.node())) {
       machines.add(
           add.node(),
           Map.of(ZONE, add.zone()),
-          List.of(add.legacy() ? Gates.LEGACY : Gates.CONFIGURED));
+          List.of(add.legacy() ? RuntimeRequiredTaints.LEGACY : RuntimeRequiredTaints.CONFIGURED));
     }
   }
 
-  void gate(String node) {
+  void addRuntimeRequiredTaint(String node) {
     spec(
         node,
         spec -> {
           List<Taint> taints = new ArrayList<>(NullDefaults.list(spec.getTaints()));
-          taints.removeIf(taint -> taint.getKey().equals(Gates.CONFIGURED.getKey()));
-          taints.add(Gates.CONFIGURED);
+          taints.removeIf(taint -> taint.getKey().equals(RuntimeRequiredTaints.CONFIGURED.getKey()));
+          taints.add(RuntimeRequiredTaints.CONFIGURED);
           spec.setTaints(taints);
         });
   }
@@ -155,7 +155,7 @@ final class NodeUserActions {
             });
   }
 
-  void spoilRecord(String node, String nodeWright, String text) {
+  void corruptRecord(String node, String nodeWright, String text) {
     String key = Keys.nodeState(nodeWright);
     edit(
         node,
@@ -165,18 +165,18 @@ final class NodeUserActions {
           String before = annotations.put(key, text);
           stored.getMetadata().setAnnotations(annotations);
           String uid = stored.getMetadata().getUid();
-          Spoilt known = spoilt.get(node + " " + key);
+          CorruptedRecord known = corrupted.get(node + " " + key);
           // A record that is corrupted twice is repaired to its original value.
           String first =
               known != null && known.uid.equals(uid) && known.text.equals(before)
                   ? known.before
                   : Optional.ofNullable(before).orElse("");
-          spoilt.put(node + " " + key, new Spoilt(node, key, uid, text, first));
+          corrupted.put(node + " " + key, new CorruptedRecord(node, key, uid, text, first));
         });
   }
 
   void repairRecord(String node, String nodeWright) {
-    Spoilt known = spoilt.remove(node + " " + Keys.nodeState(nodeWright));
+    CorruptedRecord known = corrupted.remove(node + " " + Keys.nodeState(nodeWright));
     if (known != null) {
       repair(known);
     }
@@ -184,9 +184,9 @@ final class NodeUserActions {
 
   /// Powers on all machines, restarts kubelets, repairs corrupted records, and removes the labels
   /// and taints that block work.
-  void calm() {
-    spoilt.values().forEach(this::repair);
-    spoilt.clear();
+  void recover() {
+    corrupted.values().forEach(this::repair);
+    corrupted.clear();
     for (Machine machine : cluster.machines().values()) {
       // A restart makes the kubelet pick up the Pods that it ignored.
       if (machine.on()) {
@@ -222,7 +222,7 @@ final class NodeUserActions {
     }
   }
 
-  private void repair(Spoilt known) {
+  private void repair(CorruptedRecord known) {
     Optional<Node> now = client.get(Kind.NODE, known.node);
     boolean same =
         now.filter(node -> node.getMetadata().getUid().equals(known.uid))
@@ -250,7 +250,7 @@ final class NodeUserActions {
     edit(
         node,
         stored -> {
-          NodeSpec spec = stored.getSpec() == null ? new NodeSpec() : Specs.copy(stored.getSpec());
+          NodeSpec spec = stored.getSpec() == null ? new NodeSpec() : ShallowCopies.copy(stored.getSpec());
           change.accept(spec);
           stored.setSpec(spec);
         });
@@ -260,7 +260,7 @@ final class NodeUserActions {
     client.edit(
         Kind.NODE,
         node,
-        Part.OBJECT,
+        ObjectPart.OBJECT,
         stored -> {
           change.accept(stored);
           return stored;
@@ -275,5 +275,5 @@ final class NodeUserActions {
   ///
   /// @param text the corrupt value
   /// @param before the original value; empty if there was none
-  private record Spoilt(String node, String key, String uid, String text, String before) {}
+  private record CorruptedRecord(String node, String key, String uid, String text, String before) {}
 }

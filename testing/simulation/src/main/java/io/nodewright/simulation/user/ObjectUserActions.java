@@ -18,10 +18,10 @@ import io.nodewright.simulation.controller.Disruptions;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
-import io.nodewright.simulation.server.Specs;
+import io.nodewright.simulation.server.ObjectPart;
+import io.nodewright.simulation.server.ShallowCopies;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class ObjectUserActions {
   void deleteJob(String node, String nodeWright) {
     jobs(node, nodeWright)
         .reduce((_, last) -> last)
-        .ifPresent(job -> client.delete(Kind.JOB, name(job), Deletion.PLAIN));
+        .ifPresent(job -> client.delete(Kind.JOB, name(job), DeleteRequest.PLAIN));
   }
 
   void suspendJob(String node, String nodeWright) {
@@ -59,9 +59,9 @@ final class ObjectUserActions {
                 client.edit(
                     Kind.JOB,
                     name(job),
-                    Part.OBJECT,
+                    ObjectPart.OBJECT,
                     stored -> {
-                      JobSpec spec = Specs.copy(stored.getSpec());
+                      JobSpec spec = ShallowCopies.copy(stored.getSpec());
                       spec.setSuspend(true);
                       stored.setSpec(spec);
                       return stored;
@@ -80,7 +80,7 @@ final class ObjectUserActions {
                 client.edit(
                     Kind.JOB,
                     name(job),
-                    Part.OBJECT,
+                    ObjectPart.OBJECT,
                     stored -> {
                       Map<String, String> annotations =
                           new HashMap<>(stored.getMetadata().getAnnotations());
@@ -92,7 +92,7 @@ final class ObjectUserActions {
 
   void deletePod(String node, String nodeWright) {
     pod(node, nodeWright)
-        .ifPresent(pod -> client.delete(Kind.POD, pod.getMetadata().getName(), Deletion.PLAIN));
+        .ifPresent(pod -> client.delete(Kind.POD, pod.getMetadata().getName(), DeleteRequest.PLAIN));
   }
 
   void evictPod(String node, String nodeWright) {
@@ -103,7 +103,7 @@ final class ObjectUserActions {
   void deleteConfigMap(String nodeWright, String name) {
     configMap(nodeWright, name)
         .ifPresent(
-            map -> client.delete(Kind.CONFIG_MAP, map.getMetadata().getName(), Deletion.PLAIN));
+            map -> client.delete(Kind.CONFIG_MAP, map.getMetadata().getName(), DeleteRequest.PLAIN));
   }
 
   void editConfigMap(String nodeWright, String name) {
@@ -113,7 +113,7 @@ final class ObjectUserActions {
                 client.edit(
                     Kind.CONFIG_MAP,
                     map.getMetadata().getName(),
-                    Part.OBJECT,
+                    ObjectPart.OBJECT,
                     stored -> {
                       Map<String, String> data = new TreeMap<>(NullDefaults.map(stored.getData()));
                       data.put("a.conf", "by hand");
@@ -154,19 +154,19 @@ final class ObjectUserActions {
     foreign.add(name);
   }
 
-  void giveNamesBack() {
+  void deleteConflictingJobs() {
     foreign.forEach(
         name -> {
           if (client.get(Kind.JOB, name).isPresent()) {
-            client.delete(Kind.JOB, name, Deletion.PLAIN);
+            client.delete(Kind.JOB, name, DeleteRequest.PLAIN);
           }
         });
     foreign.clear();
   }
 
   /// Deletes the Jobs with conflicting names, and force-deletes Pods that are stuck terminating.
-  void calm() {
-    giveNamesBack();
+  void recover() {
+    deleteConflictingJobs();
     forceStuckPods();
   }
 
@@ -185,7 +185,7 @@ final class ObjectUserActions {
                       .filter(now -> now.getMetadata().getUid().equals(uid))
                       .isPresent();
               if (still) {
-                client.delete(Kind.POD, name, Deletion.of(uid).withGrace(0));
+                client.delete(Kind.POD, name, DeleteRequest.of(uid).withGrace(0));
               }
             });
       }

@@ -10,12 +10,12 @@ import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.SpecDraft;
+import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +90,7 @@ final class SpecEdits {
   /// Restores the package's initial definition, but without dependencies, whose versions may have
   /// changed.
   void add(UserAction.AddPackage edit) {
-    PackageDefinition first = atFirst(edit.nodeWright()).get(edit.name());
+    PackageDefinition first = initialPackages(edit.nodeWright()).get(edit.name());
     if (first == null) {
       return;
     }
@@ -128,7 +128,7 @@ final class SpecEdits {
   }
 
   void delete(String nodeWright) {
-    client.delete(Kind.NODEWRIGHT, nodeWright, Deletion.PLAIN);
+    client.delete(Kind.NODEWRIGHT, nodeWright, DeleteRequest.PLAIN);
   }
 
   void create(String nodeWright) {
@@ -143,7 +143,7 @@ final class SpecEdits {
   }
 
   void deletePolicy(String name) {
-    client.delete(Kind.DEPLOYMENT_POLICY, name, Deletion.PLAIN);
+    client.delete(Kind.DEPLOYMENT_POLICY, name, DeleteRequest.PLAIN);
   }
 
   void createPolicy(String name) {
@@ -161,7 +161,7 @@ final class SpecEdits {
     client.edit(
         Kind.DEPLOYMENT_POLICY,
         edit.policy(),
-        Part.OBJECT,
+        ObjectPart.OBJECT,
         stored -> {
           stored.setSpec(edit.spec());
           return stored;
@@ -172,7 +172,7 @@ final class SpecEdits {
     spec(
         edit.nodeWright(),
         from ->
-            SpecDraft.withRollout(
+            NodeWrightSpecs.withRollout(
                 from,
                 edit.budget() == 0 ? null : new InterruptionBudget(null, edit.budget()),
                 edit.policy(),
@@ -180,14 +180,14 @@ final class SpecEdits {
   }
 
   void setOrder(UserAction.SetOrder edit) {
-    spec(edit.nodeWright(), from -> SpecDraft.withOrder(from, edit.priority(), edit.sequencing()));
+    spec(edit.nodeWright(), from -> NodeWrightSpecs.withOrder(from, edit.priority(), edit.sequencing()));
   }
 
-  void setGate(UserAction.SetGate edit) {
+  void setRuntimeRequired(UserAction.SetGate edit) {
     spec(
         edit.nodeWright(),
         from ->
-            SpecDraft.withGate(
+            NodeWrightSpecs.withRuntimeRequired(
                 from,
                 from.additionalTolerations(),
                 edit.required(),
@@ -197,7 +197,7 @@ final class SpecEdits {
 
   /// Re-creates deleted policies, and cancels the uninstall of packages that others depend on.
   /// Those would otherwise, correctly, wait forever.
-  void calm() {
+  void recover() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       Map<String, PackageDefinition> packages = NullDefaults.map(each.getSpec().packages());
       packages.values().stream()
@@ -223,7 +223,7 @@ final class SpecEdits {
         && NullDefaults.flag(of.uninstall().apply(), false);
   }
 
-  private Map<String, PackageDefinition> atFirst(String nodeWright) {
+  private Map<String, PackageDefinition> initialPackages(String nodeWright) {
     for (NodeWright first : scenario.nodeWrights()) {
       if (first.getMetadata().getName().equals(nodeWright)) {
         return NullDefaults.map(first.getSpec().packages());
@@ -243,14 +243,14 @@ final class SpecEdits {
   }
 
   private void packages(String nodeWright, UnaryOperator<Map<String, PackageDefinition>> change) {
-    spec(nodeWright, from -> SpecDraft.withPackages(from, change));
+    spec(nodeWright, from -> NodeWrightSpecs.withPackages(from, change));
   }
 
   private void spec(String nodeWright, UnaryOperator<NodeWrightSpec> change) {
     client.edit(
         Kind.NODEWRIGHT,
         nodeWright,
-        Part.OBJECT,
+        ObjectPart.OBJECT,
         stored -> {
           stored.setSpec(change.apply(stored.getSpec()));
           return stored;

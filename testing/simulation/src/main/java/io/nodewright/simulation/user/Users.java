@@ -2,7 +2,7 @@ package io.nodewright.simulation.user;
 
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.fault.FaultCounts;
-import io.nodewright.simulation.operator.Operators;
+import io.nodewright.simulation.operator.OperatorProcesses;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiFailure;
@@ -19,25 +19,25 @@ public final class Users {
   private final SpecEdits specs;
   private final ConfigEdits config;
   private final MaintenanceEdits maintenance;
-  private final RecordCommands records;
-  private final Commands commands;
+  private final NodeStateCommands records;
+  private final NodeWrightCommands commands;
   private final NodeUserActions nodes;
   private final ObjectUserActions objects;
-  private final Operators operators;
+  private final OperatorProcesses operators;
   private final FaultCounts counts;
 
   public Users(
       Scenario scenario,
       VirtualCluster cluster,
-      Machines machines,
-      Operators operators,
+      MachineFactory machines,
+      OperatorProcesses operators,
       EventQueue queue,
       FaultCounts counts) {
     this.specs = new SpecEdits(scenario, cluster.server().as(PERSON));
     this.config = new ConfigEdits(specs);
     this.maintenance = new MaintenanceEdits(cluster.server().as(PERSON));
-    this.records = new RecordCommands(cluster.server().as(PERSON));
-    this.commands = new Commands(cluster.server().as(PERSON), records);
+    this.records = new NodeStateCommands(cluster.server().as(PERSON));
+    this.commands = new NodeWrightCommands(cluster.server().as(PERSON), records);
     this.nodes = new NodeUserActions(cluster, machines, queue);
     this.objects = new ObjectUserActions(cluster.server(), queue);
     this.operators = operators;
@@ -67,13 +67,13 @@ public final class Users {
 
   /// Repairs everything: restores what was removed, lifts whatever blocks a rollout, and
   /// force-deletes stuck Pods.
-  public void calm() {
+  public void recover() {
     operators.shiftClocks(Duration.ZERO);
-    nodes.calm();
-    objects.calm();
-    specs.calm();
+    nodes.recover();
+    objects.recover();
+    specs.recover();
     maintenance.restoreWindows();
-    commands.calm();
+    commands.recover();
   }
 
   /// Uncordons the nodes whose cordon no NodeWright holds.
@@ -81,9 +81,9 @@ public final class Users {
     nodes.uncordon();
   }
 
-  /// Resets rollouts that have stopped since [#calm].
-  public void calmAgain() {
-    commands.calm();
+  /// Resets rollouts that have stopped since [#recover].
+  public void recoverAgain() {
+    commands.recover();
   }
 
   /// Returns false if the plugin refuses the command.
@@ -108,7 +108,7 @@ public final class Users {
       case UserAction.SetPolicy edit -> specs.setPolicy(edit);
       case UserAction.FollowPolicy edit -> specs.followPolicy(edit);
       case UserAction.SetOrder edit -> specs.setOrder(edit);
-      case UserAction.SetGate edit -> specs.setGate(edit);
+      case UserAction.SetGate edit -> specs.setRuntimeRequired(edit);
       case UserAction.CloseWindows(boolean on) when on -> maintenance.closeWindows();
       case UserAction.CloseWindows _ -> maintenance.restoreWindows();
       case UserAction.WipeStatus(String name) -> commands.wipeStatus(Kind.NODEWRIGHT, name);
@@ -125,8 +125,8 @@ public final class Users {
       }
       case UserAction.ResetBatches(String name) -> commands.resetBatches(name);
       case UserAction.AddNode(String node) -> nodes.add(node);
-      case UserAction.AddGatedNode add -> nodes.addGated(add);
-      case UserAction.Gate(String node) -> nodes.gate(node);
+      case UserAction.AddGatedNode add -> nodes.addTainted(add);
+      case UserAction.Gate(String node) -> nodes.addRuntimeRequiredTaint(node);
       case UserAction.RemoveNode(String node) -> nodes.remove(node);
       case UserAction.RecreateNode(String node, Duration after) -> nodes.recreate(node, after);
       case UserAction.Relabel(String node, String key, String value) ->
@@ -143,7 +143,7 @@ public final class Users {
       case UserAction.RestartKubelet(String node, Duration down) ->
           nodes.restartKubelet(node, down);
       case UserAction.SpoilRecord(String node, String name, String text) ->
-          nodes.spoilRecord(node, name, text);
+          nodes.corruptRecord(node, name, text);
       case UserAction.RepairRecord(String node, String name) -> nodes.repairRecord(node, name);
       case UserAction.DeleteJob(String node, String name) -> objects.deleteJob(node, name);
       case UserAction.SuspendJob(String node, String name) -> objects.suspendJob(node, name);
@@ -153,7 +153,7 @@ public final class Users {
       case UserAction.DeleteConfigMap(String name, String of) -> objects.deleteConfigMap(name, of);
       case UserAction.EditConfigMap(String name, String of) -> objects.editConfigMap(name, of);
       case UserAction.TakeJobName take -> objects.takeJobName(take);
-      case UserAction.GiveNamesBack() -> objects.giveNamesBack();
+      case UserAction.GiveNamesBack() -> objects.deleteConflictingJobs();
       case UserAction.KillOperator(Duration down) -> operators.killLeader(down);
       case UserAction.TakeOver(Duration warmUp, Duration overlap, Duration standstill) ->
           operators.takeOver(warmUp, overlap, standstill);

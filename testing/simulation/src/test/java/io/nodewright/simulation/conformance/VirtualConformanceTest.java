@@ -7,13 +7,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs the conformance suite against the simulated cluster.
 class VirtualConformanceTest {
 
-  static List<Row> rows() {
-    return Conformance.rows();
+  static List<ConformanceCase> rows() {
+    return ConformanceSuite.cases();
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void holds(Row row) {
-    row.proof().accept(new VirtualWorld());
+  void holds(ConformanceCase row) {
+    row.proof().accept(new VirtualClusterFixture());
   }
 }

@@ -25,7 +25,7 @@ class PackageRolloutsTest {
   }
 
   @Test
-  void soIsOneThatGetsZeroInALaterStage() {
+  void aSecondZeroInALaterStageIsReported() {
     rollouts.installs(job("n1", "1.0.0", 1));
 
     assertEquals(Optional.of("n0"), rollouts.continues(job("n1", "1.0.0", 0)));
@@ -46,7 +46,7 @@ class PackageRolloutsTest {
   }
 
   @Test
-  void soDoesTheSameVersionAfterAReset() {
+  void theSameVersionNeedsANewZeroAfterAReset() {
     rollouts.reset(now);
 
     rollouts.installs(job("n0", "1.0.0", 3));
@@ -62,8 +62,8 @@ class PackageRolloutsTest {
     assertEquals(Optional.of("n1"), rollouts.installs(job("n2", "1.0.0", 0)));
   }
 
-  private PackageRollouts.Start job(String node, String version, int order) {
+  private PackageRollouts.JobStart job(String node, String version, int order) {
     now = now.plusSeconds(10);
-    return new PackageRollouts.Start(node, version, order, now, now.minusSeconds(1));
+    return new PackageRollouts.JobStart(node, version, order, now, now.minusSeconds(1));
   }
 }

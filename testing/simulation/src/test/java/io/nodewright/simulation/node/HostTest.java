@@ -28,13 +28,13 @@ class HostTest {
 
   @BeforeEach
   void installed() {
-    complete("1.0.0", "first", Script.INSTALL_PAYLOAD, Script.INSTALL_LINKS, Script.CONFIGURE);
+    complete("1.0.0", "first", PackageStep.INSTALL_PAYLOAD, PackageStep.INSTALL_LINKS, PackageStep.CONFIGURE);
     host.checked(run("1.0.0", "first"));
   }
 
   @Test
   void aStepThatDoesNotFinishLeavesNeitherVersion() {
-    host.stepStarted(Script.UPGRADE_PAYLOAD, run("2.0.0", "first"));
+    host.stepStarted(PackageStep.UPGRADE_PAYLOAD, run("2.0.0", "first"));
 
     assertNotEquals("1.0.0", host.installed(AIDE).version());
     assertNotEquals("2.0.0", host.installed(AIDE).version());
@@ -42,20 +42,20 @@ class HostTest {
 
   @Test
   void aSkippedStepLeavesTheOtherVersionsFiles() {
-    complete("2.0.0", "first", Script.UPGRADE_PAYLOAD, Script.UPGRADE_LINKS);
-    complete("1.0.0", "first", Script.INSTALL_LINKS);
+    complete("2.0.0", "first", PackageStep.UPGRADE_PAYLOAD, PackageStep.UPGRADE_LINKS);
+    complete("1.0.0", "first", PackageStep.INSTALL_LINKS);
 
     assertEquals("payload \"2.0.0\", links \"1.0.0\"", host.installed(AIDE).version());
   }
 
   @Test
   void theUninstallOfAnUnfinishedUpgradeDoesNotRemoveTheInstalledVersion() {
-    host.stepStarted(Script.UPGRADE_PAYLOAD, run("2.0.0", "first"));
+    host.stepStarted(PackageStep.UPGRADE_PAYLOAD, run("2.0.0", "first"));
 
-    complete("2.0.0", "first", Script.REMOVE_LINKS, Script.REMOVE_PAYLOAD);
+    complete("2.0.0", "first", PackageStep.REMOVE_LINKS, PackageStep.REMOVE_PAYLOAD);
     assertEquals("1.0.0", host.installed(AIDE).configured());
 
-    complete("1.0.0", "first", Script.REMOVE_LINKS, Script.REMOVE_PAYLOAD);
+    complete("1.0.0", "first", PackageStep.REMOVE_LINKS, PackageStep.REMOVE_PAYLOAD);
     assertEquals(Installed.NOTHING, host.installed(AIDE));
   }
 
@@ -67,7 +67,7 @@ class HostTest {
 
   @Test
   void anEditTakesEffectOnlyForWhatRestarts() {
-    complete("1.0.0", "second", Script.CONFIGURE);
+    complete("1.0.0", "second", PackageStep.CONFIGURE);
     host.restarted("other");
     assertEquals("first", configIn(RESTART));
 
@@ -79,7 +79,7 @@ class HostTest {
   @Test
   void aBootRestartsEveryService() {
     host.restarted("unit");
-    complete("1.0.0", "second", Script.CONFIGURE);
+    complete("1.0.0", "second", PackageStep.CONFIGURE);
 
     host.booted();
 
@@ -91,8 +91,8 @@ class HostTest {
     return host.inEffect(AIDE, interrupt).getFirst().config().getOrDefault("a.conf", "");
   }
 
-  private void complete(String version, String text, Script... scripts) {
-    for (Script script : scripts) {
+  private void complete(String version, String text, PackageStep... scripts) {
+    for (PackageStep script : scripts) {
       host.stepStarted(script, run(version, text));
       host.stepFinished(script, run(version, text));
     }

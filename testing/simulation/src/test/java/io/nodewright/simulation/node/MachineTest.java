@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.Keys;
-import io.nodewright.simulation.fault.PodFate;
-import io.nodewright.simulation.fault.StepFate;
+import io.nodewright.simulation.fault.PodAdmission;
+import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.node.Host.Installation;
 import io.nodewright.simulation.node.Host.Installed;
-import io.nodewright.simulation.server.Deletion;
+import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.Part;
+import io.nodewright.simulation.server.ObjectPart;
 import io.nodewright.simulation.server.PatchKind;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ class MachineTest {
 
   @Test
   void aRebootGivesANewBootIdAndFailsAPodThatIsNotRestarted() {
-    cluster.step = _ -> new StepFate.Hangs();
+    cluster.step = _ -> new StepOutcome.Hangs();
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
     String before = cluster.bootId();
@@ -38,12 +38,12 @@ class MachineTest {
     cluster.until(() -> cluster.phase("p").equals("Failed"));
     cluster.until(() -> !cluster.bootId().equals(before));
     assertEquals(
-        List.of("work ended 255 Unknown", "done waits PodInitializing"), cluster.told("p"));
+        List.of("work ended 255 Unknown", "done waits PodInitializing"), cluster.containerStates("p"));
   }
 
   @Test
-  void aRebootRestartsAPodInPlaceWhereItMayBe() {
-    cluster.step = facts -> facts.earlier() == 0 ? new StepFate.Hangs() : StepFate.SUCCEEDS;
+  void aRebootRestartsAnOnFailurePodInPlace() {
+    cluster.step = facts -> facts.earlier() == 0 ? new StepOutcome.Hangs() : StepOutcome.SUCCEEDS;
     cluster.createPod("p", "OnFailure");
     cluster.untilRuns("p");
     cluster.machine().reboot(Duration.ofSeconds(20));
@@ -54,18 +54,18 @@ class MachineTest {
 
   @Test
   void aRuntimeThatForgotItsContainersLeavesUnknownStatuses() {
-    cluster.step = _ -> new StepFate.Hangs();
+    cluster.step = _ -> new StepOutcome.Hangs();
     cluster.forgotten = true;
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
     cluster.machine().reboot(Duration.ofSeconds(20));
     cluster.until(() -> cluster.phase("p").equals("Failed"));
-    assertEquals("work ended 137 ContainerStatusUnknown", cluster.told("p").getFirst());
+    assertEquals("work ended 137 ContainerStatusUnknown", cluster.containerStates("p").getFirst());
   }
 
   @Test
-  void aMachineThatStaysAwayIsUnreachableAndKeepsItsPods() {
-    cluster.step = _ -> new StepFate.Hangs();
+  void aPoweredOffMachineIsUnreachableAndKeepsItsPods() {
+    cluster.step = _ -> new StepOutcome.Hangs();
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
     cluster.machine().powerOff();
@@ -84,12 +84,12 @@ class MachineTest {
   }
 
   @Test
-  void aDeletedPodOfAMachineThatIsOffGoesWithTheNode() {
-    cluster.step = _ -> new StepFate.Hangs();
+  void aDeletedPodOfAPoweredOffMachineIsRemovedWithTheNode() {
+    cluster.step = _ -> new StepOutcome.Hangs();
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
     cluster.machine().powerOff();
-    cluster.client().delete(Kind.POD, "p", Deletion.PLAIN);
+    cluster.client().delete(Kind.POD, "p", DeleteRequest.PLAIN);
     cluster.pass(LONG);
     assertTrue(cluster.find("p").isPresent());
     cluster.cluster().removeMachine("n", "kubectl");
@@ -111,7 +111,7 @@ class MachineTest {
   }
 
   @Test
-  void aScrappedMachineDoesNotBootAgain() {
+  void aRemovedMachineDoesNotBootAgain() {
     cluster.machine().reboot(Duration.ofSeconds(20));
     cluster.cluster().removeMachine("n", "kubectl");
     cluster.pass(LONG);
@@ -119,8 +119,8 @@ class MachineTest {
   }
 
   @Test
-  void containersLiveOnUnderAKubeletThatRestarts() {
-    cluster.step = _ -> new StepFate.Exits(Duration.ofSeconds(10), 0);
+  void containersSurviveAKubeletRestart() {
+    cluster.step = _ -> new StepOutcome.Exits(Duration.ofSeconds(10), 0);
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
     cluster.machine().kubelet().stop(false);
@@ -132,7 +132,7 @@ class MachineTest {
 
   @Test
   void aNodeDeletedUnderItsKubeletIsRegisteredWhenThatRestarts() {
-    cluster.client().delete(Kind.NODE, "n", Deletion.PLAIN);
+    cluster.client().delete(Kind.NODE, "n", DeleteRequest.PLAIN);
     cluster.pass(Duration.ofMinutes(20));
     assertTrue(cluster.findNode().isEmpty());
     cluster.machine().kubelet().stop(false);
@@ -149,7 +149,7 @@ class MachineTest {
             "n",
             PatchKind.STRATEGIC,
             "{\"status\":{\"conditions\":[{\"type\":\"x\",\"status\":\"True\"}]}}",
-            Part.STATUS);
+            ObjectPart.STATUS);
     String version = cluster.node().getMetadata().getResourceVersion();
     cluster.pass(Duration.ofMinutes(6));
     Node after = cluster.node();
@@ -159,11 +159,11 @@ class MachineTest {
   }
 
   @Test
-  void aMissingImageIsPulledAgainWithGrowingPauses() {
+  void aMissingImageIsPulledAgainWithBackOff() {
     cluster.image = pull -> pull >= 2;
     cluster.createPod("p", "Never");
-    cluster.until(() -> cluster.waits("p").equals("ErrImagePull"));
-    cluster.until(() -> cluster.waits("p").equals("ImagePullBackOff"));
+    cluster.until(() -> cluster.waitingReason("p").equals("ErrImagePull"));
+    cluster.until(() -> cluster.waitingReason("p").equals("ImagePullBackOff"));
     cluster.until(() -> cluster.phase("p").equals("Succeeded"));
   }
 
@@ -173,7 +173,7 @@ class MachineTest {
     cluster.pass(LONG);
     assertEquals("Pending", cluster.phase("p"));
     cluster.createConfigMap(Map.of("b.conf", "1"));
-    cluster.until(() -> cluster.waits("p").equals("CreateContainerConfigError"));
+    cluster.until(() -> cluster.waitingReason("p").equals("CreateContainerConfigError"));
   }
 
   @Test
@@ -193,62 +193,62 @@ class MachineTest {
 
   @Test
   void aStepKilledAfterItsWorkHasLeftItsEffect() {
-    cluster.step = _ -> new StepFate.KilledAfterWork(Duration.ofSeconds(1));
+    cluster.step = _ -> new StepOutcome.KilledAfterWork(Duration.ofSeconds(1));
     cluster.createPod("p", "Never", Keys.PACKAGE, cluster.identity("apply"));
     cluster.until(() -> cluster.phase("p").equals("Failed"));
-    assertEquals("work ended 137 Error", cluster.told("p").getFirst());
+    assertEquals("work ended 137 Error", cluster.containerStates("p").getFirst());
     assertEquals(1, cluster.machine().host().worked().size());
     assertTrue(cluster.machine().host().checked().isEmpty());
   }
 
   @Test
-  void aStepThatNeedsTooMuchMemoryIsKilledForIt() {
-    cluster.step = _ -> new StepFate.OutOfMemory(Duration.ofSeconds(1));
+  void aStepThatRunsOutOfMemoryIsOomKilled() {
+    cluster.step = _ -> new StepOutcome.OutOfMemory(Duration.ofSeconds(1));
     cluster.createPod("p", "Never");
     cluster.until(() -> cluster.phase("p").equals("Failed"));
-    assertEquals("work ended 137 OOMKilled", cluster.told("p").getFirst());
+    assertEquals("work ended 137 OOMKilled", cluster.containerStates("p").getFirst());
   }
 
   @Test
   void aPodThatIsNeverAcknowledgedCanOnlyBeForced() {
-    cluster.fate = new PodFate.NeverAcknowledged();
+    cluster.admission = new PodAdmission.NeverAcknowledged();
     cluster.createPod("p", "Never");
     cluster.pass(LONG);
     assertEquals("Pending", cluster.phase("p"));
     assertEquals(null, cluster.pod("p").getStatus().getStartTime());
-    cluster.client().delete(Kind.POD, "p", Deletion.PLAIN);
+    cluster.client().delete(Kind.POD, "p", DeleteRequest.PLAIN);
     cluster.pass(LONG);
     assertTrue(cluster.find("p").isPresent());
-    cluster.client().delete(Kind.POD, "p", Deletion.PLAIN.withGrace(0));
+    cluster.client().delete(Kind.POD, "p", DeleteRequest.PLAIN.withGrace(0));
     assertTrue(cluster.find("p").isEmpty());
   }
 
   @Test
   void aStuckPodCanOnlyBeForced() {
-    cluster.step = _ -> new StepFate.Hangs();
+    cluster.step = _ -> new StepOutcome.Hangs();
     cluster.stuck = true;
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
-    cluster.client().delete(Kind.POD, "p", Deletion.PLAIN);
+    cluster.client().delete(Kind.POD, "p", DeleteRequest.PLAIN);
     cluster.pass(LONG);
     assertTrue(cluster.find("p").isPresent());
   }
 
   @Test
   void aPodThatEndsTooSlowlyIsKilledAtTheEndOfItsGrace() {
-    cluster.step = _ -> new StepFate.Hangs();
-    cluster.endsAfterAsked = Duration.ofHours(1);
+    cluster.step = _ -> new StepOutcome.Hangs();
+    cluster.shutdownTime = Duration.ofHours(1);
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
-    cluster.client().delete(Kind.POD, "p", Deletion.PLAIN.withGrace(5));
+    cluster.client().delete(Kind.POD, "p", DeleteRequest.PLAIN.withGrace(5));
     cluster.until(() -> cluster.find("p").isEmpty());
     assertTrue(
-        cluster.lastTold.contains("work ended 137 Error"), () -> cluster.lastTold.toString());
+        cluster.lastContainerStates.contains("work ended 137 Error"), () -> cluster.lastContainerStates.toString());
   }
 
   @Test
   void aKubeletEvictsAPodAsDisrupted() {
-    cluster.step = _ -> new StepFate.Hangs();
+    cluster.step = _ -> new StepOutcome.Hangs();
     cluster.createPod("p", "Never");
     cluster.untilRuns("p");
     cluster.machine().kubelet().evict("p", "Evicted");
@@ -261,8 +261,8 @@ class MachineTest {
   }
 
   @Test
-  void aTaintThatAPodDoesNotStandHasItRefused() {
-    cluster.fate = new PodFate.Accepted(Duration.ofMillis(10));
+  void aPodIsRejectedForAnUntoleratedTaint() {
+    cluster.admission = new PodAdmission.Accepted(Duration.ofMillis(10));
     cluster
         .client()
         .patch(
@@ -270,7 +270,7 @@ class MachineTest {
             "n",
             PatchKind.MERGE,
             "{\"spec\":{\"taints\":[{\"key\":\"gone\",\"effect\":\"NoExecute\"}]}}",
-            Part.OBJECT);
+            ObjectPart.OBJECT);
     cluster.createPod("p", "Never");
     cluster.until(() -> cluster.reasons.contains("TaintToleration"));
   }

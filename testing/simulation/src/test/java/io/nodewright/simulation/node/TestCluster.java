@@ -13,9 +13,9 @@ import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodFacts;
-import io.nodewright.simulation.fault.PodFate;
+import io.nodewright.simulation.fault.PodAdmission;
 import io.nodewright.simulation.fault.StepFacts;
-import io.nodewright.simulation.fault.StepFate;
+import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Change;
@@ -37,15 +37,15 @@ final class TestCluster implements FaultPlan {
 
   static final String UID = "0b9f6a3e-52c1-4d7e-9a10-6c2f8e41d7b5";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(20);
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-  Function<StepFacts, StepFate> step = _ -> StepFate.SUCCEEDS;
+  Function<StepFacts, StepOutcome> step = _ -> StepOutcome.SUCCEEDS;
   IntPredicate image = _ -> true;
-  PodFate fate = PodFate.ACCEPTED;
-  Duration endsAfterAsked = Duration.ofMillis(200);
+  PodAdmission admission = PodAdmission.ACCEPTED;
+  Duration shutdownTime = Duration.ofMillis(200);
   boolean forgotten;
   boolean stuck;
-  List<String> lastTold = List.of();
+  List<String> lastContainerStates = List.of();
   final List<String> reasons = new ArrayList<>();
 
   private final EventQueue queue = new EventQueue(Instant.parse("2026-01-01T00:00:00Z"));
@@ -59,18 +59,18 @@ final class TestCluster implements FaultPlan {
   }
 
   @Override
-  public StepFate step(StepFacts facts) {
+  public StepOutcome step(StepFacts facts) {
     return step.apply(facts);
   }
 
   @Override
-  public boolean imageThere(PodFacts pod, String name, int pull) {
+  public boolean imageAvailable(PodFacts pod, String name, int pull) {
     return image.test(pull);
   }
 
   @Override
-  public PodFate pod(PodFacts pod) {
-    return fate;
+  public PodAdmission pod(PodFacts pod) {
+    return admission;
   }
 
   @Override
@@ -84,8 +84,8 @@ final class TestCluster implements FaultPlan {
   }
 
   @Override
-  public Duration endsAfterAsked(PodFacts pod) {
-    return endsAfterAsked;
+  public Duration shutdownTime(PodFacts pod) {
+    return shutdownTime;
   }
 
   VirtualCluster cluster() {
@@ -142,7 +142,7 @@ final class TestCluster implements FaultPlan {
     return find(name).map(pod -> NullDefaults.text(pod.getStatus().getPhase())).orElse("gone");
   }
 
-  String waits(String name) {
+  String waitingReason(String name) {
     List<ContainerStatus> init =
         NullDefaults.list(pod(name).getStatus().getInitContainerStatuses());
     return init.isEmpty() || init.getFirst().getState().getWaiting() == null
@@ -151,8 +151,8 @@ final class TestCluster implements FaultPlan {
   }
 
   /// A short description of each container's status, in order.
-  List<String> told(String name) {
-    return told(pod(name));
+  List<String> containerStates(String name) {
+    return containerStates(pod(name));
   }
 
   void createConfigMap(Map<String, String> data) {
@@ -198,11 +198,11 @@ final class TestCluster implements FaultPlan {
 
   void untilRuns(String pod) {
     until(
-        () -> find(pod).isPresent() && told(pod).stream().anyMatch(each -> each.endsWith("runs")));
+        () -> find(pod).isPresent() && containerStates(pod).stream().anyMatch(each -> each.endsWith("runs")));
   }
 
   void until(BooleanSupplier holds) {
-    Instant end = queue.now().plus(PATIENCE);
+    Instant end = queue.now().plus(TIMEOUT);
     while (!holds.getAsBoolean()) {
       if (queue.now().isAfter(end) || !queue.step()) {
         throw new AssertionError("condition not met by " + queue.now());
@@ -218,7 +218,7 @@ final class TestCluster implements FaultPlan {
   }
 
   private void note(Change<Pod> change) {
-    lastTold = told(change.object());
+    lastContainerStates = containerStates(change.object());
     reasons.add(NullDefaults.text(change.object().getStatus().getReason()));
   }
 
@@ -274,15 +274,15 @@ final class TestCluster implements FaultPlan {
     return pod;
   }
 
-  private static List<String> told(Pod pod) {
+  private static List<String> containerStates(Pod pod) {
     return Stream.concat(
             NullDefaults.list(pod.getStatus().getInitContainerStatuses()).stream(),
             NullDefaults.list(pod.getStatus().getContainerStatuses()).stream())
-        .map(TestCluster::told)
+        .map(TestCluster::containerStates)
         .toList();
   }
 
-  private static String told(ContainerStatus status) {
+  private static String containerStates(ContainerStatus status) {
     if (status.getState().getTerminated() != null) {
       return "%s ended %d %s"
           .formatted(

@@ -13,7 +13,7 @@ class SeededRandomTest {
   private final SeededRandom random = new SeededRandom(8412);
 
   @Test
-  void anAnswerDependsOnSeedTopicAndKeysAlone() {
+  void aValueDependsOnlyOnSeedTopicAndKeys() {
     int first = random.roll(1_000_000, "latency", "node-1", 7);
     random.roll(6, "something else");
     assertEquals(first, random.roll(1_000_000, "latency", "node-1", 7));
@@ -23,7 +23,7 @@ class SeededRandomTest {
   }
 
   @Test
-  void answersAreEqualOnEveryMachineAndForEver() {
+  void valuesAreStableAcrossMachinesAndVersions() {
     // If this value changes, every recorded seed produces a different scenario.
     assertEquals(8105545125029418237L, new SeededRandom(1).bits("topic", "key", 2));
   }
@@ -34,7 +34,7 @@ class SeededRandomTest {
   }
 
   @Test
-  void whatHappensSoOftenDoes() {
+  void happensMatchesItsProbability() {
     long hits = IntStream.range(0, 10_000).filter(i -> random.happens(0.1, "hit", i)).count();
     assertTrue(900 < hits && hits < 1_100, () -> "hits: " + hits);
   }

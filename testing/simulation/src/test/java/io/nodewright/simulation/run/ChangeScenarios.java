@@ -3,7 +3,7 @@ package io.nodewright.simulation.run;
 import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.Maintenance;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.UserAction;
 
 /// The [NamedScenario]s in which a second change arrives before the first has been fully handled.
@@ -29,7 +29,7 @@ final class ChangeScenarios {
   /// Admission requires the uninstall before the lower version.
   static ScenarioBuilder rollbackAfterAFailedUpgrade() {
     return nodes(1)
-        .from(0, fails("upgrade", Fault.Wrong.CHECK_FAILS))
+        .from(0, fails("upgrade", Fault.StepFailure.CHECK_FAILS))
         .at(20, version("2.0.0"))
         .at(60, UNINSTALL)
         .at(100, version("1.0.0"))
@@ -45,7 +45,7 @@ final class ChangeScenarios {
 
   static ScenarioBuilder uninstallCancelled() {
     return nodes(1)
-        .from(0, fails("uninstall", Fault.Wrong.CHECK_FAILS))
+        .from(0, fails("uninstall", Fault.StepFailure.CHECK_FAILS))
         .at(30, UNINSTALL)
         .at(70, CANCEL);
   }
@@ -117,7 +117,7 @@ final class ChangeScenarios {
   /// The upgrade to 1.2.0 is only draining when the window closes.
   static ScenarioBuilder windowClosesAfterARollback() {
     return nodes(1)
-        .calmAt(360)
+        .faultsEndAt(360)
         .interrupt("service")
         .aide(draft -> draft.uninstall(false, false))
         .policy(0)
@@ -154,7 +154,7 @@ final class ChangeScenarios {
   static ScenarioBuilder policyStatusLostWithAnUnhealthyNode() {
     return nodes(2)
         .interrupt("service")
-        .policy(new Maintenance.Limit("all", "", 1, 1, 0, true))
+        .policy(new MaintenanceSetup.Limit("all", "", 1, 1, 0, true))
         .at(5, new UserAction.FailHealthCheck("n0", true))
         .at(50, new UserAction.WipePolicyStatus("all"));
   }
@@ -163,7 +163,7 @@ final class ChangeScenarios {
     return new UserAction.ChangeVersion("alpha", "aide", version);
   }
 
-  private static Fault fails(String stage, Fault.Wrong how) {
+  private static Fault fails(String stage, Fault.StepFailure how) {
     return new Fault.StepGoesWrong("alpha", "aide", stage, "", 1_000, how);
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
+import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.scenario.Scenario;
 import java.util.EnumSet;
 import java.util.List;
@@ -104,7 +104,7 @@ class MutantsTest {
   }
 
   private static List<Findings.Violation> violations(Scenario scenario, Safeguards safeguards) {
-    return Run.of(scenario, safeguards, WritePlan.none(), new RunObserver())
+    return ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), new RunObserver())
         .findings()
         .violations();
   }

@@ -4,7 +4,7 @@ import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 import static java.time.Duration.ofSeconds;
 
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.Night;
+import io.nodewright.simulation.scenario.MaintenanceCalendar;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
@@ -15,18 +15,18 @@ enum NamedScenario {
   ONE_NODE_AT_A_TIME(nodes(3).budget(1)),
   TWO_LEADERS_WANT_THE_LAST_SLOT(
       nodes(4)
-          .sharing(1, 2, Night.ORDINARY)
+          .sharing(1, 2, MaintenanceCalendar.ORDINARY)
           .at(0, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .from(0, new Fault.SlowApi(ofSeconds(2)))
           .from(0, new Fault.LateWatches("", ofSeconds(10)))),
   CLOCKS_GO_FORWARD(
       nodes(6)
-          .sharing(2, 1, Night.SPRING_FORWARD)
+          .sharing(2, 1, MaintenanceCalendar.SPRING_FORWARD)
           .at(10, new UserAction.KillOperator(ofSeconds(2)))
           .at(60, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))),
   CLOCKS_GO_BACK(
       nodes(6)
-          .sharing(2, 1, Night.FALL_BACK)
+          .sharing(2, 1, MaintenanceCalendar.FALL_BACK)
           .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .at(69, new UserAction.KillOperator(ofSeconds(2)))),
   SLOW_API_SERVER(nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)))),
@@ -123,7 +123,7 @@ enum NamedScenario {
       nodes(3)
           .budget(2)
           .at(45, new UserAction.Taint("n2", true))
-          .from(45, new Fault.StepGoesWrong("alpha", "aide", "uninstall", "", 1, Fault.Wrong.HANGS))
+          .from(45, new Fault.StepGoesWrong("alpha", "aide", "uninstall", "", 1, Fault.StepFailure.HANGS))
           .at(50, new UserAction.DeleteNodeWright("alpha"))
           .at(90, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
   PACKAGE_RETURNS_WITH_OTHER_CONFIG_BEFORE_POST_INTERRUPT(
@@ -137,7 +137,7 @@ enum NamedScenario {
           .at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))
           .from(
               30,
-              new Fault.StepGoesWrong("alpha", "aide", "post-interrupt", "", 9, Fault.Wrong.HANGS))
+              new Fault.StepGoesWrong("alpha", "aide", "post-interrupt", "", 9, Fault.StepFailure.HANGS))
           .at(55, new UserAction.RemovePackage("alpha", "aide"))
           .at(60, new UserAction.Taint("n0", true))
           .at(70, new UserAction.AddPackage("alpha", "aide"))),
@@ -155,7 +155,7 @@ enum NamedScenario {
       nodes(2)
           .interrupt("service")
           .from(
-              0, new Fault.StepGoesWrong("alpha", "aide", "", "", 1, Fault.Wrong.INTERRUPT_FAILS))),
+              0, new Fault.StepGoesWrong("alpha", "aide", "", "", 1, Fault.StepFailure.INTERRUPT_FAILS))),
   CORDONED_NODE_GETS_A_FOREIGN_TAINT(
       nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true))),
   TWO_NODEWRIGHTS_IN_ORDER(nodes(3).budget(1).thenBeta("all")),

@@ -3,8 +3,8 @@ package io.nodewright.simulation.run;
 import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.Maintenance;
-import io.nodewright.simulation.scenario.Night;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import io.nodewright.simulation.scenario.MaintenanceCalendar;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ final class PolicyScenarios {
   static ScenarioBuilder lastNodeFailsItsCheck(boolean afterHealthy) {
     return nodes(1)
         .interrupt("reboot")
-        .policy(new Maintenance.Limit("all", "", 1, 1, 0, true, afterHealthy, 30))
+        .policy(new MaintenanceSetup.Limit("all", "", 1, 1, 0, true, afterHealthy, 30))
         .at(3, new UserAction.FailHealthCheck("n0", true));
   }
 
@@ -49,7 +49,7 @@ final class PolicyScenarios {
     ScenarioBuilder builder =
         nodes(3)
             .interrupt("reboot")
-            .policy(new Maintenance.Limit("all", "", 3, 1, 0))
+            .policy(new MaintenanceSetup.Limit("all", "", 3, 1, 0))
             .at(0, new UserAction.KillOperator(Duration.ofSeconds(5)));
     List.of("n0", "n1", "n2")
         .forEach(
@@ -63,7 +63,7 @@ final class PolicyScenarios {
   /// `beta` is only draining a node when `alpha` moves ahead of it with a barrier.
   static ScenarioBuilder barrierAppearsDuringADrain() {
     return nodes(4)
-        .sharing(1, 2, Night.ORDINARY)
+        .sharing(1, 2, MaintenanceCalendar.ORDINARY)
         .from(0, new Fault.SlowShutdown("web"))
         .at(0, new UserAction.Disable("alpha", true))
         .at(0, new UserAction.KillOperator(Duration.ofSeconds(10)))

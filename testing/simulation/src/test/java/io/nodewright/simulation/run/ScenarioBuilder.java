@@ -12,11 +12,11 @@ import io.nodewright.api.v1alpha1.PolicyStrategy;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.Maintenance;
-import io.nodewright.simulation.scenario.Night;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import io.nodewright.simulation.scenario.MaintenanceCalendar;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.SpecDraft;
+import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,13 +32,13 @@ import java.util.stream.IntStream;
 final class ScenarioBuilder {
 
   private List<Scenario.NodePlan> nodes;
-  private Maintenance maintenance = Maintenance.NONE;
+  private MaintenanceSetup maintenance = MaintenanceSetup.NONE;
   private final Map<String, NodeWrightSpec> specs = new TreeMap<>();
   private final List<DeploymentPolicy> policies = new ArrayList<>();
   private final List<Workload> workloads = new ArrayList<>();
   private final List<Disturbance> disturbances = new ArrayList<>();
   private boolean reapplyOnReboot;
-  private int calm = 120;
+  private int faultsEnd = 120;
 
   private ScenarioBuilder(int size) {
     nodes = IntStream.range(0, size).mapToObj(i -> new Scenario.NodePlan("n" + i, "east")).toList();
@@ -52,12 +52,12 @@ final class ScenarioBuilder {
   /// Adds the NodeWright `beta`, which waits for `alpha` on each `node` or on `all` nodes.
   ScenarioBuilder thenBeta(String sequencing) {
     specs.put("beta", spec(200));
-    return alpha(spec -> SpecDraft.withOrder(spec, 100, sequencing));
+    return alpha(spec -> NodeWrightSpecs.withOrder(spec, 100, sequencing));
   }
 
   ScenarioBuilder budget(int count) {
     return alpha(
-        spec -> SpecDraft.withRollout(spec, new InterruptionBudget(null, count), "", null));
+        spec -> NodeWrightSpecs.withRollout(spec, new InterruptionBudget(null, count), "", null));
   }
 
   /// One node at a time, stopping at the first failure.
@@ -69,45 +69,45 @@ final class ScenarioBuilder {
         new DeploymentPolicySpec(
             new DefaultCompartment(new PolicyBudget(null, 3), strategy), List.of(), true));
     policies.add(policy);
-    return alpha(spec -> SpecDraft.withRollout(spec, null, "canary", null));
+    return alpha(spec -> NodeWrightSpecs.withRollout(spec, null, "canary", null));
   }
 
   /// Gives `alpha` the even nodes, in zone `east`, and `beta` the odd ones, in `west`. Both reboot
   /// their nodes under one MaintenancePolicy.
-  ScenarioBuilder sharing(int maxUnavailable, int maxZones, Night night) {
+  ScenarioBuilder sharing(int maxUnavailable, int maxZones, MaintenanceCalendar night) {
     nodes =
         IntStream.range(0, nodes.size())
             .mapToObj(i -> new Scenario.NodePlan("n" + i, i % 2 == 0 ? "east" : "west"))
             .toList();
     maintenance =
-        new Maintenance(
-            night, List.of(new Maintenance.Limit("all", "", maxUnavailable, maxZones, 0)));
+        new MaintenanceSetup(
+            night, List.of(new MaintenanceSetup.Limit("all", "", maxUnavailable, maxZones, 0)));
     var packages =
         Map.of("aide", PackageDraft.of("1.0.0", "example/aide").interrupt("reboot").definition());
-    specs.put("alpha", SpecDraft.of("east", 0, "", false, 100, "node", false, packages));
-    specs.put("beta", SpecDraft.of("west", 0, "", false, 100, "node", false, packages));
+    specs.put("alpha", NodeWrightSpecs.of("east", 0, "", false, 100, "node", false, packages));
+    specs.put("beta", NodeWrightSpecs.of("west", 0, "", false, 100, "node", false, packages));
     return interrupt("reboot");
   }
 
   /// Puts all nodes under a MaintenancePolicy `all` that lets one be unavailable. Its window is
   /// open until a user closes it.
   ScenarioBuilder policy(int soakSeconds) {
-    return policy(new Maintenance.Limit("all", "", 1, 1, soakSeconds));
+    return policy(new MaintenanceSetup.Limit("all", "", 1, 1, soakSeconds));
   }
 
-  ScenarioBuilder policy(Maintenance.Limit limit) {
-    maintenance = new Maintenance(Night.ORDINARY, List.of(limit));
+  ScenarioBuilder policy(MaintenanceSetup.Limit limit) {
+    maintenance = new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of(limit));
     return this;
   }
 
   /// Sets when the faults end, by default after two minutes. Call it before adding any fault.
-  ScenarioBuilder calmAt(int second) {
-    calm = second;
+  ScenarioBuilder faultsEndAt(int second) {
+    faultsEnd = second;
     return this;
   }
 
   ScenarioBuilder runtimeRequired() {
-    specs.replaceAll((_, spec) -> SpecDraft.withGate(spec, null, true, true, false));
+    specs.replaceAll((_, spec) -> NodeWrightSpecs.withRuntimeRequired(spec, null, true, true, false));
     return this;
   }
 
@@ -118,14 +118,14 @@ final class ScenarioBuilder {
 
   /// Gives the package an interrupt, and the cluster a workload to drain.
   ScenarioBuilder interrupt(String type) {
-    workloads.add(new Workload("web", Workload.Form.REPLICAS, 4, 0, 30, false));
+    workloads.add(new Workload("web", Workload.Type.REPLICAS, 4, 0, 30, false));
     return aide(draft -> draft.interrupt(type));
   }
 
   ScenarioBuilder aide(UnaryOperator<PackageDraft> edit) {
     return alpha(
         spec ->
-            SpecDraft.withPackages(
+            NodeWrightSpecs.withPackages(
                 spec,
                 packages -> {
                   packages.replaceAll((_, each) -> edit.apply(PackageDraft.of(each)).definition());
@@ -134,7 +134,7 @@ final class ScenarioBuilder {
   }
 
   ScenarioBuilder at(int second, UserAction action) {
-    disturbances.add(new Disturbance.Act(disturbances.size(), Duration.ofSeconds(second), action));
+    disturbances.add(new Disturbance.TimedAction(disturbances.size(), Duration.ofSeconds(second), action));
     return this;
   }
 
@@ -150,7 +150,7 @@ final class ScenarioBuilder {
   ScenarioBuilder from(int second, Fault fault) {
     disturbances.add(
         new Disturbance.FaultWindow(
-            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(calm), fault));
+            disturbances.size(), Duration.ofSeconds(second), Duration.ofSeconds(faultsEnd), fault));
     return this;
   }
 
@@ -179,7 +179,7 @@ final class ScenarioBuilder {
         nodeWrights,
         workloads,
         disturbances,
-        Duration.ofSeconds(calm),
+        Duration.ofSeconds(faultsEnd),
         maintenance);
   }
 
@@ -193,7 +193,7 @@ final class ScenarioBuilder {
         PackageDraft.of("1.0.0", "example/aide")
             .configKey("a.conf", "first")
             .uninstall(true, false);
-    return SpecDraft.of(
+    return NodeWrightSpecs.of(
         "", 0, "", false, priority, "node", false, Map.of("aide", aide.definition()));
   }
 }

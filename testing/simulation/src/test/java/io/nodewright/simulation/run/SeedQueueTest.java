@@ -2,8 +2,8 @@ package io.nodewright.simulation.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.nodewright.simulation.scenario.Mix;
-import io.nodewright.simulation.scenario.Size;
+import io.nodewright.simulation.scenario.ScenarioKind;
+import io.nodewright.simulation.scenario.ScenarioSize;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,12 +28,12 @@ class SeedQueueTest {
   @Test
   @DisplayName("the largest scenarios are handed out first")
   void largestFirst() {
-    List<Size> sizes = handedOut().stream().map(Mix.ALL::size).toList();
+    List<ScenarioSize> sizes = handedOut().stream().map(ScenarioKind.ALL::size).toList();
     assertEquals(sizes.stream().sorted(Comparator.reverseOrder()).toList(), sizes);
   }
 
   private static List<Long> handedOut() {
-    SeedQueue seedQueue = new SeedQueue(Mix.ALL, FROM, COUNT);
+    SeedQueue seedQueue = new SeedQueue(ScenarioKind.ALL, FROM, COUNT);
     List<Long> seeds = new ArrayList<>();
     for (OptionalLong seed = seedQueue.next(); seed.isPresent(); seed = seedQueue.next()) {
       seeds.add(seed.getAsLong());

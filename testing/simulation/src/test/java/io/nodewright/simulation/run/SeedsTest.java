@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.operator.WritePlan;
-import io.nodewright.simulation.scenario.Mix;
+import io.nodewright.simulation.operator.WriteFaultPlan;
+import io.nodewright.simulation.scenario.ScenarioKind;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.ScenarioGenerator;
-import io.nodewright.simulation.scenario.Size;
+import io.nodewright.simulation.scenario.ScenarioSize;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -27,47 +27,47 @@ class SeedsTest {
 
   private static final int SLICE = 110;
 
-  /// The number of seeds of [Mix#BOTH], which cost three times as much.
+  /// The number of seeds of [ScenarioKind#BOTH], which cost three times as much.
   private static final int RICH = 15;
 
   /// A seed that has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].
-  private static final long STORMY = 4;
+  private static final long FAILING_SEED = 4;
 
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
   @Test
   @DisplayName("the first seeds violate no invariant")
   void firstSlice() {
-    assertEquals(List.of(), failing(Mix.ALL, FIRST, SLICE));
+    assertEquals(List.of(), failing(ScenarioKind.ALL, FIRST, SLICE));
   }
 
   @Test
   @DisplayName("seeds with interrupts, policies, priorities and taints violate no invariant")
   void richSlice() {
-    assertEquals(List.of(), failing(Mix.BOTH, FIRST, RICH));
+    assertEquals(List.of(), failing(ScenarioKind.BOTH, FIRST, RICH));
   }
 
   @Test
   @DisplayName("seeds with tight budgets and foreign taints violate no invariant")
   void budgetSlice() {
-    assertEquals(List.of(), failing(Mix.BUDGETS, FIRST, 15));
+    assertEquals(List.of(), failing(ScenarioKind.BUDGETS, FIRST, 15));
   }
 
   @Test
   void maintenanceSlice() {
-    assertEquals(List.of(), failing(Mix.MAINTENANCE, FIRST, 15));
+    assertEquals(List.of(), failing(ScenarioKind.MAINTENANCE, FIRST, 15));
   }
 
   @Test
   void changesSlice() {
-    assertEquals(List.of(), failing(Mix.CHANGES, FIRST, 15));
+    assertEquals(List.of(), failing(ScenarioKind.CHANGES, FIRST, 15));
   }
 
   @Test
   void mostSeedsHaveSeveralNodesAndNodeWrights() {
     long usual =
         LongStream.range(0, 500)
-            .mapToObj(Mix.ALL::scenario)
+            .mapToObj(ScenarioKind.ALL::scenario)
             .filter(each -> each.nodes().size() >= 3 && each.nodeWrights().size() > 1)
             .count();
     assertTrue(usual > 250, usual + " of 500");
@@ -77,19 +77,19 @@ class SeedsTest {
   @Tag("slow")
   @DisplayName("5,000 seeds violate no invariant")
   void manySeeds() {
-    assertEquals(List.of(), failing(Mix.ALL, 100_000, 5_000));
+    assertEquals(List.of(), failing(ScenarioKind.ALL, 100_000, 5_000));
   }
 
   @Test
   @DisplayName("the report lists the faults and invariants that were never exercised")
-  void reportTellsZeros() {
-    Run.Outcome outcome = run(ScenarioGenerator.of(FIRST), Safeguards.ALL);
-    Report report = new Report();
-    int before = report.zeros().size();
+  void reportListsCoverageGaps() {
+    ScenarioRun.Outcome outcome = run(ScenarioGenerator.of(FIRST), Safeguards.ALL);
+    CoverageReport report = new CoverageReport();
+    int before = report.gaps().size();
     report.add(outcome.findings());
     report.add(outcome.faults());
 
-    List<String> zeros = report.zeros();
+    List<String> zeros = report.gaps();
 
     assertTrue(zeros.contains("invariant V-crash was never checked"), zeros::toString);
     assertFalse(zeros.contains("invariant V-live was never checked"), zeros::toString);
@@ -109,19 +109,19 @@ class SeedsTest {
   @DisplayName("a shrunk scenario still violates the same invariant when replayed")
   void shrunkScenarioReplays() {
     Safeguards weak = Safeguards.without(Safeguard.ENTRY_BEFORE_JOB);
-    Scenario whole = ScenarioGenerator.of(STORMY, Size.MEDIUM);
+    Scenario whole = ScenarioGenerator.of(FAILING_SEED, ScenarioSize.MEDIUM);
     String invariant = run(whole, weak).findings().violations().getFirst().id();
-    Set<Integer> out = new Shrinker(weak).leftOut(whole, invariant);
+    Set<Integer> out = new Shrinker(weak).removable(whole, invariant);
 
     assertFalse(out.isEmpty(), "nothing was left out");
-    Run.Outcome again = run(whole.without(out), weak);
+    ScenarioRun.Outcome again = run(whole.without(out), weak);
 
     assertTrue(
         again.findings().violations().stream().anyMatch(each -> each.id().equals(invariant)),
-        () -> "seed %d without %s".formatted(STORMY, out));
+        () -> "seed %d without %s".formatted(FAILING_SEED, out));
   }
 
-  private static List<String> failing(Mix mix, long from, long count) {
+  private static List<String> failing(ScenarioKind mix, long from, long count) {
     return new Simulator(Safeguards.ALL, THREADS, mix)
         .run(from, count, 3, _ -> {}).failed().stream()
             .map(each -> "seed %d: %s".formatted(each.seed(), each.first()))
@@ -132,7 +132,7 @@ class SeedsTest {
     return run(ScenarioGenerator.of(seed), Safeguards.ALL).fingerprint();
   }
 
-  private static Run.Outcome run(Scenario scenario, Safeguards safeguards) {
-    return Run.of(scenario, safeguards, WritePlan.none(), new RunObserver());
+  private static ScenarioRun.Outcome run(Scenario scenario, Safeguards safeguards) {
+    return ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), new RunObserver());
   }
 }

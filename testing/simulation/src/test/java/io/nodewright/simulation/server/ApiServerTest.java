@@ -38,36 +38,36 @@ class ApiServerTest {
   private final ApiClient client = server.as("test");
 
   @Test
-  void everyChangeMakesOneVersionOfOneCounterAndIsToldInOrder() {
-    List<String> told = new ArrayList<>();
+  void everyChangeGetsTheNextVersionAndIsReportedInOrder() {
+    List<String> reported = new ArrayList<>();
     server.observe(
-        change -> told.add("%s %s by %s".formatted(change.type(), change.name(), change.who())));
+        change -> reported.add("%s %s by %s".formatted(change.type(), change.name(), change.who())));
     long before = server.version();
     ConfigMap a = client.create(Kind.CONFIG_MAP, aConfigMap("a"));
     Node n = client.create(Kind.NODE, aNode("n"));
     merge(Kind.CONFIG_MAP, "a", "{\"data\":{\"k\":\"w\"}}");
-    client.delete(Kind.CONFIG_MAP, "a", Deletion.PLAIN);
+    client.delete(Kind.CONFIG_MAP, "a", DeleteRequest.PLAIN);
     assertEquals(
         List.of("ADDED a by test", "ADDED n by test", "MODIFIED a by test", "DELETED a by test"),
-        told);
+        reported);
     assertEquals(before + 4, server.version());
     assertEquals(Long.toString(before + 1), a.getMetadata().getResourceVersion());
     assertEquals(Long.toString(before + 2), n.getMetadata().getResourceVersion());
   }
 
   @Test
-  void aDeletedObjectIsToldWithTheVersionOfItsDeletion() {
+  void aDeletedObjectIsReportedWithTheVersionOfItsDeletion() {
     List<String> versions = new ArrayList<>();
     client.create(Kind.CONFIG_MAP, aConfigMap("a"));
     server.subscribe(
         Kind.CONFIG_MAP,
         change -> versions.add(change.object().getMetadata().getResourceVersion()));
-    client.delete(Kind.CONFIG_MAP, "a", Deletion.PLAIN);
+    client.delete(Kind.CONFIG_MAP, "a", DeleteRequest.PLAIN);
     assertEquals(List.of(Long.toString(server.version())), versions);
   }
 
   @Test
-  void whatWasReadStaysAsItWas() {
+  void aWriteDoesNotMutateAnObjectThatWasRead() {
     client.create(Kind.CONFIG_MAP, aConfigMap("a"));
     ConfigMap read = server.get(Kind.CONFIG_MAP, "a").orElseThrow();
     merge(Kind.CONFIG_MAP, "a", "{\"metadata\":{\"labels\":{\"x\":\"y\"}},\"data\":{\"k\":\"w\"}}");
@@ -83,7 +83,7 @@ class ApiServerTest {
   }
 
   @Test
-  void aPatchOfWhatIsNotModelledFailsTheSimulation() {
+  void aPatchOfAnUnsimulatedFieldFailsTheSimulation() {
     client.create(Kind.NODE, aNode("n"));
     IllegalStateException gap =
         assertThrows(
@@ -95,18 +95,18 @@ class ApiServerTest {
   @Test
   void aRecreatedObjectHasAnotherUid() {
     String first = client.create(Kind.NODE, aNode("n")).getMetadata().getUid();
-    client.delete(Kind.NODE, "n", Deletion.PLAIN);
+    client.delete(Kind.NODE, "n", DeleteRequest.PLAIN);
     assertNotEquals(first, client.create(Kind.NODE, aNode("n")).getMetadata().getUid());
   }
 
   @Test
-  void aWriteThatChangesNothingIsToldToNobody() {
+  void aWriteThatChangesNothingIsNotReported() {
     client.create(Kind.CONFIG_MAP, aConfigMap("a"));
-    List<Change<?>> told = new ArrayList<>();
-    server.observe(told::add);
+    List<Change<?>> reported = new ArrayList<>();
+    server.observe(reported::add);
     ConfigMap stored = server.get(Kind.CONFIG_MAP, "a").orElseThrow();
     assertSame(stored, merge(Kind.CONFIG_MAP, "a", "{\"data\":{\"k\":\"v\"}}"));
-    assertTrue(told.isEmpty());
+    assertTrue(reported.isEmpty());
   }
 
   @Test
@@ -115,7 +115,7 @@ class ApiServerTest {
     ConfigMap read = server.get(Kind.CONFIG_MAP, "a").orElseThrow();
     merge(Kind.CONFIG_MAP, "a", "{\"data\":{\"k\":\"w\"}}");
     ApiFailure failure =
-        assertThrows(ApiFailure.class, () -> client.replace(Kind.CONFIG_MAP, read, Part.OBJECT));
+        assertThrows(ApiFailure.class, () -> client.replace(Kind.CONFIG_MAP, read, ObjectPart.OBJECT));
     assertEquals(409, failure.code());
   }
 
@@ -128,11 +128,11 @@ class ApiServerTest {
         "n",
         PatchKind.STRATEGIC,
         "{\"status\":{\"conditions\":[{\"type\":\"x\",\"status\":\"True\"}]}}",
-        Part.STATUS);
+        ObjectPart.STATUS);
     assertEquals(List.of("Node created", "Node changed"), asked);
     closed = true;
     ApiFailure failure =
-        assertThrows(ApiFailure.class, () -> client.delete(Kind.NODE, "n", Deletion.PLAIN));
+        assertThrows(ApiFailure.class, () -> client.delete(Kind.NODE, "n", DeleteRequest.PLAIN));
     assertEquals(403, failure.code());
     assertTrue(server.get(Kind.NODE, "n").isPresent());
   }
@@ -140,10 +140,10 @@ class ApiServerTest {
   @Test
   void aBoundPodIsDeletedGracefullyAndOnceMoreByForce() {
     client.create(Kind.POD, aPod("p", "n"));
-    Pod going = client.delete(Kind.POD, "p", Deletion.PLAIN).orElseThrow();
+    Pod going = client.delete(Kind.POD, "p", DeleteRequest.PLAIN).orElseThrow();
     assertEquals(30, going.getMetadata().getDeletionGracePeriodSeconds());
     assertEquals("2026-01-01T00:00:30Z", going.getMetadata().getDeletionTimestamp());
-    assertTrue(client.delete(Kind.POD, "p", Deletion.PLAIN.withGrace(0)).isEmpty());
+    assertTrue(client.delete(Kind.POD, "p", DeleteRequest.PLAIN.withGrace(0)).isEmpty());
     assertTrue(server.get(Kind.POD, "p").isEmpty());
   }
 
@@ -152,11 +152,11 @@ class ApiServerTest {
     Pod pod = aPod("p", "n");
     pod.getMetadata().setFinalizers(List.of("example.com/hold"));
     client.create(Kind.POD, pod);
-    assertTrue(client.delete(Kind.POD, "p", Deletion.PLAIN.withGrace(0)).isPresent());
+    assertTrue(client.delete(Kind.POD, "p", DeleteRequest.PLAIN.withGrace(0)).isPresent());
     client.edit(
         Kind.POD,
         "p",
-        Part.OBJECT,
+        ObjectPart.OBJECT,
         each -> {
           each.getMetadata().getFinalizers().clear();
           return each;
@@ -166,7 +166,7 @@ class ApiServerTest {
 
   private <T extends io.fabric8.kubernetes.api.model.HasMetadata> T merge(
       Kind<T> kind, String name, String body) {
-    return client.patch(kind, name, PatchKind.MERGE, body, Part.OBJECT);
+    return client.patch(kind, name, PatchKind.MERGE, body, ObjectPart.OBJECT);
   }
 
   private static ConfigMap aConfigMap(String name) {

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.WatchFacts;
-import io.nodewright.simulation.fault.WatchFate;
+import io.nodewright.simulation.fault.WatchDelivery;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,47 +25,47 @@ class WatchStreamTest implements FaultPlan {
   private final ApiServer server = new ApiServer(queue, Admission.OPEN);
   private final ApiClient client = server.as("test");
   private final FaultCounts counts = new FaultCounts();
-  private final List<String> told = new ArrayList<>();
-  private final Map<Integer, WatchFate> fates = new HashMap<>();
+  private final List<String> received = new ArrayList<>();
+  private final Map<Integer, WatchDelivery> deliveries = new HashMap<>();
   private int changes;
 
   @Override
-  public WatchFate watch(WatchFacts change) {
-    return fates.getOrDefault(changes++, new WatchFate.Delivered(LAG));
+  public WatchDelivery watch(WatchFacts change) {
+    return deliveries.getOrDefault(changes++, new WatchDelivery.Delivered(LAG));
   }
 
   @Test
-  void aWatchBeginsWithAListAndGoesOnWithEachChangeInOrder() {
+  void aWatchDeliversAListAndThenEachChangeInOrder() {
     create("a");
     watch();
     all();
     create("b");
     label("a", "1");
     all();
-    assertEquals(List.of("list [a]", "ADDED b", "MODIFIED a=1"), told);
+    assertEquals(List.of("list [a]", "ADDED b", "MODIFIED a=1"), received);
   }
 
   @Test
   void aLateChangeHoldsLaterOnesBack() {
     watch();
     all();
-    fates.put(0, new WatchFate.Delivered(Duration.ofSeconds(9)));
+    deliveries.put(0, new WatchDelivery.Delivered(Duration.ofSeconds(9)));
     create("a");
     create("b");
     all();
-    assertEquals(List.of("list []", "ADDED a", "ADDED b"), told);
+    assertEquals(List.of("list []", "ADDED a", "ADDED b"), received);
   }
 
   @Test
-  void mergedChangesAreToldOnceAsTheLast() {
+  void mergedChangesAreDeliveredOnceAsTheLast() {
     create("a");
     watch();
     all();
-    fates.put(0, new WatchFate.Merged(Duration.ofSeconds(1)));
+    deliveries.put(0, new WatchDelivery.Merged(Duration.ofSeconds(1)));
     label("a", "1");
     label("a", "2");
     all();
-    assertEquals(List.of("list [a]", "MODIFIED a=2"), told);
+    assertEquals(List.of("list [a]", "MODIFIED a=2"), received);
     assertEquals(Map.of("watch merged", 1L), counts.byName());
   }
 
@@ -74,36 +74,36 @@ class WatchStreamTest implements FaultPlan {
     create("a");
     watch();
     all();
-    fates.put(0, new WatchFate.Redelivered(LAG, Duration.ofSeconds(1)));
+    deliveries.put(0, new WatchDelivery.Redelivered(LAG, Duration.ofSeconds(1)));
     label("a", "1");
     label("a", "2");
     all();
     assertEquals(
-        List.of("list [a]", "MODIFIED a=1", "MODIFIED a=2", "MODIFIED a=1", "MODIFIED a=2"), told);
+        List.of("list [a]", "MODIFIED a=1", "MODIFIED a=2", "MODIFIED a=1", "MODIFIED a=2"), received);
   }
 
   @Test
-  void aBrokenWatchListsAnewAndMayFirstListNothing() {
+  void aBrokenWatchRelistsAndMayFirstGetAnEmptyList() {
     create("a");
     watch();
     all();
-    fates.put(0, new WatchFate.Broken(Duration.ofSeconds(1), true));
+    deliveries.put(0, new WatchDelivery.Disconnected(Duration.ofSeconds(1), true));
     label("a", "1");
     label("a", "2");
     all();
     label("a", "3");
     all();
-    assertEquals(List.of("list [a]", "list []", "list [a]", "MODIFIED a=3"), told);
+    assertEquals(List.of("list [a]", "list []", "list [a]", "MODIFIED a=3"), received);
   }
 
   @Test
-  void aClosedWatchTellsNothing() {
-    WatchStream<Node> line = watch();
+  void aClosedWatchDeliversNothing() {
+    WatchStream<Node> stream = watch();
     all();
     create("a");
-    line.close();
+    stream.close();
     all();
-    assertEquals(List.of("list []"), told);
+    assertEquals(List.of("list []"), received);
   }
 
   private WatchStream<Node> watch() {
@@ -122,13 +122,13 @@ class WatchStreamTest implements FaultPlan {
 
           @Override
           public void listed(List<Node> all, long version) {
-            told.add("list " + all.stream().map(node -> node.getMetadata().getName()).toList());
+            received.add("list " + all.stream().map(node -> node.getMetadata().getName()).toList());
           }
 
           @Override
           public void changed(Change<Node> change) {
             String label = change.object().getMetadata().getLabels().getOrDefault("l", "");
-            told.add(change.type() + " " + change.name() + (label.isEmpty() ? "" : "=" + label));
+            received.add(change.type() + " " + change.name() + (label.isEmpty() ? "" : "=" + label));
           }
         });
   }
@@ -143,7 +143,7 @@ class WatchStreamTest implements FaultPlan {
         node,
         PatchKind.MERGE,
         "{\"metadata\":{\"labels\":{\"l\":\"%s\"}}}".formatted(value),
-        Part.OBJECT);
+        ObjectPart.OBJECT);
   }
 
   private static Node aNode(String name) {

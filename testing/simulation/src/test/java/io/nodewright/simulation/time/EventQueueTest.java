@@ -20,7 +20,7 @@ class EventQueueTest {
   private final List<String> ran = new ArrayList<>();
 
   @Test
-  void theEarliestRunsFirstAndOfTwoAtOnceTheOneThatWasPutDownFirst() {
+  void eventsRunByTimeAndThenInSchedulingOrder() {
     put(2, "late");
     put(1, "first");
     put(1, "second");
@@ -30,7 +30,7 @@ class EventQueueTest {
   }
 
   @Test
-  void whatAnEventPutsDownForItsOwnTimeRunsAfterWhatIsThereAlready() {
+  void anEventScheduledForNowRunsAfterThoseAlreadyDue() {
     queue.after(Duration.ofSeconds(1), "a", () -> queue.soon("c", () -> ran.add("c")));
     put(1, "b");
     all();
@@ -38,7 +38,7 @@ class EventQueueTest {
   }
 
   @Test
-  void aCanceledEventIsPassedOverAndDoesNotMoveTheTime() {
+  void aCanceledEventIsSkippedAndDoesNotAdvanceTheTime() {
     EventQueue.Entry canceled = put(5, "canceled");
     put(1, "kept");
     canceled.cancel();
@@ -70,7 +70,7 @@ class EventQueueTest {
   }
 
   @Test
-  void anEmptyAgendaDoesNothing() {
+  void anEmptyQueueDoesNothing() {
     assertFalse(queue.step());
     assertEquals(START, queue.now());
   }

@@ -12,7 +12,7 @@ import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateSource;
 import io.nodewright.operator.certificates.CertificateTimes;
 import io.nodewright.operator.checks.HealthChecks;
-import io.nodewright.operator.settings.Listen;
+import io.nodewright.operator.settings.ListenAddress;
 import io.nodewright.operator.settings.PrometheusSettings;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
@@ -35,10 +35,10 @@ final class AdmissionCluster implements AutoCloseable {
   static final String NAMESPACE = "nodewright";
   static final String SERVICE = "nodewright-webhook-service";
   static final String SECRET = "webhook-cert";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final TestFolder folder = new TestFolder();
-  private final Balancer balancer = new Balancer();
+  private final LoadBalancer balancer = new LoadBalancer();
   private final Sandbox sandbox;
   private final List<Replica> replicas = new CopyOnWriteArrayList<>();
 
@@ -59,7 +59,7 @@ final class AdmissionCluster implements AutoCloseable {
     return sandbox.client();
   }
 
-  Balancer balancer() {
+  LoadBalancer balancer() {
     return balancer;
   }
 
@@ -85,7 +85,7 @@ final class AdmissionCluster implements AutoCloseable {
     KubernetesClient own = new KubernetesClientBuilder().withConfig(sandbox.clientConfig()).build();
     Webhooks webhooks =
         new Webhooks(
-            new Listen.At("127.0.0.1", freePort()),
+            new ListenAddress.HostPort("127.0.0.1", freePort()),
             own,
             CertificateIdentity.of(NAMESPACE, SECRET, SERVICE, "cluster.local", true),
             times,
@@ -143,7 +143,7 @@ final class AdmissionCluster implements AutoCloseable {
   }
 
   static void until(String what, BooleanSupplier holds) {
-    Await.until(what, PATIENCE, holds);
+    Await.until(what, TIMEOUT, holds);
   }
 
   /// Removes the replicas, the webhook configurations and the Secret, for the next test.

@@ -71,9 +71,9 @@ class CertificatesTest {
 
   /// Certificate timing for a lifetime of `seconds`, so that rotations happen during a test.
   private static CertificateTimes scaled(int seconds) {
-    Duration life = Duration.ofSeconds(seconds);
+    Duration lifetime = Duration.ofSeconds(seconds);
     return new CertificateTimes(
-        life, life.dividedBy(4), life.dividedBy(12), Duration.ofMillis(300));
+        lifetime, lifetime.dividedBy(4), lifetime.dividedBy(12), Duration.ofMillis(300));
   }
 
   private void rotate(int rotations, CertificateTimes times) throws Exception {
@@ -82,7 +82,7 @@ class CertificatesTest {
     Replica second = cluster.start(times, CertificateSource.OPERATOR);
     cluster.awaitReady();
     awaitCalls();
-    try (Load load = new Load(cluster.client())) {
+    try (AdmissionLoad load = new AdmissionLoad(cluster.client())) {
       for (int i = 0; i < rotations; i++) {
         String before = first.webhooks().certificate();
         until(
@@ -90,15 +90,15 @@ class CertificatesTest {
             () ->
                 !first.webhooks().certificate().equals(before)
                     && first.webhooks().certificate().equals(second.webhooks().certificate()));
-        long judged = load.judged();
-        until("writes continue", () -> load.judged() > judged + 20 || !load.failures().isEmpty());
+        long responses = load.correctResponses();
+        until("writes continue", () -> load.correctResponses() > responses + 20 || !load.failures().isEmpty());
         assertEquals(List.of(), load.failures());
       }
       until("the old CA is removed from the bundle", () -> trusted().size() == 1);
-      long judged = load.judged();
-      until("writes continue", () -> load.judged() > judged + 20 || !load.failures().isEmpty());
+      long responses = load.correctResponses();
+      until("writes continue", () -> load.correctResponses() > responses + 20 || !load.failures().isEmpty());
       assertEquals(List.of(), load.failures());
-      System.out.println(rotations + " rotations, " + load.judged() + " writes, none failed");
+      System.out.println(rotations + " rotations, " + load.correctResponses() + " writes, none failed");
     }
   }
 
@@ -112,17 +112,17 @@ class CertificatesTest {
             cluster.start(LONG, CertificateSource.OPERATOR));
     cluster.awaitReady();
     awaitCalls();
-    try (Load load = new Load(cluster.client())) {
+    try (AdmissionLoad load = new AdmissionLoad(cluster.client())) {
       for (Replica each : old) {
         cluster.start(LONG, CertificateSource.OPERATOR);
         cluster.awaitReady();
         each.webhooks().drain();
         cluster.balancer().remove(each.webhooks().port());
-        long judged = load.judged();
-        until("writes continue", () -> load.judged() > judged + 200 || !load.failures().isEmpty());
+        long responses = load.correctResponses();
+        until("writes continue", () -> load.correctResponses() > responses + 200 || !load.failures().isEmpty());
         cluster.stop(each);
-        long after = load.judged();
-        until("writes continue", () -> load.judged() > after + 200 || !load.failures().isEmpty());
+        long after = load.correctResponses();
+        until("writes continue", () -> load.correctResponses() > after + 200 || !load.failures().isEmpty());
       }
       assertEquals(List.of(), load.failures());
     }
@@ -135,7 +135,7 @@ class CertificatesTest {
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
     cluster.awaitReady();
     awaitCalls();
-    try (Load load = new Load(cluster.client())) {
+    try (AdmissionLoad load = new AdmissionLoad(cluster.client())) {
       for (Map<String, String> change :
           List.of(
               Map.of("annotation", "another-service"),
@@ -184,7 +184,7 @@ class CertificatesTest {
   void readiness() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.EXTERNAL);
-    until("the first reconcile has run", () -> replica.webhooks().looks() > 0);
+    until("the first reconcile has run", () -> replica.webhooks().certificateReconciles() > 0);
     assertFalse(replica.webhooks().ready(), "no certificate, and nobody makes one");
     cluster.stop(replica);
     Replica own = cluster.start(LONG, CertificateSource.OPERATOR);
@@ -227,10 +227,10 @@ class CertificatesTest {
 
   @Test
   @DisplayName("a replica creates no certificate while the webhooks point to another Service")
-  void nobodyCallsUs() throws Exception {
+  void createsNoCertificateForAnotherService() throws Exception {
     cluster.install("nodewright", "renamed-service");
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);
-    until("two reconciles have run", () -> replica.webhooks().looks() >= 2);
+    until("two reconciles have run", () -> replica.webhooks().certificateReconciles() >= 2);
     assertEquals(null, cluster.secret());
     assertFalse(replica.webhooks().ready());
 
@@ -243,7 +243,7 @@ class CertificatesTest {
   }
 
   @Test
-  void anothersCertificateIsServedAndNothingIsWritten() throws Exception {
+  void anExternalCertificateIsServedAndNotModified() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica maker = cluster.start(LONG, CertificateSource.OPERATOR);
     cluster.awaitReady();
@@ -287,7 +287,7 @@ class CertificatesTest {
 
   /// Waits until the API server calls the webhooks; it loads new configurations with a short delay.
   private void awaitCalls() {
-    Requests requests = new Requests(cluster.client());
+    RawRequests requests = new RawRequests(cluster.client());
     String policy =
         """
         apiVersion: nodewright.nvidia.com/v1alpha1

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("sandbox")
 class OperatorWebhooksTest {
 
-  private static final String WRONG =
+  private static final String INVALID =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
       kind: NodeWright
@@ -65,13 +65,13 @@ class OperatorWebhooksTest {
             Map.of("ENABLE_WEBHOOKS", "true", "WEBHOOK_PORT", "127.0.0.1:" + port))) {
       until("the operator is ready", operator::ready);
       cluster.balancer().add(port);
-      Requests requests = new Requests(cluster.client());
-      until("it is called", () -> requests.tryCreate("nodewrights", WRONG).code() == 403);
-      Requests.Answer answer = requests.tryCreate("nodewrights", WRONG);
+      RawRequests requests = new RawRequests(cluster.client());
+      until("it is called", () -> requests.tryCreate("nodewrights", INVALID).code() == 403);
+      RawRequests.Response answer = requests.tryCreate("nodewrights", INVALID);
       assertEquals(
           "admission webhook \"validate-nodewright.nvidia.com\" denied the request: validating"
               + " NodeWright \"wrong\": deploymentPolicy \"nope\" not found (spec.deploymentPolicy)",
-          answer.said());
+          answer.message());
       assertTrue(operator.alive());
     }
   }

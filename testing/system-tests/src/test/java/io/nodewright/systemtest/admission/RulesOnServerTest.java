@@ -40,7 +40,7 @@ class RulesOnServerTest {
           Duration.ofMillis(500));
 
   private final AdmissionCluster cluster = new AdmissionCluster();
-  private final Requests requests = new Requests(cluster.client());
+  private final RawRequests requests = new RawRequests(cluster.client());
 
   RulesOnServerTest() throws IOException {}
 
@@ -75,9 +75,9 @@ class RulesOnServerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void row(String words, int index, AdmissionRows.Row row) {
+  void row(String title, int index, AdmissionRows.Row row) {
     String manifest = row.manifest(as(index));
-    Requests.Answer answer =
+    RawRequests.Response answer =
         row.stored() == null
             ? requests.tryCreate(plural(row), manifest)
             : requests.tryReplace(
@@ -89,17 +89,17 @@ class RulesOnServerTest {
       assertTrue(answer.accepted(), answer.toString());
     } else {
       assertTrue(answer.code() == 403 || answer.code() == 422, answer.toString());
-      assertTrue(answer.said().contains(row.fragment()), answer.said());
-      assertTrue(answer.said().contains(row.path()), answer.said());
+      assertTrue(answer.message().contains(row.fragment()), answer.message());
+      assertTrue(answer.message().contains(row.path()), answer.message());
     }
     if (row.warns()) {
-      List<String> told =
+      List<String> warnings =
           answer.warnings().stream().map(each -> each.replace("\\\"", "\"")).toList();
       assertEquals(
           !row.fragment().isEmpty(),
-          told.stream()
+          warnings.stream()
               .anyMatch(each -> each.contains(row.fragment()) && !row.fragment().isEmpty()),
-          told.toString());
+          warnings.toString());
     }
   }
 
@@ -140,7 +140,7 @@ class RulesOnServerTest {
   }
 
   @Test
-  void aStrategyIsFilledInAndASpecIsNot() {
+  void aStrategyGetsDefaultsAndAPackageIsStoredVerbatim() {
     cluster
         .sandbox()
         .apply(policy("filled", "default: {budget: {count: 1}, strategy: {linear: {}}}"));

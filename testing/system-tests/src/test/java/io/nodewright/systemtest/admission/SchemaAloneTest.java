@@ -34,7 +34,7 @@ class SchemaAloneTest {
   private static final YAMLMapper YAML = YAMLMapper.builder().build();
 
   /// Objects that violate nearly all rules. They are stored before the rules are installed.
-  private static final String WRONG =
+  private static final String INVALID =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
       kind: NodeWright
@@ -60,11 +60,11 @@ class SchemaAloneTest {
 
   private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
-  private final Requests requests;
+  private final RawRequests requests;
 
   SchemaAloneTest() throws IOException {
     sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-    requests = new Requests(sandbox.client());
+    requests = new RawRequests(sandbox.client());
   }
 
   @BeforeAll
@@ -86,7 +86,7 @@ class SchemaAloneTest {
         "the older schema holds",
         Duration.ofSeconds(30),
         () -> requests.tryCreate("deploymentpolicies", wrongBudget).accepted());
-    sandbox.apply(WRONG);
+    sandbox.apply(INVALID);
     for (String crd : Crds.yaml()) {
       sandbox.apply(crd);
     }
@@ -112,21 +112,21 @@ class SchemaAloneTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void row(String words, int index, AdmissionRows.Row row) {
+  void row(String title, int index, AdmissionRows.Row row) {
     String plural = row.kind().equals("NodeWright") ? "nodewrights" : "deploymentpolicies";
-    Requests.Answer answer = requests.tryCreate(plural, row.manifest("row-" + index));
+    RawRequests.Response answer = requests.tryCreate(plural, row.manifest("row-" + index));
 
     if (row.accepted()) {
       assertTrue(answer.accepted(), answer.toString());
     } else {
       assertEquals(422, answer.code(), answer.toString());
-      assertTrue(answer.said().contains(row.fragment()), answer.said());
-      assertTrue(answer.said().contains(row.path()), answer.said());
+      assertTrue(answer.message().contains(row.fragment()), answer.message());
+      assertTrue(answer.message().contains(row.path()), answer.message());
     }
   }
 
   @Test
-  void whatWasStoredEarlierCanStillBeChanged() {
+  void anInvalidStoredObjectCanStillBeEdited() {
     for (String change :
         List.of(
             "{\"metadata\": {\"annotations\": {\"nodewright.nvidia.com/pause\": \"true\"}}}",
@@ -134,17 +134,17 @@ class SchemaAloneTest {
             "{\"spec\": {\"drainConfig\": {\"force\": false}}}",
             "{\"spec\": {\"packages\": {\"good\": {\"version\": \"1.0.1\"}}}}",
             "{\"spec\": {\"packages\": {\"pkg1\": {\"env\": []}}}}")) {
-      Requests.Answer answer = requests.patch("nodewrights", "older", change);
+      RawRequests.Response answer = requests.patch("nodewrights", "older", change);
       assertTrue(answer.accepted(), change + " " + answer);
     }
     for (String change :
         List.of(
             "{\"spec\": {\"resetBatchStateOnCompletion\": false}}",
             "{\"spec\": {\"default\": {\"budget\": {\"count\": 3}}}}")) {
-      Requests.Answer answer = requests.patch("deploymentpolicies", "older", change);
+      RawRequests.Response answer = requests.patch("deploymentpolicies", "older", change);
       assertTrue(answer.accepted(), change + " " + answer);
     }
-    Requests.Answer worse =
+    RawRequests.Response worse =
         requests.patch(
             "nodewrights",
             "older",

@@ -68,7 +68,7 @@ class ChartOnServerTest {
     "imagePullSecret=pull",
     "limitRange=null"
   })
-  void isTaken(String value) throws IOException {
+  void isAccepted(String value) throws IOException {
     Helm.Result result = apply(true, "--set=" + value);
     assertEquals("", result.err());
     assertEquals(0, result.status(), result.out());
@@ -105,7 +105,7 @@ class ChartOnServerTest {
     "delete, leases.coordination.k8s.io/3c22c1ae.nvidia.com, nodewright, no",
     "get, configmaps, default, no"
   })
-  void mayDo(String verb, String what, String namespace, String answer) throws IOException {
+  void operatorPermission(String verb, String what, String namespace, String answer) throws IOException {
     List<String> asked = new ArrayList<>(List.of("auth", "can-i", verb));
     asked.addAll(List.of(what.split(" ", -1)));
     asked.addAll(List.of("-n", namespace, OPERATOR));
@@ -150,7 +150,7 @@ class ChartOnServerTest {
             .replace("/tmp/", folder.path() + "/");
     ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", script).redirectErrorStream(true);
     Path withoutPermission =
-        AccountKubeconfig.write(sandbox, "nodewright", "nodewright-webhook-cleanup");
+        ServiceAccountKubeconfig.write(sandbox, "nodewright", "nodewright-webhook-cleanup");
     shell.environment().put("KUBECONFIG", withoutPermission.toString());
     shell.environment().put("HOME", folder.path().toString());
     shell.environment().put("PATH", kubectl.getParent() + ":/usr/bin:/bin");
@@ -183,7 +183,7 @@ class ChartOnServerTest {
     Process process = new ProcessBuilder(command).redirectError(err.toFile()).start();
     try {
       String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Helm.Result(process.waitFor(), out, withoutRemarks(Files.readString(err)));
+      return new Helm.Result(process.waitFor(), out, withoutScopeWarning(Files.readString(err)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
@@ -191,7 +191,7 @@ class ChartOnServerTest {
   }
 
   /// Removes the warning of `kubectl auth can-i` that nodes are not namespaced.
-  private static String withoutRemarks(String text) {
+  private static String withoutScopeWarning(String text) {
     return text.lines()
         .filter(line -> !line.isBlank() && !line.startsWith("Warning: resource 'nodes'"))
         .reduce("", (one, other) -> one + other + "\n");

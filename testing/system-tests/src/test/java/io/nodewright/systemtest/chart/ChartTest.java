@@ -470,7 +470,7 @@ class ChartTest {
 
   @Test
   @DisplayName("the operator pod has a single unprivileged container")
-  void oneContainerWithoutRights() throws IOException {
+  void oneUnprivilegedContainer() throws IOException {
     assertEquals(List.of(), found(pod(), pod("/containers/1/name")));
     assertEquals(List.of("true"), found(pod(), pod("/securityContext/runAsNonRoot")));
     String security = pod("/containers/0/securityContext");

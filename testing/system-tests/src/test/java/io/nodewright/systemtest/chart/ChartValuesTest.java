@@ -67,7 +67,7 @@ class ChartValuesTest {
               runtimeRequiredTaint: example.com/gate:NoSchedule
         """;
     JobSettings jobs =
-        OperatorSettings.from(Installation.environment(render(version, home, values))).jobs();
+        OperatorSettings.from(ChartInstallation.environment(render(version, home, values))).jobs();
 
     assertEquals("system-node-critical", jobs.priorityClassName());
     assertEquals("IfNotPresent", jobs.pullPolicy());
@@ -99,8 +99,8 @@ class ChartValuesTest {
         List.of(Helm.tree("[{name: a}, {name: b}, {name: c}]")),
         pods.stream().map(pod -> pod.at("/spec/imagePullSecrets")).distinct().toList());
     assertEquals(
-        "a,b,c", OperatorSettings.from(Installation.environment(objects)).jobs().imagePullSecret());
-    assertEquals("-Xss1m", Installation.environment(objects).get("JAVA_TOOL_OPTIONS"));
+        "a,b,c", OperatorSettings.from(ChartInstallation.environment(objects)).jobs().imagePullSecret());
+    assertEquals("-Xss1m", ChartInstallation.environment(objects).get("JAVA_TOOL_OPTIONS"));
     JsonNode operator =
         pods.stream()
             .filter(pod -> pod.at("/metadata/labels").has("control-plane"))

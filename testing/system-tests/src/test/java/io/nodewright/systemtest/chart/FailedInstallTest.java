@@ -77,7 +77,7 @@ class FailedInstallTest {
 
     assertNothingWasDeleted();
     assertTrue(result.err().contains("has been uninstalled"), result.err());
-    assertTrue(hooks.said(CLEANUP).contains("never became ready"), hooks.said(CLEANUP));
+    assertTrue(hooks.output(CLEANUP).contains("never became ready"), hooks.output(CLEANUP));
   }
 
   @Test
@@ -89,7 +89,7 @@ class FailedInstallTest {
     assertEquals(0, helm("uninstall", "--no-hooks").status());
     assertNothingWasDeleted();
     assertNotEquals(0, result.status());
-    assertTrue(hooks.said(CLEANUP).contains("Repair the operator"), hooks.said(CLEANUP));
+    assertTrue(hooks.output(CLEANUP).contains("Repair the operator"), hooks.output(CLEANUP));
   }
 
   private void assertNothingWasDeleted() {

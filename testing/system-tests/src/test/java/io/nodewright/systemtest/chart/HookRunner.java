@@ -53,7 +53,7 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
   }
 
   /// The output of the Job's most recent pod; empty if none has run.
-  String said(String job) throws IOException {
+  String output(String job) throws IOException {
     Path output = outputs.get(job);
     return output == null ? "" : Files.readString(output);
   }
@@ -133,7 +133,7 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
           .environment()
           .put(
               "KUBECONFIG",
-              AccountKubeconfig.write(sandbox, namespace, pod.getSpec().getServiceAccountName())
+              ServiceAccountKubeconfig.write(sandbox, namespace, pod.getSpec().getServiceAccountName())
                   .toString());
       Process process = builder.start();
       running.put(name, process);

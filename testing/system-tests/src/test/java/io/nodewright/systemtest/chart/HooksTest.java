@@ -44,7 +44,7 @@ class HooksTest {
 
   private static final String NAMESPACE = "nodewright";
   private static final String NAME = "nodewright-controller-manager";
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final String RESOURCES =
       """
@@ -152,14 +152,14 @@ class HooksTest {
     String revision = revision();
     helm("upgrade", Helm.CHART.toString(), "--set=webhook.serviceName=renamed");
     restartOperator();
-    assertEquals("renamed", Installation.environment(rendered()).get("WEBHOOK_SERVICE_NAME"));
+    assertEquals("renamed", ChartInstallation.environment(rendered()).get("WEBHOOK_SERVICE_NAME"));
 
     helm("rollback", revision);
     restartOperator();
 
     assertEquals(
         "nodewright-webhook-service",
-        Installation.environment(rendered()).get("WEBHOOK_SERVICE_NAME"));
+        ChartInstallation.environment(rendered()).get("WEBHOOK_SERVICE_NAME"));
     assertEquals(uid, nodeWright().getMetadata().getUid());
     assertEquals("complete", status());
     // The webhooks work again, so an edit is accepted.
@@ -180,7 +180,7 @@ class HooksTest {
     Helm.Result result = run("upgrade", Helm.CHART.toString(), "--set=legacy.enabled=false");
 
     assertNotEquals(0, result.status(), result.out());
-    String log = hooks.said("nodewright-legacy-guard");
+    String log = hooks.output("nodewright-legacy-guard");
     assertTrue(log.contains("skyhook.skyhook.nvidia.com/leftover"), log);
   }
 
@@ -203,9 +203,9 @@ class HooksTest {
     Helm.Result result = run("uninstall");
 
     assertNotEquals(0, result.status(), result.out());
-    String said = hooks.said("nodewright-skyhook-cleanup");
-    assertTrue(said.contains("Timed out waiting for nodewrights"), said);
-    assertTrue(said.contains("base") && said.contains("example.com/held"), said);
+    String output = hooks.output("nodewright-skyhook-cleanup");
+    assertTrue(output.contains("Timed out waiting for nodewrights"), output);
+    assertTrue(output.contains("base") && output.contains("example.com/held"), output);
   }
 
   @Test
@@ -223,16 +223,16 @@ class HooksTest {
             });
     Helm.Result result = run("uninstall");
 
-    String said = hooks.said("nodewright-skyhook-cleanup");
-    assertEquals(0, result.status(), result.err() + said);
-    int nodeWrights = said.indexOf("nodewrights.nodewright.nvidia.com: all gone");
-    int policies = said.indexOf("deploymentpolicies.nodewright.nvidia.com: all gone");
-    assertTrue(nodeWrights >= 0 && policies > nodeWrights, said);
+    String output = hooks.output("nodewright-skyhook-cleanup");
+    assertEquals(0, result.status(), result.err() + output);
+    int nodeWrights = output.indexOf("nodewrights.nodewright.nvidia.com: all gone");
+    int policies = output.indexOf("deploymentpolicies.nodewright.nvidia.com: all gone");
+    assertTrue(nodeWrights >= 0 && policies > nodeWrights, output);
     assertTrue(
-        said.indexOf("maintenancepolicies.nodewright.nvidia.com: all gone") > nodeWrights, said);
+        output.indexOf("maintenancepolicies.nodewright.nvidia.com: all gone") > nodeWrights, output);
     for (String account : List.of("skyhook-cleanup", "webhook-cleanup", "selector-migration")) {
       AuditLog audit =
-          AuditLog.of(sandbox, AccountKubeconfig.user(NAMESPACE, "nodewright-" + account));
+          AuditLog.of(sandbox, ServiceAccountKubeconfig.user(NAMESPACE, "nodewright-" + account));
       assertTrue(audit.count() > 0, account);
       assertEquals(List.of(), audit.forbidden(), account);
     }
@@ -297,7 +297,7 @@ class HooksTest {
 
   private String selectorHook() {
     try {
-      return hooks.said("nodewright-selector-migration");
+      return hooks.output("nodewright-selector-migration");
     } catch (IOException e) {
       return e.toString();
     }
@@ -318,11 +318,11 @@ class HooksTest {
   private void helm(String command, String... arguments) throws IOException {
     Helm.Result result = run(command, arguments);
     assertEquals(0, result.status(), () -> result.out() + result.err() + selectorHook());
-    String service = Installation.environment(rendered()).getOrDefault("WEBHOOK_SERVICE_NAME", "");
+    String service = ChartInstallation.environment(rendered()).getOrDefault("WEBHOOK_SERVICE_NAME", "");
     var services = sandbox.client().services().inNamespace(NAMESPACE);
     services.withName(service).delete();
     until("the Service is gone", () -> services.withName(service).get() == null);
-    sandbox.apply(Installation.alias(NAMESPACE, service));
+    sandbox.apply(ChartInstallation.alias(NAMESPACE, service));
   }
 
   private Helm.Result run(String command, String... arguments) throws IOException {
@@ -343,16 +343,16 @@ class HooksTest {
 
   /// Starts an operator process with the environment and ServiceAccount of the live Deployment.
   private OperatorProcess startOperator() throws IOException {
-    Map<String, String> environment = new TreeMap<>(Installation.environment(rendered()));
-    environment.put("AGENT_IMAGE", Installation.AGENT);
+    Map<String, String> environment = new TreeMap<>(ChartInstallation.environment(rendered()));
+    environment.put("AGENT_IMAGE", ChartInstallation.AGENT);
     environment.put("METRICS_PORT", "0");
     environment.put("PROBE_PORT", OperatorProcess.freeAddress());
     environment.put("WEBHOOK_PORT", webhooks);
-    environment.put("KUBECONFIG", AccountKubeconfig.write(sandbox, NAMESPACE, NAME).toString());
-    return OperatorProcess.replica(sandbox, "operator", Installation.AGENT, environment);
+    environment.put("KUBECONFIG", ServiceAccountKubeconfig.write(sandbox, NAMESPACE, NAME).toString());
+    return OperatorProcess.replica(sandbox, "operator", ChartInstallation.AGENT, environment);
   }
 
   private static void until(String what, BooleanSupplier holds) {
-    Await.until(what, PATIENCE, holds);
+    Await.until(what, TIMEOUT, holds);
   }
 }

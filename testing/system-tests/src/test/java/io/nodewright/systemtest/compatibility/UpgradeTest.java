@@ -93,7 +93,7 @@ class UpgradeTest {
       rollout.awaitBlocked(upgraded);
       rollout.finish();
 
-      assertEquals(rollout.maxUnavailable(), watch.mostOurs(), "nodes cordoned at once");
+      assertEquals(rollout.maxUnavailable(), watch.maxCordoned(), "nodes cordoned at once");
       assertHonorsHostRecords();
       // The API server has called the webhooks by now, so the stored certificate is also served.
       assertEquals(stored, webhookCertificate(), "the stored certificate is adopted");

@@ -9,8 +9,8 @@ import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
-import io.nodewright.simulation.conformance.JobWorld.Answer;
-import io.nodewright.simulation.conformance.JobWorld.Run;
+import io.nodewright.simulation.conformance.ClusterFixture.Response;
+import io.nodewright.simulation.conformance.ClusterFixture.ScriptedRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,11 +23,11 @@ import java.util.concurrent.TimeoutException;
 /// A real control plane with hollow nodes, shared by the conformance cases, which run concurrently.
 final class RealCluster implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final double BACK_OFF_SCALE = 0.05;
 
   private final TestFolder folder = new TestFolder();
-  private final Map<String, List<Run>> scripts = new ConcurrentHashMap<>();
+  private final Map<String, List<ScriptedRun>> scripts = new ConcurrentHashMap<>();
   private final Map<String, Integer> runs = new ConcurrentHashMap<>();
   private final Sandbox sandbox;
 
@@ -49,13 +49,13 @@ final class RealCluster implements AutoCloseable {
     return sandbox.client();
   }
 
-  void script(String job, List<Run> to) {
+  void script(String job, List<ScriptedRun> to) {
     scripts.put(job, to);
     runs.remove(job);
   }
 
   /// Sends a raw request, so that the client library cannot alter the body.
-  Answer send(String method, String path, String contentType, String body) {
+  Response send(String method, String path, String contentType, String body) {
     var http = client().getHttpClient();
     String server = client().getMasterUrl().toString();
     var request =
@@ -65,8 +65,8 @@ final class RealCluster implements AutoCloseable {
             .build();
     try {
       HttpResponse<String> response =
-          http.sendAsync(request, String.class).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-      return response.isSuccessful() ? Answer.DONE : new Answer(response.code(), response.body());
+          http.sendAsync(request, String.class).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return response.isSuccessful() ? Response.DONE : new Response(response.code(), response.body());
     } catch (ExecutionException | TimeoutException e) {
       throw new AssertionError(e);
     } catch (InterruptedException e) {
@@ -80,9 +80,9 @@ final class RealCluster implements AutoCloseable {
     if (!container.getName().equals("work") || job == null) {
       return new HollowStep(Duration.ofMillis(100), 0);
     }
-    List<Run> script = scripts.getOrDefault(job, List.of(Run.succeeds()));
+    List<ScriptedRun> script = scripts.getOrDefault(job, List.of(ScriptedRun.succeeds()));
     int earlier = runs.merge(job, 1, Integer::sum) - 1;
-    Run run = script.get(Math.min(earlier, script.size() - 1));
+    ScriptedRun run = script.get(Math.min(earlier, script.size() - 1));
     return new HollowStep(run.takes(), run.code());
   }
 

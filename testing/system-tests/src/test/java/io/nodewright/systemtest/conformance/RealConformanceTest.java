@@ -1,7 +1,7 @@
 package io.nodewright.systemtest.conformance;
 
-import io.nodewright.simulation.conformance.Conformance;
-import io.nodewright.simulation.conformance.Row;
+import io.nodewright.simulation.conformance.ConformanceSuite;
+import io.nodewright.simulation.conformance.ConformanceCase;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ class RealConformanceTest {
   private final RealCluster cluster;
 
   RealConformanceTest() throws IOException {
-    cluster = new RealCluster(Conformance.rows().size());
+    cluster = new RealCluster(ConformanceSuite.cases().size());
   }
 
   @AfterAll
@@ -35,10 +35,10 @@ class RealConformanceTest {
   }
 
   @TestFactory
-  List<DynamicTest> holds() {
+  List<DynamicTest> conformanceCases() {
     List<DynamicTest> tests = new ArrayList<>();
-    for (Row row : Conformance.rows()) {
-      RealWorld world = new RealWorld(cluster, tests.size());
+    for (ConformanceCase row : ConformanceSuite.cases()) {
+      RealClusterFixture world = new RealClusterFixture(cluster, tests.size());
       Future<?> run = threads.submit(() -> row.proof().accept(world));
       tests.add(DynamicTest.dynamicTest(row.text(), () -> outcome(run)));
     }

@@ -16,11 +16,11 @@ final class DrillPackages {
   static final String TRACES = "/etc/drill";
 
   /// The host directories that the packages and the agent write to.
-  static final List<String> LEFT_ON_HOSTS =
+  static final List<String> HOST_DIRECTORIES =
       List.of(TRACES, "/etc/skyhook", "/var/lib/skyhook", "/var/log/skyhook");
 
   /// The uninstall step of the package `slow` blocks until this file exists on its host.
-  static final String MAY_GO = TRACES + "/go";
+  static final String UNBLOCK_FILE = TRACES + "/go";
 
   private static final List<String> MODES = List.of("apply", "config", "upgrade", "uninstall");
 
@@ -33,7 +33,7 @@ final class DrillPackages {
   }
 
   /// Adds the package's image to the sandbox.
-  DrillPackages offer(String name, String version) throws IOException {
+  DrillPackages add(String name, String version) throws IOException {
     Path source = folder.resolve("packages").resolve(name + "-" + version);
     Files.createDirectories(source.resolve("skyhook_dir"));
     Files.writeString(source.resolve("config.json"), manifest(name, version));
@@ -50,7 +50,7 @@ final class DrillPackages {
   private static String script(String name) {
     String wait =
         name.equals("slow")
-            ? "[ \"$1\" != uninstall ] || while [ ! -e %s ]; do sleep 0.1; done\n".formatted(MAY_GO)
+            ? "[ \"$1\" != uninstall ] || while [ ! -e %s ]; do sleep 0.1; done\n".formatted(UNBLOCK_FILE)
             : "";
     return "#!/bin/bash\nmkdir -p %s\n%secho \"$*\" >>%s/%s\n"
         .formatted(TRACES, wait, TRACES, name);

@@ -38,7 +38,7 @@ final class EndState {
 
   static String of(Sandbox sandbox) throws IOException {
     EndState state = new EndState(sandbox);
-    for (String node : Drill.NODES) {
+    for (String node : KillDrill.NODES) {
       state.node(node);
       state.host(node);
     }
@@ -119,7 +119,7 @@ final class EndState {
   }
 
   private void resource() {
-    NodeWright stored = client.resources(NodeWright.class).withName(Drill.NODE_WRIGHT).get();
+    NodeWright stored = client.resources(NodeWright.class).withName(KillDrill.NODE_WRIGHT).get();
     if (stored == null) {
       lines.add("resource is gone");
       return;

@@ -3,9 +3,9 @@ package io.nodewright.systemtest.kill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.systemtest.kill.Scenario.Asked.Apply;
-import io.nodewright.systemtest.kill.Scenario.Asked.Delete;
-import io.nodewright.systemtest.kill.Scenario.Asked.Rerun;
+import io.nodewright.systemtest.kill.Scenario.UserAction.Apply;
+import io.nodewright.systemtest.kill.Scenario.UserAction.Delete;
+import io.nodewright.systemtest.kill.Scenario.UserAction.Rerun;
 import io.nodewright.systemtest.kill.Scenario.Step;
 import java.io.IOException;
 import java.util.List;
@@ -31,14 +31,14 @@ class KillDrillTest {
   private static final String BASE = "base: {version: 1.0.0, image: nodewright.local/base%s}";
   private static final String TOOL =
       "tool: {version: 1.0.0, image: nodewright.local/tool, dependsOn: {base: 1.0.0}%s}";
-  private static final String CAN_GO = ", uninstall: {enabled: true}";
-  private static final String GOES = ", uninstall: {enabled: true, apply: true}";
+  private static final String UNINSTALL_ENABLED = ", uninstall: {enabled: true}";
+  private static final String UNINSTALL_APPLIED = ", uninstall: {enabled: true, apply: true}";
   private static final String BOTH = BASE.formatted("") + ", " + TOOL.formatted("");
 
   private static final List<String> INSTALLED =
       List.of("base|1.0.0 config complete", "tool|1.0.0 config complete");
 
-  private final Drill drill = new Drill();
+  private final KillDrill drill = new KillDrill();
 
   KillDrillTest() throws IOException {}
 
@@ -65,21 +65,21 @@ class KillDrillTest {
             new Step(new Apply(configured("2")), INSTALLED)),
         new Scenario(
             "a package is uninstalled",
-            List.of(new Step(new Apply(BASE.formatted("") + ", " + tool(CAN_GO)), INSTALLED)),
+            List.of(new Step(new Apply(BASE.formatted("") + ", " + tool(UNINSTALL_ENABLED)), INSTALLED)),
             new Step(
-                new Apply(BASE.formatted("") + ", " + tool(GOES)),
+                new Apply(BASE.formatted("") + ", " + tool(UNINSTALL_APPLIED)),
                 List.of("base|1.0.0 config complete"))),
         new Scenario(
             "an uninstall is cancelled while it runs",
             List.of(
-                new Step(new Apply(slow(CAN_GO)), List.of("slow|1.0.0 config complete")),
-                new Step(new Apply(slow(GOES)), List.of("slow|1.0.0 uninstall in_progress"))),
-            new Step(new Apply(slow(CAN_GO)), List.of("slow|1.0.0 config complete"))),
+                new Step(new Apply(slow(UNINSTALL_ENABLED)), List.of("slow|1.0.0 config complete")),
+                new Step(new Apply(slow(UNINSTALL_APPLIED)), List.of("slow|1.0.0 uninstall in_progress"))),
+            new Step(new Apply(slow(UNINSTALL_ENABLED)), List.of("slow|1.0.0 config complete"))),
         new Scenario(
             "the resource is deleted, with a package that is uninstalled first",
             List.of(
                 new Step(
-                    new Apply(BASE.formatted("") + ", " + slow(CAN_GO)),
+                    new Apply(BASE.formatted("") + ", " + slow(UNINSTALL_ENABLED)),
                     List.of("base|1.0.0 config complete", "slow|1.0.0 config complete"))),
             new Step(new Delete(), List.of())),
         rerun());
@@ -95,8 +95,8 @@ class KillDrillTest {
   /// The short form, which CI runs.
   @Test
   void aRerunEndsTheSameAfterOneRound() throws IOException, InterruptedException {
-    String wanted = drill.undisturbed(rerun());
-    String found = drill.disturbed(rerun());
+    String wanted = drill.runWithoutKills(rerun());
+    String found = drill.runWithKills(rerun());
     System.out.println(drill.kills().report());
 
     assertEquals(wanted, found, () -> EndState.difference(wanted, found));
@@ -106,13 +106,13 @@ class KillDrillTest {
   @ParameterizedTest(name = "killed at each write: {0}")
   @MethodSource("scenarios")
   void endsTheSame(Scenario scenario) throws IOException, InterruptedException {
-    String wanted = drill.undisturbed(scenario);
+    String wanted = drill.runWithoutKills(scenario);
     int before = -1;
     for (int round = 1;
         round <= ROUNDS && (round == 1 || !survivors().isEmpty()) && before < drill.kills().count();
         round++) {
       before = drill.kills().count();
-      String found = drill.disturbed(scenario);
+      String found = drill.runWithKills(scenario);
       System.out.printf("%s, round %d: %s%n", scenario, round, drill.kills().report());
       assertEquals(wanted, found, () -> EndState.difference(wanted, found));
     }

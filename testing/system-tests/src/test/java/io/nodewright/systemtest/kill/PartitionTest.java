@@ -34,9 +34,9 @@ class PartitionTest {
   private static final Duration REQUEST = Duration.ofSeconds(4);
 
   /// The allowed delay between the operator's write fence check and the request reaching the proxy.
-  private static final Duration ON_ITS_WAY = Duration.ofMillis(500);
+  private static final Duration IN_FLIGHT_TOLERANCE = Duration.ofMillis(500);
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final String NODE_WRIGHT =
       """
@@ -50,7 +50,7 @@ class PartitionTest {
 
   private final TestFolder folder = new TestFolder();
   private final StepCounts counts = new StepCounts(Duration.ofMillis(500));
-  private final Partition partition = new Partition();
+  private final NetworkPartition partition = new NetworkPartition();
   private final Sandbox sandbox;
   private final WriteProxy proxy;
 
@@ -95,9 +95,9 @@ class PartitionTest {
         // The old leader sees this NodeWright, but must leave it to the new leader.
         sandbox.apply(NODE_WRIGHT.replace("name: fleet", "name: second"));
         until("the next one has finished that too", () -> status("second").equals("complete"));
-        List<Partition.Attempt> late =
+        List<NetworkPartition.Attempt> late =
             partition.attempts().stream()
-                .filter(each -> each.nanos() > back && each.ofWork())
+                .filter(each -> each.nanos() > back && each.isRolloutWrite())
                 .toList();
         assertEquals(List.of(), late);
         assertTrue(holder().startsWith("next_"), holder());
@@ -111,18 +111,18 @@ class PartitionTest {
   private void assertWritesEndedInTime(long taken) {
     long renewed =
         partition.attempts().stream()
-            .filter(each -> each.ofLease() && each.passed())
-            .mapToLong(Partition.Attempt::nanos)
+            .filter(each -> each.isLeaseWrite() && each.passed())
+            .mapToLong(NetworkPartition.Attempt::nanos)
             .max()
             .orElseThrow();
-    List<Partition.Attempt> held =
-        partition.attempts().stream().filter(each -> !each.passed() && each.ofWork()).toList();
+    List<NetworkPartition.Attempt> held =
+        partition.attempts().stream().filter(each -> !each.passed() && each.isRolloutWrite()).toList();
     assertFalse(held.isEmpty(), "it did not try to write at all");
     Duration last = held.getLast().after(renewed);
     System.out.printf(
         "last renewal, then the last write %d ms later, and another leader %d ms later%n",
         last.toMillis(), Duration.ofNanos(taken - renewed).toMillis());
-    assertTrue(last.compareTo(RENEW_DEADLINE.plus(ON_ITS_WAY)) < 0, () -> "began after " + last);
+    assertTrue(last.compareTo(RENEW_DEADLINE.plus(IN_FLIGHT_TOLERANCE)) < 0, () -> "began after " + last);
     // The old leader's last request must have timed out before the new leader took over.
     assertTrue(
         Duration.ofNanos(taken - renewed).compareTo(RENEW_DEADLINE.plus(REQUEST)) > 0,
@@ -149,6 +149,6 @@ class PartitionTest {
   }
 
   private static void until(String what, BooleanSupplier holds) {
-    Await.until(what, PATIENCE, holds);
+    Await.until(what, TIMEOUT, holds);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Locale;
 /// A raw HTTP request received by the proxy.
 final class ProxiedRequest {
 
-  private static final List<String> OF_THE_CONNECTION =
+  private static final List<String> CONNECTION_HEADERS =
       List.of("host", "connection", "upgrade", "http2-settings");
 
   private final String method;
@@ -80,7 +80,7 @@ final class ProxiedRequest {
     for (String header : headers) {
       if (webSocket
           ? !nameOf(header).equals("host")
-          : !OF_THE_CONNECTION.contains(nameOf(header))) {
+          : !CONNECTION_HEADERS.contains(nameOf(header))) {
         head.append("\r\n").append(header);
       }
     }

@@ -16,17 +16,17 @@ record Scenario(String name, List<Step> before, Step step) {
   /// A user action, and the state that each node must reach.
   ///
   /// @param records entries as `package|version stage state`, sorted by package
-  record Step(Asked asked, List<String> records) {}
+  record Step(UserAction action, List<String> records) {}
 
-  sealed interface Asked {
+  sealed interface UserAction {
     /// Applies the NodeWright with these packages, given as YAML.
-    record Apply(String packages) implements Asked {}
+    record Apply(String packages) implements UserAction {}
 
     /// Deletes the NodeWright. The package `slow` is uninstalled one node at a time, so that the
     /// order is the same in every run.
-    record Delete() implements Asked {}
+    record Delete() implements UserAction {}
 
     /// Reruns a package as the CLI does, by removing its entries from the node state.
-    record Rerun(String name) implements Asked {}
+    record Rerun(String name) implements UserAction {}
   }
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.Phaser;
 import javax.net.SocketFactory;
 
 /// An HTTP proxy between the operator and the API server. Reads and watches are forwarded
-/// unchanged; a [Judge] decides what happens to each write. Each request uses its own connection,
+/// unchanged; a [WriteInterceptor] decides what happens to each write. Each request uses its own connection,
 /// so nothing from a killed operator outlives its request.
 final class WriteProxy implements Closeable {
 
@@ -25,15 +25,15 @@ final class WriteProxy implements Closeable {
 
   private final URI server;
   private final SocketFactory upstream;
-  private final Judge judge;
+  private final WriteInterceptor interceptor;
   private final ServerSocket listening;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final Phaser writesOnTheirWay = new Phaser(1);
+  private final Phaser writesInFlight = new Phaser(1);
 
   /// @param apiServer the admin client configuration
-  WriteProxy(Config apiServer, Judge judge) throws IOException {
+  WriteProxy(Config apiServer, WriteInterceptor interceptor) throws IOException {
     this.server = URI.create(apiServer.getMasterUrl());
-    this.judge = judge;
+    this.interceptor = interceptor;
     try {
       this.upstream = SSLUtils.sslContext(apiServer).getSocketFactory();
     } catch (GeneralSecurityException e) {
@@ -59,7 +59,7 @@ final class WriteProxy implements Closeable {
 
   /// Waits until the API server has answered every write that was sent to it.
   void awaitWrites() {
-    writesOnTheirWay.arriveAndAwaitAdvance();
+    writesInFlight.arriveAndAwaitAdvance();
   }
 
   @Override
@@ -97,17 +97,17 @@ final class WriteProxy implements Closeable {
 
   private void write(ProxiedRequest request, Socket client)
       throws IOException, InterruptedException {
-    Write write = new Write(request.method(), request.path(), request.text());
-    switch (judge.fate(write)) {
+    WriteRequest write = new WriteRequest(request.method(), request.path(), request.text());
+    switch (interceptor.intercept(write)) {
       case PASSES -> client.getOutputStream().write(answer(request));
-      case DIES_BEFORE -> judge.awaitDeath();
+      case DIES_BEFORE -> interceptor.awaitDrop();
       case DIES_AFTER -> {
         byte[] answer = answer(request);
         if (new String(answer, 0, 12, StandardCharsets.US_ASCII).startsWith("HTTP/1.1 2")) {
-          judge.stored(write);
-          judge.awaitDeath();
+          interceptor.stored(write);
+          interceptor.awaitDrop();
         } else {
-          judge.refused(write);
+          interceptor.refused(write);
           client.getOutputStream().write(answer);
         }
       }
@@ -115,12 +115,12 @@ final class WriteProxy implements Closeable {
   }
 
   private byte[] answer(ProxiedRequest request) throws IOException {
-    writesOnTheirWay.register();
+    writesInFlight.register();
     try (Socket api = connect()) {
       request.send(api.getOutputStream(), server.getAuthority());
       return api.getInputStream().readAllBytes();
     } finally {
-      writesOnTheirWay.arriveAndDeregister();
+      writesInFlight.arriveAndDeregister();
     }
   }
 

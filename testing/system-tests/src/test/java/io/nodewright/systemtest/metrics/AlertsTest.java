@@ -134,11 +134,11 @@ class AlertsTest {
   @Test
   @Tag("slow")
   @DisplayName("promtool accepts the alerting rules")
-  void rulesAreTaken() throws IOException {
-    Promtool.Verdict verdict = new Promtool().checkRules(ALERTS);
+  void rulesAreAccepted() throws IOException {
+    Promtool.Result result = new Promtool().checkRules(ALERTS);
 
-    assertEquals(0, verdict.status(), verdict.said());
-    assertTrue(verdict.said().contains(rules().size() + " rules found"), verdict.said());
+    assertEquals(0, result.status(), result.output());
+    assertTrue(result.output().contains(rules().size() + " rules found"), result.output());
   }
 
   private void assertFires(String alert, List<String> series, String after, boolean fires)
@@ -158,9 +158,9 @@ class AlertsTest {
             .formatted(alert, after, fires ? "{labels: '{}', value: 1}" : ""));
     Path file = Files.writeString(folder.resolve("test.yaml"), test.toString());
 
-    Promtool.Verdict verdict = new Promtool().testRules(file);
+    Promtool.Result result = new Promtool().testRules(file);
 
-    assertEquals(0, verdict.status(), () -> verdict.said() + "\n" + test);
+    assertEquals(0, result.status(), () -> result.output() + "\n" + test);
   }
 
   private static List<JsonNode> rules() throws IOException {

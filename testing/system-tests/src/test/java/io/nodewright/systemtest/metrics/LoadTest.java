@@ -26,7 +26,7 @@ class LoadTest {
 
   private static final int NODES = 1_000;
   private static final int PACKAGES = 4;
-  private static final Duration PATIENCE = Duration.ofMinutes(60);
+  private static final Duration TIMEOUT = Duration.ofMinutes(60);
   private static final Path FIGURES = Path.of("target/load.txt");
 
   /// The limit for the operator's peak resident memory, in MiB.
@@ -54,8 +54,8 @@ class LoadTest {
     try (TestFolder folder = new TestFolder();
         Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()).withHollowNodes(NODES))) {
       sandbox.installCrds();
-      sandbox.apply(Reader.ROLE);
-      String token = Reader.token(sandbox);
+      sandbox.apply(MetricsReaderAccount.ROLE);
+      String token = MetricsReaderAccount.token(sandbox);
       String address = OperatorProcess.freeAddress();
       try (OperatorProcess operator =
               OperatorProcess.start(
@@ -66,19 +66,19 @@ class LoadTest {
           KubernetesClient own = ownClient(sandbox)) {
         Await.until("the operator is ready", Duration.ofMinutes(2), operator::ready);
         sandbox.apply(NODE_WRIGHT);
-        Await.until("the rollout is complete", PATIENCE, () -> complete(own));
+        Await.until("the rollout is complete", TIMEOUT, () -> complete(own));
 
         String scrape = scraper.scrape(token).body();
-        double passes = value(scrape, "operator_pass_duration_seconds_count");
+        double reconciles = value(scrape, "operator_pass_duration_seconds_count");
         double seconds = value(scrape, "operator_pass_duration_seconds_sum");
-        double most = mebibytes(operator.pid());
-        String told =
+        double peak = mebibytes(operator.pid());
+        String summary =
             "%d nodes, %d packages: most resident %.0f MiB of %.0f, %.0f passes, %.1f ms each"
-                .formatted(NODES, PACKAGES, most, LIMIT, passes, 1_000 * seconds / passes);
-        Files.writeString(FIGURES, told + "\n");
-        System.out.println(told);
-        assertTrue(passes > 0, scrape);
-        assertTrue(most < LIMIT, told);
+                .formatted(NODES, PACKAGES, peak, LIMIT, reconciles, 1_000 * seconds / reconciles);
+        Files.writeString(FIGURES, summary + "\n");
+        System.out.println(summary);
+        assertTrue(reconciles > 0, scrape);
+        assertTrue(peak < LIMIT, summary);
       }
     }
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("sandbox")
 class OperatorMetricsTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /// promtool's warning about gauges whose names end in `_count`, which upstream's metric names do.
   private static final Pattern SUFFIX =
@@ -56,7 +56,7 @@ class OperatorMetricsTest {
   @DisplayName("scraping requires the reader role, and a NodeWright's series come and go with it")
   void scraped() throws Exception {
     sandbox.installCrds();
-    String token = Reader.token(sandbox);
+    String token = MetricsReaderAccount.token(sandbox);
     String address = OperatorProcess.freeAddress();
     try (OperatorProcess operator = operator(address);
         Scraper scraper = new Scraper(address)) {
@@ -66,25 +66,25 @@ class OperatorMetricsTest {
       assertEquals(401, scraper.scrape("nobody's").status());
       assertEquals(403, scraper.scrape(token).status());
 
-      sandbox.apply(Reader.ROLE);
+      sandbox.apply(MetricsReaderAccount.ROLE);
       until("the cached denial expires", () -> scraper.scrape(token).status() == 200);
       until(
           "it leads",
           () ->
               scraper
                   .scrape(token)
-                  .tells("leader_election_master_status{name=\"3c22c1ae.nvidia.com\"} 1"));
-      assertTrue(scraper.scrape(token).tells("jvm_"));
-      assertTrue(scraper.scrape(token).tells("rest_client_requests_total{"));
-      assertFalse(scraper.scrape(token).tells("nodewright_"));
+                  .hasSeries("leader_election_master_status{name=\"3c22c1ae.nvidia.com\"} 1"));
+      assertTrue(scraper.scrape(token).hasSeries("jvm_"));
+      assertTrue(scraper.scrape(token).hasSeries("rest_client_requests_total{"));
+      assertFalse(scraper.scrape(token).hasSeries("nodewright_"));
 
       sandbox.apply(IDLE);
       until(
           "the NodeWright has its series",
-          () -> scraper.scrape(token).tells("nodewright_status{nodewright_name=\"idle\""));
-      assertTrue(scraper.scrape(token).tells("skyhook_status{skyhook_name=\"idle\""));
-      assertTrue(scraper.scrape(token).tells("operator_pass_duration_seconds_count"));
-      assertTrue(scraper.scrape(token).tells("workqueue_depth{name=\"passes\"}"));
+          () -> scraper.scrape(token).hasSeries("nodewright_status{nodewright_name=\"idle\""));
+      assertTrue(scraper.scrape(token).hasSeries("skyhook_status{skyhook_name=\"idle\""));
+      assertTrue(scraper.scrape(token).hasSeries("operator_pass_duration_seconds_count"));
+      assertTrue(scraper.scrape(token).hasSeries("workqueue_depth{name=\"passes\"}"));
 
       sandbox
           .client()
@@ -102,28 +102,28 @@ class OperatorMetricsTest {
   void acceptable() throws Exception {
     sandbox.installCrds();
     sandbox.apply(IDLE);
-    String token = Reader.token(sandbox);
-    sandbox.apply(Reader.ROLE);
+    String token = MetricsReaderAccount.token(sandbox);
+    sandbox.apply(MetricsReaderAccount.ROLE);
     String address = OperatorProcess.freeAddress();
     String scrape;
     try (OperatorProcess _ = operator(address);
         Scraper scraper = new Scraper(address)) {
       until(
           "the NodeWright has its series",
-          () -> scraper.scrape(token).tells("nodewright_status{nodewright_name=\"idle\""));
+          () -> scraper.scrape(token).hasSeries("nodewright_status{nodewright_name=\"idle\""));
       scrape = scraper.scrape(token).body();
     }
 
-    Promtool.Verdict verdict = new Promtool().checkMetrics(scrape);
+    Promtool.Result result = new Promtool().checkMetrics(scrape);
 
     assertEquals(
         List.of(),
-        verdict
-            .said()
+        result
+            .output()
             .lines()
             .filter(line -> !line.isBlank() && !SUFFIX.matcher(line).matches())
             .toList(),
-        verdict::said);
+        result::output);
   }
 
   private OperatorProcess operator(String address) throws IOException {
@@ -131,11 +131,11 @@ class OperatorMetricsTest {
         sandbox, "nodewright.local/agent:0.21.0", Map.of("METRICS_PORT", address));
   }
 
-  private static boolean gone(Scraper.Answer answer) {
-    return answer.status() == 200 && !answer.tells("nodewright_") && !answer.tells("skyhook_");
+  private static boolean gone(Scraper.Response answer) {
+    return answer.status() == 200 && !answer.hasSeries("nodewright_") && !answer.hasSeries("skyhook_");
   }
 
   private static void until(String what, BooleanSupplier holds) {
-    Await.until(what, PATIENCE, holds);
+    Await.until(what, TIMEOUT, holds);
   }
 }

@@ -22,30 +22,30 @@ final class Promtool {
   }
 
   /// The exit status and the combined stdout and stderr.
-  record Verdict(int status, String said) {}
+  record Result(int status, String output) {}
 
-  Verdict checkMetrics(String scrape) throws IOException {
+  Result checkMetrics(String scrape) throws IOException {
     return run(scrape, List.of("check", "metrics"));
   }
 
-  Verdict checkRules(Path rules) throws IOException {
+  Result checkRules(Path rules) throws IOException {
     return run("", List.of("check", "rules", rules.toString()));
   }
 
-  Verdict testRules(Path tests) throws IOException {
+  Result testRules(Path tests) throws IOException {
     return run("", List.of("test", "rules", tests.toString()));
   }
 
-  private Verdict run(String in, List<String> arguments) throws IOException {
+  private Result run(String in, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(arguments);
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try (OutputStream out = process.getOutputStream()) {
       out.write(in.getBytes(StandardCharsets.UTF_8));
     }
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
-      return new Verdict(process.waitFor(), said);
+      return new Result(process.waitFor(), output);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

@@ -25,21 +25,21 @@ public final class Scraper implements AutoCloseable {
   /// @param address as `host:port`
   public Scraper(String address) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {new TrustsAnyone()}, new SecureRandom());
+    context.init(null, new TrustManager[] {new TrustAllCertificates()}, new SecureRandom());
     client = HttpClient.newBuilder().sslContext(context).build();
     this.address = address;
   }
 
   /// An HTTP response; status 0 if the connection was refused.
-  public record Answer(int status, String body) {
+  public record Response(int status, String body) {
 
-    boolean tells(String series) {
+    boolean hasSeries(String series) {
       return status == 200 && body.lines().anyMatch(line -> line.startsWith(series));
     }
   }
 
   /// Requests `/metrics`; an empty `token` sends no credentials.
-  public Answer scrape(String token) {
+  public Response scrape(String token) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("https://" + address + "/metrics"))
             .timeout(Duration.ofMinutes(1));
@@ -49,9 +49,9 @@ public final class Scraper implements AutoCloseable {
     try {
       HttpResponse<String> answer =
           client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      return new Answer(answer.statusCode(), answer.body());
+      return new Response(answer.statusCode(), answer.body());
     } catch (ConnectException e) {
-      return new Answer(0, "");
+      return new Response(0, "");
     } catch (IOException e) {
       throw new AssertionError("no scrape", e);
     } catch (InterruptedException e) {
@@ -65,7 +65,7 @@ public final class Scraper implements AutoCloseable {
     client.close();
   }
 
-  private static final class TrustsAnyone extends X509ExtendedTrustManager {
+  private static final class TrustAllCertificates extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

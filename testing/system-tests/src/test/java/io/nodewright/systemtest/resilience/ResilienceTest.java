@@ -142,10 +142,10 @@ class ResilienceTest {
         applyNodeWright("after-wedge");
 
         Await.until(
-            "the rollout completes", TIMEOUT, () -> Health.complete(sandbox, "after-wedge"));
+            "the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "after-wedge"));
         assertTrue(leads("standby"));
-        assertEquals(500, Health.liveness(leader));
-        assertEquals(200, Health.liveness(standby));
+        assertEquals(500, OperatorChecks.liveness(leader));
+        assertEquals(200, OperatorChecks.liveness(standby));
         debugger.dispose();
       }
     }
@@ -160,14 +160,14 @@ class ResilienceTest {
       sandbox.stopApiServer();
       try {
         for (int second = 0; second < 3 * STALL_TIMEOUT.toSeconds(); second++) {
-          assertEquals(200, Health.liveness(operator));
+          assertEquals(200, OperatorChecks.liveness(operator));
           Thread.sleep(Duration.ofSeconds(1));
         }
       } finally {
         sandbox.startApiServer();
       }
       Await.until(
-          "the rollout completes", TIMEOUT, () -> Health.complete(sandbox, "during-outage"));
+          "the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "during-outage"));
     }
   }
 

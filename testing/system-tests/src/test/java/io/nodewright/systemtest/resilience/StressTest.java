@@ -14,7 +14,7 @@ import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.systemtest.metrics.Reader;
+import io.nodewright.systemtest.metrics.MetricsReaderAccount;
 import io.nodewright.systemtest.metrics.Scraper;
 import io.nodewright.systemtest.rollout.StepCounts;
 import java.io.IOException;
@@ -86,7 +86,7 @@ class StressTest {
 
   @Test
   void aRolloutCompletesUnderConcurrentLoad() throws Exception {
-    String token = Reader.token(sandbox);
+    String token = MetricsReaderAccount.token(sandbox);
     ChartRelease release =
         ChartRelease.install(sandbox, List.of("metrics.addServiceAccountBinding=true"));
     try (OperatorProcess operator = release.startOperator();
@@ -99,7 +99,7 @@ class StressTest {
         load.add(during(edits, Duration.ZERO, () -> assertScrapeReturns(scraper, token)));
       }
       Duration pause = Duration.ofMillis(100);
-      load.add(during(edits, pause, () -> assertEquals(200, Health.liveness(operator))));
+      load.add(during(edits, pause, () -> assertEquals(200, OperatorChecks.liveness(operator))));
       load.add(during(edits, pause, operator::ready));
       load.add(during(edits, pause, this::assertInvalidIsDenied));
       load.add(during(edits, pause, this::addAndRemoveNode));
@@ -107,7 +107,7 @@ class StressTest {
         each.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       }
 
-      Await.until("the rollout completes", TIMEOUT, () -> Health.complete(sandbox, "rollout"));
+      Await.until("the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "rollout"));
       assertEquals(Set.of(1), Set.copyOf(steps.all().values()), "runs of each step");
       Await.until(
           "no node is cordoned",
@@ -149,7 +149,7 @@ class StressTest {
 
   /// A TokenReview may time out on a busy machine; a scrape that hangs throws.
   private static void assertScrapeReturns(Scraper scraper, String token) {
-    Scraper.Answer answer = scraper.scrape(token);
+    Scraper.Response answer = scraper.scrape(token);
     assertTrue(answer.status() == 200 || answer.body().contains("TokenReview"), answer::toString);
   }
 

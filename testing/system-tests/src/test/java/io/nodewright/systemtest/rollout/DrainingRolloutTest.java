@@ -27,10 +27,10 @@ class DrainingRolloutTest {
   private static final int REPLICAS = 40;
 
   /// The number of replicas that `maxUnavailable: 10%` keeps available.
-  private static final int LEAST = 36;
+  private static final int MIN_HEALTHY = 36;
 
   /// The number of nodes that an interruption budget of 20% allows at once.
-  private static final int AT_ONCE = 4;
+  private static final int MAX_CORDONED = 4;
 
   private static final String FOREIGN = "node-7";
 
@@ -49,8 +49,8 @@ class DrainingRolloutTest {
   @Test
   @DisplayName("twenty nodes reboot without violating a workload's PodDisruptionBudget")
   void twentyNodesRebootUnderAWorkload() throws IOException {
-    try (Cluster cluster =
-        new Cluster(options -> options.withNodes(NODES).withWorkloads(), Map.of())) {
+    try (RolloutCluster cluster =
+        new RolloutCluster(options -> options.withNodes(NODES).withWorkloads(), Map.of())) {
       cluster.image("p", TrivialPackage.files());
       Edits.cordon(cluster.client(), FOREIGN);
       cluster
@@ -69,15 +69,15 @@ class DrainingRolloutTest {
         watch.begin();
         cluster.apply(NODE_WRIGHT);
 
-        for (int done = AT_ONCE; done < NODES; done += AT_ONCE) {
+        for (int done = MAX_CORDONED; done < NODES; done += MAX_CORDONED) {
           int wanted = done;
           cluster.until(wanted + " nodes are complete", () -> complete(cluster) >= wanted);
         }
         cluster.await("kernel", Status.COMPLETE);
 
-        assertTrue(watch.leastHealthy() >= LEAST, () -> "healthy: " + watch.leastHealthy());
-        assertTrue(watch.leastHealthy() < REPLICAS, "nothing was drained");
-        assertTrue(watch.mostOurs() <= AT_ONCE, () -> "cordoned at once: " + watch.mostOurs());
+        assertTrue(watch.minHealthy() >= MIN_HEALTHY, () -> "healthy: " + watch.minHealthy());
+        assertTrue(watch.minHealthy() < REPLICAS, "nothing was drained");
+        assertTrue(watch.maxCordoned() <= MAX_CORDONED, () -> "cordoned at once: " + watch.maxCordoned());
       }
       rebootedOnce(cluster, boots);
       everyPodHadItsGrace(cluster);
@@ -85,7 +85,7 @@ class DrainingRolloutTest {
     }
   }
 
-  private static void rebootedOnce(Cluster cluster, Map<String, String> before) throws IOException {
+  private static void rebootedOnce(RolloutCluster cluster, Map<String, String> before) throws IOException {
     Map<String, String> now = boots(cluster);
     for (String node : before.keySet()) {
       assertNotEquals(before.get(node), now.get(node), node);
@@ -94,7 +94,7 @@ class DrainingRolloutTest {
     }
   }
 
-  private static void everyPodHadItsGrace(Cluster cluster) {
+  private static void everyPodHadItsGrace(RolloutCluster cluster) {
     List<WorkloadEnd> ends = cluster.sandbox().workloads().ends();
     assertEquals(List.of(), ends.stream().filter(WorkloadEnd::early).toList());
     assertTrue(ends.size() >= REPLICAS, () -> "only %d were drained".formatted(ends.size()));
@@ -103,7 +103,7 @@ class DrainingRolloutTest {
         "none needed all of its grace");
   }
 
-  private static void cordonsAreAsBefore(Cluster cluster) {
+  private static void cordonsAreAsBefore(RolloutCluster cluster) {
     cluster.until(
         "only the foreign cordon is left",
         () ->
@@ -114,16 +114,16 @@ class DrainingRolloutTest {
                 .equals(List.of(FOREIGN)));
     assertEquals(
         List.of(),
-        cluster.client().nodes().list().getItems().stream().filter(RolloutWatch::ours).toList());
+        cluster.client().nodes().list().getItems().stream().filter(RolloutWatch::cordonedByNodeWright).toList());
   }
 
-  private static long complete(Cluster cluster) {
+  private static long complete(RolloutCluster cluster) {
     return cluster.status("kernel").nodeStatus().values().stream()
         .filter(status -> status == Status.COMPLETE)
         .count();
   }
 
-  private static Map<String, String> boots(Cluster cluster) {
+  private static Map<String, String> boots(RolloutCluster cluster) {
     Map<String, String> boots = new TreeMap<>();
     for (Node node : cluster.client().nodes().list().getItems()) {
       boots.put(node.getMetadata().getName(), node.getStatus().getNodeInfo().getBootID());

@@ -35,7 +35,7 @@ class EverySampleTest {
           "systemd-dropin", "1.0.0");
 
   /// The files that the packages install.
-  private static final List<String> LAID =
+  private static final List<String> INSTALLED_FILES =
       List.of(
           "etc/containerd/conf.d/90-nodewright-runtime.toml",
           "etc/cron.d/nodewright-nightly",
@@ -50,31 +50,31 @@ class EverySampleTest {
   @Test
   @DisplayName("every sample rolls out, and its uninstall leaves /etc as it was")
   void everySample() throws IOException {
-    try (Cluster cluster = new Cluster(options -> options.withNodes(1), Map.of())) {
+    try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(1), Map.of())) {
       for (Map.Entry<String, String> sample : VERSIONS.entrySet()) {
         cluster.sample(sample.getKey(), sample.getValue());
       }
       SortedMap<String, String> before = etc(cluster);
       cluster
           .label(NODE, "samples", "yes")
-          .apply(Files.readString(Cluster.project().resolve("samples/resources/every-sample.yaml")))
+          .apply(Files.readString(RolloutCluster.project().resolve("samples/resources/every-sample.yaml")))
           .await(NAME, Status.COMPLETE);
-      assertEquals(LAID, LAID.stream().filter(path -> there(cluster, path)).toList());
+      assertEquals(INSTALLED_FILES, INSTALLED_FILES.stream().filter(path -> exists(cluster, path)).toList());
 
       cluster.client().resources(NodeWright.class).withName(NAME).delete();
       cluster.until(
           "the samples are uninstalled",
           () -> cluster.client().resources(NodeWright.class).withName(NAME).get() == null);
       assertEquals(before, etc(cluster));
-      assertEquals(List.of(), LAID.stream().filter(path -> there(cluster, path)).toList());
+      assertEquals(List.of(), INSTALLED_FILES.stream().filter(path -> exists(cluster, path)).toList());
     }
   }
 
-  private static boolean there(Cluster cluster, String path) {
+  private static boolean exists(RolloutCluster cluster, String path) {
     return Files.exists(cluster.sandbox().node(NODE).file("/" + path));
   }
 
-  private static SortedMap<String, String> etc(Cluster cluster) throws IOException {
+  private static SortedMap<String, String> etc(RolloutCluster cluster) throws IOException {
     SortedMap<String, String> contents = new TreeMap<>();
     Path top = cluster.sandbox().node(NODE).file("/etc");
     try (Stream<Path> all = Files.walk(top)) {

@@ -57,7 +57,7 @@ class FailoverTest {
   @Test
   @Tag("slow")
   @DisplayName("no stage is lost or repeated across twenty failovers in a fifty-node rollout")
-  void endedTwentyTimes() throws IOException {
+  void twentyFailovers() throws IOException {
     drill(50, 20, 2);
   }
 
@@ -66,7 +66,7 @@ class FailoverTest {
   @DisplayName("a one-minute API server outage stops no replica and loses no stage")
   void outageOfAMinute() throws IOException {
     StepCounts counts = new StepCounts(Duration.ofMillis(300));
-    try (Replicas replicas = new Replicas(10, counts)) {
+    try (OperatorReplicas replicas = new OperatorReplicas(10, counts)) {
       Map<String, Long> pids = pids(replicas);
       replicas.sandbox().apply(NODE_WRIGHT.formatted(2));
       replicas.until("work has begun", () -> replicas.status("fleet").nodesInProgress() > 0);
@@ -88,17 +88,17 @@ class FailoverTest {
     StepCounts counts = new StepCounts(Duration.ofMillis(300));
     List<Duration> handOvers = new ArrayList<>();
     List<Duration> takeOvers = new ArrayList<>();
-    try (Replicas replicas = new Replicas(nodes, counts)) {
+    try (OperatorReplicas replicas = new OperatorReplicas(nodes, counts)) {
       replicas.sandbox().apply(NODE_WRIGHT.formatted(budget));
       replicas.until("work has begun", () -> replicas.status("fleet").nodesInProgress() > 0);
-      int atWork = 0;
+      int duringRollout = 0;
       for (int i = 0; i < times; i++) {
         if (replicas.status("fleet").status() != Status.COMPLETE) {
-          atWork++;
+          duringRollout++;
         }
         boolean clean = i % 2 == 0;
-        (clean ? handOvers : takeOvers).add(end(replicas, clean));
-        tell(nodes, i + 1, atWork, handOvers, takeOvers);
+        (clean ? handOvers : takeOvers).add(stopLeader(replicas, clean));
+        report(nodes, i + 1, duringRollout, handOvers, takeOvers);
       }
       awaitComplete(replicas);
       assertEachRanOnce(counts, nodes);
@@ -115,7 +115,7 @@ class FailoverTest {
               .getItems()
               .size(),
           "one Job for each node, package and stage");
-      assertEquals(times, atWork, "the rollout finished before the last failover");
+      assertEquals(times, duringRollout, "the rollout finished before the last failover");
       assertTrue(
           handOvers.stream().allMatch(each -> each.compareTo(HAND_OVER) < 0),
           () -> "hand-overs " + handOvers + "\n" + replicas.logs());
@@ -126,7 +126,7 @@ class FailoverTest {
   }
 
   /// Stops and restarts the leader, and returns how long there was no leader.
-  private static Duration end(Replicas replicas, boolean clean) throws IOException {
+  private static Duration stopLeader(OperatorReplicas replicas, boolean clean) throws IOException {
     replicas.until(
         "the other one stands by",
         () -> replicas.all().values().stream().allMatch(OperatorProcess::ready));
@@ -140,12 +140,12 @@ class FailoverTest {
     }
     leader.terminate();
     Duration gap = replicas.awaitNext(identity, ended);
-    assertEquals(0, leader.awaitEnd(), () -> Replicas.log(leader));
+    assertEquals(0, leader.awaitEnd(), () -> OperatorReplicas.log(leader));
     leader.restart();
     return gap;
   }
 
-  private static void awaitComplete(Replicas replicas) {
+  private static void awaitComplete(OperatorReplicas replicas) {
     replicas.until(
         "the rollout is complete", () -> replicas.status("fleet").status() == Status.COMPLETE);
   }
@@ -162,21 +162,21 @@ class FailoverTest {
     assertEquals(1, perNode.values().stream().distinct().count(), () -> "lost: " + perNode);
   }
 
-  private static Map<String, Long> pids(Replicas replicas) {
+  private static Map<String, Long> pids(OperatorReplicas replicas) {
     Map<String, Long> pids = new TreeMap<>();
     replicas.all().forEach((name, each) -> pids.put(name, each.alive() ? each.pid() : 0));
     return pids;
   }
 
-  private static void tell(
-      int nodes, int times, int atWork, List<Duration> handOvers, List<Duration> takeOvers)
+  private static void report(
+      int nodes, int times, int duringRollout, List<Duration> handOvers, List<Duration> takeOvers)
       throws IOException {
-    String told =
+    String summary =
         "%d nodes, leader ended %d times, %d of them during the rollout; without a leader after SIGTERM %s, after SIGKILL %s"
-            .formatted(nodes, times, atWork, seconds(handOvers), seconds(takeOvers));
+            .formatted(nodes, times, duringRollout, seconds(handOvers), seconds(takeOvers));
     Files.createDirectories(FIGURES.getParent());
-    Files.writeString(FIGURES, told + "\n");
-    System.out.println(told);
+    Files.writeString(FIGURES, summary + "\n");
+    System.out.println(summary);
   }
 
   private static List<Double> seconds(List<Duration> all) {

@@ -22,11 +22,11 @@ class FaultsTest {
   private static final String GOOD_SCRIPT =
       "#!/bin/bash\necho done >>/etc/\"${SKYHOOK_RESOURCE_ID##*_}\".done\n";
 
-  private final Cluster cluster;
+  private final RolloutCluster cluster;
 
   FaultsTest() throws IOException {
     cluster =
-        new Cluster(
+        new RolloutCluster(
             options -> options.withNodes(7).withBackOffScale(0.05),
             Map.of("JOB_BACKOFF_LIMIT", "1", "JOB_STAGE_TIMEOUT", "20s"));
   }
@@ -68,33 +68,33 @@ class FaultsTest {
   @Test
   void aFailingStepIsNamedAndTheOtherNodeCompletes() {
     cluster.awaitNode("failing", "node-0", Status.COMPLETE);
-    verdict("failing", "node-1", "exit_code=\"7\"");
+    awaitFailure("failing", "node-1", "exit_code=\"7\"");
   }
 
   @Test
-  void aHangingStepIsEndedAndNamed() {
-    verdict("hanging", "node-2", "DeadlineExceeded");
+  void aHangingStepTimesOutAndIsReported() {
+    awaitFailure("hanging", "node-2", "DeadlineExceeded");
   }
 
   @Test
-  void aMissingImageIsNamedBeforeItsVerdict() {
+  void aMissingImageIsReportedBeforeTheStageFails() {
     cluster.until(
         "an event reports the missing image",
         () -> !cluster.notes("NodeWright", "missing", "ImagePullFailed").isEmpty());
     String note = cluster.notes("NodeWright", "missing", "ImagePullFailed").getFirst();
     assertTrue(
         note.contains("nodewright.local/nowhere:1.0.0") && note.contains("node-3"), () -> note);
-    verdict("missing", "node-3", "");
+    awaitFailure("missing", "node-3", "");
   }
 
   @Test
   void aMalformedManifestIsNamed() {
-    verdict("malformed", "node-4", "config.json: not JSON");
+    awaitFailure("malformed", "node-4", "config.json: not JSON");
   }
 
   @Test
   void anAbsentConfigFileIsNamed() {
-    verdict("expecting", "node-5", "expected config files missing: wanted.conf");
+    awaitFailure("expecting", "node-5", "expected config files missing: wanted.conf");
   }
 
   @Test
@@ -111,7 +111,7 @@ class FaultsTest {
   }
 
   /// Waits until the node is erroring and an event names the node, package, stage and cause.
-  private void verdict(String nodeWright, String node, String cause) {
+  private void awaitFailure(String nodeWright, String node, String cause) {
     cluster.awaitNode(nodeWright, node, Status.ERRORING);
     cluster.until(
         "an event names " + node + ", package, stage and " + cause,

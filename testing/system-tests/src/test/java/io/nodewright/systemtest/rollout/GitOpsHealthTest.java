@@ -30,8 +30,8 @@ class GitOpsHealthTest {
   void followsARolloutFromCreationToFailure(@TempDir Path folder)
       throws IOException, InterruptedException {
     List<NodeWright> seen = new ArrayList<>();
-    try (Cluster cluster =
-        new Cluster(options -> options.withNodes(0).withHollowNodes(1).withWorkloads(), Map.of())) {
+    try (RolloutCluster cluster =
+        new RolloutCluster(options -> options.withNodes(0).withHollowNodes(1).withWorkloads(), Map.of())) {
       Supplier<NodeWright> stored =
           cluster.client().resources(NodeWright.class).withName("nw")::get;
       seen.add(apply(cluster, 0, "1.0.0"));
@@ -51,10 +51,10 @@ class GitOpsHealthTest {
             "Current Healthy",
             "InProgress Progressing",
             "Failed Degraded"),
-        judge(seen, folder));
+        healthOf(seen, folder));
   }
 
-  private NodeWright apply(Cluster cluster, int budget, String version) {
+  private NodeWright apply(RolloutCluster cluster, int budget, String version) {
     String manifest =
         """
     apiVersion: nodewright.nvidia.com/v1alpha1
@@ -72,16 +72,16 @@ class GitOpsHealthTest {
         .serverSideApply();
   }
 
-  private List<String> judge(List<NodeWright> objects, Path folder)
+  private List<String> healthOf(List<NodeWright> objects, Path folder)
       throws IOException, InterruptedException {
-    String patch = Files.readString(Cluster.project().resolve("samples/gitops/argocd-health.yaml"));
+    String patch = Files.readString(RolloutCluster.project().resolve("samples/gitops/argocd-health.yaml"));
     String lua =
         serialization
             .unmarshal(patch, ConfigMap.class)
             .getData()
             .getOrDefault("resource.customizations.health.nodewright.nvidia.com_NodeWright", "");
     List<String> command = new ArrayList<>();
-    command.add(Cluster.project().resolve("tools/gitops-health/run").toString());
+    command.add(RolloutCluster.project().resolve("tools/gitops-health/run").toString());
     command.add(Files.writeString(folder.resolve("health.lua"), lua).toString());
     for (NodeWright object : objects) {
       command.add(

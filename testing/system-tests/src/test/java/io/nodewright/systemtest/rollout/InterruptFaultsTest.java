@@ -8,7 +8,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.status.Status;
-import io.nodewright.sandbox.demo.FleetReading;
+import io.nodewright.sandbox.demo.FleetSnapshotReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,15 +30,15 @@ class InterruptFaultsTest {
   private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(1);
 
   /// How late a failure may be reported, to allow for reconciles, requests and a busy machine.
-  private static final Duration LATE = Duration.ofMinutes(1);
+  private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
   /// How long the operator lets a Job whose pod cannot terminate stay at `FailureTarget`.
   private static final Duration FAILURE_TARGET = Duration.ofMinutes(2);
 
-  private final Cluster cluster;
+  private final RolloutCluster cluster;
 
   InterruptFaultsTest() throws IOException {
-    cluster = new Cluster(options -> options.withNodes(5).withBackOffScale(0.05), Map.of());
+    cluster = new RolloutCluster(options -> options.withNodes(5).withBackOffScale(0.05), Map.of());
   }
 
   @BeforeAll
@@ -61,9 +61,9 @@ class InterruptFaultsTest {
   void aMissingUnitIsNamed() throws IOException {
     cluster.awaitNode("units", "node-0", Status.ERRORING);
 
-    verdict("units", "node-0", "nosuch");
-    told("units", "node-0", "after 3 restarts (allowance 3)");
-    told("units", "node-0", "nosuch");
+    awaitWaitReason("units", "node-0", "nosuch");
+    awaitEvents("units", "node-0", "after 3 restarts (allowance 3)");
+    awaitEvents("units", "node-0", "nosuch");
     assertEquals(
         "3",
         job("units", "node-0").getMetadata().getAnnotations().get(Keys.RESTART_LIMIT_EXCEEDED));
@@ -81,23 +81,23 @@ class InterruptFaultsTest {
     cluster.apply(nodeWright("ignored", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
     cluster.awaitNode("ignored", "node-1", Status.ERRORING);
 
-    inTime("ignored", "node-1", STAGE_TIMEOUT);
-    verdict("ignored", "node-1", "DeadlineExceeded");
-    told("ignored", "node-1", "reached its deadline");
+    assertFailedWithin("ignored", "node-1", STAGE_TIMEOUT);
+    awaitWaitReason("ignored", "node-1", "DeadlineExceeded");
+    awaitEvents("ignored", "node-1", "reached its deadline");
     keepsItsSlotUntilIgnored("ignored", "node-1", "node-3");
   }
 
   @Test
   @Tag("slow")
   @DisplayName("a node that never returns from its reboot is marked erroring and keeps its slot")
-  void aNodeThatStaysDownIsJudged() {
+  void aNodeThatStaysDownIsErroring() {
     cluster.sandbox().node("node-2").stayDown();
     cluster.apply(nodeWright("gone", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
     cluster.awaitNode("gone", "node-2", Status.ERRORING);
 
-    inTime("gone", "node-2", STAGE_TIMEOUT.plus(FAILURE_TARGET));
-    verdict("gone", "node-2", "the node is unreachable");
-    told("gone", "node-2", "the node is unreachable");
+    assertFailedWithin("gone", "node-2", STAGE_TIMEOUT.plus(FAILURE_TARGET));
+    awaitWaitReason("gone", "node-2", "the node is unreachable");
+    awaitEvents("gone", "node-2", "the node is unreachable");
     keepsItsSlotUntilIgnored("gone", "node-2", "node-4");
   }
 
@@ -110,22 +110,22 @@ class InterruptFaultsTest {
   }
 
   /// Asserts that the failure was reported within `bound` of the Job's start, plus a tolerance.
-  private void inTime(String nodeWright, String node, Duration bound) {
+  private void assertFailedWithin(String nodeWright, String node, Duration bound) {
     Instant started = Instant.parse(job(nodeWright, node).getStatus().getStartTime());
     Duration took = Duration.between(started, Instant.now());
-    assertTrue(took.compareTo(bound.plus(LATE)) < 0, () -> "the verdict took " + took);
+    assertTrue(took.compareTo(bound.plus(TOLERANCE)) < 0, () -> "the verdict took " + took);
   }
 
   /// Waits until the engine's wait reason for the node's package names the cause.
-  private void verdict(String nodeWright, String node, String cause) {
-    FleetReading fleet =
-        new FleetReading(
-            cluster.client(), "nodewright", EngineSettings.standard(Cluster.AGENT, "v0.21.0"));
+  private void awaitWaitReason(String nodeWright, String node, String cause) {
+    FleetSnapshotReader fleet =
+        new FleetSnapshotReader(
+            cluster.client(), "nodewright", EngineSettings.standard(RolloutCluster.AGENT, "v0.21.0"));
     cluster.until(
         "the verdict on " + node + " names package, stage and " + cause,
         () ->
             new Engine()
-                .decide(fleet.now(), nodeWright, Instant.now()).verdicts().stream()
+                .decide(fleet.read(), nodeWright, Instant.now()).verdicts().stream()
                     .filter(verdict -> verdict.node().equals(node))
                     .filter(verdict -> verdict.packageName().equals("pkg"))
                     .anyMatch(
@@ -135,7 +135,7 @@ class InterruptFaultsTest {
   }
 
   /// Waits for an `Interrupt` event containing `text` on both the node and the NodeWright.
-  private void told(String nodeWright, String node, String text) {
+  private void awaitEvents(String nodeWright, String node, String text) {
     for (Map.Entry<String, String> about :
         Map.of("NodeWright", nodeWright, "Node", node).entrySet()) {
       cluster.until(

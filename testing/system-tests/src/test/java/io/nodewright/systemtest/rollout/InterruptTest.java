@@ -39,7 +39,7 @@ class InterruptTest {
   @Test
   @DisplayName("a drain waits for protected pods and budgets, and the node is uncordoned afterwards")
   void aWholeInterrupt() throws IOException {
-    try (Cluster cluster = new Cluster(options -> options.withNodes(2), Map.of())) {
+    try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(2), Map.of())) {
       cluster.sample("motd", "1.0.0");
       String node = cluster.client().nodes().list().getItems().getFirst().getMetadata().getName();
       String foreign = cluster.client().nodes().list().getItems().get(1).getMetadata().getName();
@@ -70,7 +70,7 @@ class InterruptTest {
   }
 
   private static void workload(
-      Cluster cluster, String name, String node, String label, String value) {
+      RolloutCluster cluster, String name, String node, String label, String value) {
     Pod pod =
         new PodBuilder()
             .withNewMetadata()
@@ -92,7 +92,7 @@ class InterruptTest {
     cluster.client().pods().inNamespace("default").resource(pod).create();
   }
 
-  private static void budget(Cluster cluster) {
+  private static void budget(RolloutCluster cluster) {
     cluster
         .client()
         .policy()
@@ -114,12 +114,12 @@ class InterruptTest {
         .create();
   }
 
-  private static boolean ready(Cluster cluster, String name) {
+  private static boolean ready(RolloutCluster cluster, String name) {
     Pod pod = cluster.client().pods().inNamespace("default").withName(name).get();
     return pod != null && "Running".equals(pod.getStatus().getPhase());
   }
 
-  private static boolean unschedulable(Cluster cluster, String node) {
+  private static boolean unschedulable(RolloutCluster cluster, String node) {
     return Boolean.TRUE.equals(
         cluster.client().nodes().withName(node).get().getSpec().getUnschedulable());
   }

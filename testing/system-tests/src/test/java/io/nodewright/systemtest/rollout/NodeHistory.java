@@ -11,7 +11,7 @@ import java.util.List;
 
 /// Watches one node, and records its runtime-required taint and status at each update.
 final class NodeHistory implements AutoCloseable {
-  private final List<Seen> all = new ArrayList<>();
+  private final List<Observation> all = new ArrayList<>();
   private final Watch watch;
 
   NodeHistory(KubernetesClient client, String node, String nodeWright) {
@@ -38,7 +38,7 @@ final class NodeHistory implements AutoCloseable {
   private synchronized void note(Node node, String nodeWright) {
     var annotations = node.getMetadata().getAnnotations();
     all.add(
-        new Seen(
+        new Observation(
             node.getSpec().getTaints().stream()
                 .anyMatch(taint -> taint.getKey().equals(Keys.GROUP)),
             annotations != null
@@ -47,7 +47,7 @@ final class NodeHistory implements AutoCloseable {
   }
 
   /// The observed states, oldest first.
-  synchronized List<Seen> all() {
+  synchronized List<Observation> all() {
     return List.copyOf(all);
   }
 
@@ -58,8 +58,8 @@ final class NodeHistory implements AutoCloseable {
 
   /// The node at one update.
   ///
-  /// @param gated whether it has the runtime-required taint
-  /// @param touched whether it has any NodeWright annotation
+  /// @param tainted whether it has the runtime-required taint
+  /// @param annotated whether it has any NodeWright annotation
   /// @param status its status for the NodeWright; empty if there is none
-  record Seen(boolean gated, boolean touched, String status) {}
+  record Observation(boolean tainted, boolean annotated, String status) {}
 }

@@ -51,11 +51,11 @@ class OtherControllersTest {
     spec: {minAvailable: 1, selector: {matchLabels: {app: db}}}
     """;
 
-  private final Cluster cluster;
+  private final RolloutCluster cluster;
 
   OtherControllersTest() throws IOException {
     cluster =
-        new Cluster(options -> options.withNodes(0).withHollowNodes(2).withWorkloads(), Map.of());
+        new RolloutCluster(options -> options.withNodes(0).withHollowNodes(2).withWorkloads(), Map.of());
   }
 
   @AfterAll

@@ -16,11 +16,11 @@ import java.util.function.Predicate;
 /// during a rollout.
 public final class RolloutWatch implements AutoCloseable {
   private final Set<String> healthy = new HashSet<>();
-  private final Set<String> ours = new HashSet<>();
+  private final Set<String> cordonedByNodeWright = new HashSet<>();
   private final SharedIndexInformer<Pod> pods;
   private final SharedIndexInformer<Node> nodes;
-  private int leastHealthy;
-  private int mostOurs;
+  private int minHealthy;
+  private int maxCordoned;
 
   /// Watches all nodes, and the pods labeled `app` in the `default` namespace.
   public RolloutWatch(KubernetesClient client, String app) {
@@ -29,14 +29,14 @@ public final class RolloutWatch implements AutoCloseable {
             .pods()
             .inNamespace("default")
             .withLabel("app", app)
-            .inform(new Kept<>(healthy, RolloutWatch::serves));
-    nodes = client.nodes().inform(new Kept<>(ours, RolloutWatch::ours));
+            .inform(new MatchingNames<>(healthy, RolloutWatch::serves));
+    nodes = client.nodes().inform(new MatchingNames<>(cordonedByNodeWright, RolloutWatch::cordonedByNodeWright));
   }
 
   /// Resets the minimum and maximum to the current values.
   synchronized void begin() {
-    leastHealthy = healthy.size();
-    mostOurs = ours.size();
+    minHealthy = healthy.size();
+    maxCordoned = cordonedByNodeWright.size();
   }
 
   /// The number of healthy workload pods, as the disruption controller counts them.
@@ -44,17 +44,17 @@ public final class RolloutWatch implements AutoCloseable {
     return healthy.size();
   }
 
-  synchronized int leastHealthy() {
-    return leastHealthy;
+  synchronized int minHealthy() {
+    return minHealthy;
   }
 
   /// The highest number of nodes that NodeWrights had cordoned at once.
-  public synchronized int mostOurs() {
-    return mostOurs;
+  public synchronized int maxCordoned() {
+    return maxCordoned;
   }
 
   /// Whether a NodeWright holds a cordon on `node`.
-  static boolean ours(Node node) {
+  static boolean cordonedByNodeWright(Node node) {
     return node.getMetadata().getAnnotations() != null
         && node.getMetadata().getAnnotations().keySet().stream()
             .anyMatch(key -> key.startsWith(Keys.cordon("")));
@@ -76,16 +76,16 @@ public final class RolloutWatch implements AutoCloseable {
     } else {
       kept.remove(name);
     }
-    leastHealthy = Math.min(leastHealthy, healthy.size());
-    mostOurs = Math.max(mostOurs, ours.size());
+    minHealthy = Math.min(minHealthy, healthy.size());
+    maxCordoned = Math.max(maxCordoned, cordonedByNodeWright.size());
   }
 
   /// Maintains the set of names of the objects that match a predicate.
-  private final class Kept<T extends HasMetadata> implements ResourceEventHandler<T> {
+  private final class MatchingNames<T extends HasMetadata> implements ResourceEventHandler<T> {
     private final Set<String> names;
     private final Predicate<T> holds;
 
-    private Kept(Set<String> names, Predicate<T> holds) {
+    private MatchingNames(Set<String> names, Predicate<T> holds) {
       this.names = names;
       this.holds = holds;
     }

@@ -38,7 +38,7 @@ class SchemaOnServerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void row(String words, SchemaRules.Row row) {
+  void row(String title, SchemaRules.Row row) {
     if (row.accepted()) {
       create(row);
       return;

@@ -48,7 +48,7 @@ class StaleWritesTest {
   }
 
   @Test
-  void aRecordThatChangedMeanwhileStays() {
+  void aPatchOfOutdatedNodeStateIsRejected() {
     NodeView seen = new NodeViews().of(create("changed"));
     send(seen, Status.WAITING);
 
@@ -57,7 +57,7 @@ class StaleWritesTest {
   }
 
   @Test
-  void aNodeThatWasMadeAnewUnderItsNameIsAnother() {
+  void aPatchOfARecreatedNodeIsRejected() {
     NodeView seen = new NodeViews().of(create("anew"));
     client().nodes().withName("anew").delete();
     create("anew");

@@ -39,7 +39,7 @@ class SurvivalTest {
   void killedTenTimesItConvergesAndNoStageRunsTwice() throws IOException {
     long seed = System.nanoTime();
     Random random = new Random(seed);
-    try (Cluster cluster = demo(20)) {
+    try (RolloutCluster cluster = demo(20)) {
       for (int i = 0; i < KILLS; i++) {
         waitAtMost(Duration.ofMillis(500 + random.nextInt(4000)), cluster);
         cluster.operator().kill();
@@ -58,7 +58,7 @@ class SurvivalTest {
 
   @Test
   void anOutageLongerThanTheLeaseLeavesTheProcessAliveAndTheRolloutFinishes() throws IOException {
-    try (Cluster cluster = demo(4)) {
+    try (RolloutCluster cluster = demo(4)) {
       cluster.until("work has begun", () -> cluster.status("host-basics").nodesInProgress() > 0);
       long pid = cluster.operator().pid();
       cluster.sandbox().stopApiServer();
@@ -77,17 +77,17 @@ class SurvivalTest {
     }
   }
 
-  private static Cluster demo(int nodes) throws IOException {
-    Cluster cluster = new Cluster(options -> options.withNodes(nodes), Map.of());
+  private static RolloutCluster demo(int nodes) throws IOException {
+    RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(nodes), Map.of());
     return cluster
         .sample("kernel-modules", "1.0.0")
         .sample("sysctl-lite", "2.0.0")
         .sample("motd", "1.0.0")
-        .apply(Files.readString(Cluster.project().resolve("samples/resources/host-basics.yaml")));
+        .apply(Files.readString(RolloutCluster.project().resolve("samples/resources/host-basics.yaml")));
   }
 
   /// Waits for `time`, or until the rollout is complete.
-  private static void waitAtMost(Duration time, Cluster cluster) {
+  private static void waitAtMost(Duration time, RolloutCluster cluster) {
     Instant end = Instant.now().plus(time);
     Await.until(
         "the next kill",
@@ -98,7 +98,7 @@ class SurvivalTest {
   }
 
   /// Counts the log files on each host; the agent writes one for each run of a step.
-  private static void assertEveryStepRanOnce(Cluster cluster, int nodes, String what)
+  private static void assertEveryStepRanOnce(RolloutCluster cluster, int nodes, String what)
       throws IOException {
     for (int i = 0; i < nodes; i++) {
       Path logs = cluster.sandbox().node("node-" + i).file("/var/log/skyhook/host-basics");
@@ -112,7 +112,7 @@ class SurvivalTest {
           assertEquals(
               step.getValue().longValue(),
               runs,
-              () -> where + "\n" + new Unfinished(cluster.client()).told());
+              () -> where + "\n" + new UnfinishedWork(cluster.client()).describe());
         }
       }
     }

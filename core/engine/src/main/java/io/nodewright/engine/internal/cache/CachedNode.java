@@ -19,11 +19,11 @@ record CachedNode(
     boolean member,
     NodeFacts facts,
     RolloutNode rollout,
-    NodeAdmission slot,
+    NodeAdmission admission,
     NodePlan plan) {
-  static CachedNode of(NodeContext node, RolloutNode rollout, NodeAdmission slot, NodePlan plan) {
+  static CachedNode of(NodeContext node, RolloutNode rollout, NodeAdmission admission, NodePlan plan) {
     return new CachedNode(
-        node.node(), node.jobs(), node.order(), node.member(), node.facts(), rollout, slot, plan);
+        node.node(), node.jobs(), node.order(), node.member(), node.facts(), rollout, admission, plan);
   }
 
   /// Whether the entry was derived from the same inputs as `now`. The caller also checks the node's
@@ -35,14 +35,14 @@ record CachedNode(
         && member == now.member()
         && order.equals(now.order())
         && now.context().now().isBefore(plan.changesAt())
-        && now.ordinary();
+        && now.cacheable();
   }
 
   /// Whether the plan can be cached, or shared with identical nodes.
   static boolean reusable(NodeContext node, NodePlan plan) {
     return plan.actions().isEmpty()
         && plan.emittedEvents().isEmpty()
-        && plan.plain()
-        && node.ordinary();
+        && plan.unremarkable()
+        && node.cacheable();
   }
 }

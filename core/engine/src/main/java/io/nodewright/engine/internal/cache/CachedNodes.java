@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
 /// The node plans that one NodeWright's previous reconcile left for reuse.
 final class CachedNodes {
 
-  private @Nullable Basis basis;
+  private @Nullable PlanInputs inputs;
   private Instant at = Instant.MIN;
   private ByName<CachedNode> nodes = ByName.empty();
 
   /// Starts a reconcile. Clears the cache if its inputs have changed or the clock has gone
   /// backwards.
-  void begin(Basis now, Instant time) {
-    if (!now.equals(basis) || time.isBefore(at)) {
+  void begin(PlanInputs now, Instant time) {
+    if (!now.equals(inputs) || time.isBefore(at)) {
       nodes = ByName.empty();
     }
-    basis = now;
+    inputs = now;
     at = time;
   }
 
@@ -42,7 +42,7 @@ final class CachedNodes {
 
   /// The inputs that all node plans of a NodeWright depend on. [CachedNode] compares the per-node
   /// ones.
-  record Basis(
+  record PlanInputs(
       String uid,
       long generation,
       boolean paused,
@@ -56,9 +56,9 @@ final class CachedNodes {
       SortedMap<String, LabelSelector> maintenancePolicies,
       EngineSettings settings) {
 
-    static Basis of(ReconcileContext context) {
+    static PlanInputs of(ReconcileContext context) {
       NodeWrightView view = context.view();
-      return new Basis(
+      return new PlanInputs(
           view.uid(),
           view.generation(),
           view.paused(),
@@ -76,7 +76,7 @@ final class CachedNodes {
     private static SortedMap<String, LabelSelector> selectors(ReconcileContext context) {
       SortedMap<String, LabelSelector> selectors = new TreeMap<>();
       context
-          .seen()
+          .snapshot()
           .maintenancePolicies()
           .forEach((name, policy) -> selectors.put(name, policy.spec().nodeSelector()));
       return selectors;

@@ -2,13 +2,13 @@ package io.nodewright.engine.internal.cache;
 
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.index.NodeIndex;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
-import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.scheduling.Batches;
 import io.nodewright.engine.internal.scheduling.Checks;
 import io.nodewright.engine.internal.scheduling.NodeAdmission;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class CachingPlanner {
   private final OrderGate order;
   private final CachedNodes cache;
-  private final Scope scope;
+  private final NodeScope scope;
   private final List<Entry> entries = new ArrayList<>();
 
   private record Entry(
@@ -44,7 +44,7 @@ public final class CachingPlanner {
     this.order = order;
     this.cache = cache;
     ByName<NodeView> views = index.nodes();
-    BitSet inScope = Scope.select(context.view(), index, context.runtimeGate());
+    BitSet inScope = NodeScope.select(context.view(), index, context.taintRules());
     BitSet members = views.placesOf(context.view().status().nodePriority());
     NodeClasses classes = new NodeClasses(context, index);
     Cursor<CachedNode> cached = cache.all().cursor();
@@ -65,24 +65,24 @@ public final class CachingPlanner {
       representatives.add(views.name(i), shared == null ? node : shared.first());
     }
     this.scope =
-        new Scope(context, index, inScope, nodes.build(), representatives.build(), outside);
+        new NodeScope(context, index, inScope, nodes.build(), representatives.build(), outside);
   }
 
   private static Entry entry(
       NodeContext node, @Nullable NodeClass shared, Cursor<CachedNode> previous) {
     if (shared != null) {
-      node.assume(shared.first().facts());
+      node.reuseFacts(shared.first().facts());
       return new Entry(node, shared.rollout(), shared, null);
     }
     CachedNode cached = previous.at(node.name());
     if (cached != null && cached.validFor(node)) {
-      node.assume(cached.facts());
+      node.reuseFacts(cached.facts());
       return new Entry(node, cached.rollout(), null, cached);
     }
     return new Entry(node, RolloutNodes.of(node), null, null);
   }
 
-  public Scope scope() {
+  public NodeScope scope() {
     return scope;
   }
 
@@ -97,22 +97,22 @@ public final class CachingPlanner {
 
   /// Plans every node and adds its wait reasons to `verdicts`.
   public NodePlans plan(
-      Batches batches, StartLimit limit, SharedState shared, Verdicts.Builder verdicts) {
+      Batches batches, StartLimit limit, SharedPlanState shared, Verdicts.Builder verdicts) {
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();
     Instant deadline = Instant.MAX;
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
-      NodeAdmission slot = limit.apply(entry.node(), batches.slot(i, entry.node()));
+      NodeAdmission admission = limit.apply(entry.node(), batches.admission(i, entry.node()));
       NodePlan plan =
-          entry.shared() == null ? null : entry.shared().plan(slot, shared).orElse(null);
+          entry.shared() == null ? null : entry.shared().plan(admission, shared).orElse(null);
       if (plan == null) {
-        plan = planIndividually(entry, slot, shared, reusable);
-        individual.add(new PlannedNode(entry.node(), slot.holds(), plan));
+        plan = planIndividually(entry, admission, shared, reusable);
+        individual.add(new PlannedNode(entry.node(), admission.holds(), plan));
       }
       if (plan.actions().isPresent()) {
-        limit.count(entry.node(), slot);
+        limit.count(entry.node(), admission);
       }
       plans.add(scope.nodes().name(i), plan);
       verdicts.addAll(scope.nodes().name(i), plan.verdicts());
@@ -123,13 +123,13 @@ public final class CachingPlanner {
   }
 
   private static NodePlan planIndividually(
-      Entry entry, NodeAdmission slot, SharedState shared, ByName.Builder<CachedNode> reusable) {
+      Entry entry, NodeAdmission admission, SharedPlanState shared, ByName.Builder<CachedNode> reusable) {
     NodeContext node = entry.node();
     CachedNode cached = entry.cached();
-    if (cached == null || !shared.gates().idle() || !cached.slot().equals(slot)) {
-      cached = CachedNode.of(node, entry.rollout(), slot, NodePlanner.plan(node, slot, shared));
+    if (cached == null || !shared.configDelivery().upToDate() || !cached.admission().equals(admission)) {
+      cached = CachedNode.of(node, entry.rollout(), admission, NodePlanner.plan(node, admission, shared));
     }
-    if (shared.gates().idle() && CachedNode.reusable(node, cached.plan())) {
+    if (shared.configDelivery().upToDate() && CachedNode.reusable(node, cached.plan())) {
       reusable.add(node.name(), cached);
     }
     return cached.plan();

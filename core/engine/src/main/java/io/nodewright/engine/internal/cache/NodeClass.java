@@ -3,7 +3,7 @@ package io.nodewright.engine.internal.cache;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
-import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.internal.scheduling.RolloutNodes;
 import io.nodewright.engine.rollout.RolloutNode;
@@ -22,7 +22,7 @@ final class NodeClass {
   private final RolloutNode rollout;
   private final List<Variant> variants = new ArrayList<>(2);
 
-  private record Variant(NodeAdmission slot, Optional<NodePlan> plan) {}
+  private record Variant(NodeAdmission admission, Optional<NodePlan> plan) {}
 
   NodeClass(NodeContext first) {
     this.first = first;
@@ -38,20 +38,20 @@ final class NodeClass {
   }
 
   /// The plan for every node of the class with this admission; empty if each node needs its own.
-  Optional<NodePlan> plan(NodeAdmission slot, SharedState shared) {
+  Optional<NodePlan> plan(NodeAdmission admission, SharedPlanState shared) {
     for (Variant variant : variants) {
-      if (Objects.equals(variant.slot(), slot)) {
+      if (Objects.equals(variant.admission(), admission)) {
         return variant.plan();
       }
     }
     // The plan of a running node also depends on other NodeWrights' Jobs and records.
-    if (slot.running() || variants.size() == MAX_VARIANTS) {
+    if (admission.running() || variants.size() == MAX_VARIANTS) {
       return Optional.empty();
     }
     Optional<NodePlan> plan =
-        Optional.of(NodePlanner.plan(first, slot, shared))
+        Optional.of(NodePlanner.plan(first, admission, shared))
             .filter(each -> CachedNode.reusable(first, each));
-    variants.add(new Variant(slot, plan));
+    variants.add(new Variant(admission, plan));
     return plan;
   }
 }

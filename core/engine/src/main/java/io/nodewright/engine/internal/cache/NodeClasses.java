@@ -15,13 +15,13 @@ final class NodeClasses {
 
   private final NodeIndex index;
   private final NodeSignatures signatures;
-  private final boolean ordinary;
+  private final boolean allCacheable;
   private final List<@Nullable List<NodeClass>> bySignature;
 
   NodeClasses(ReconcileContext context, NodeIndex index) {
     this.index = index;
     this.signatures = index.signatures(context.name());
-    this.ordinary = context.ordinaryEverywhere();
+    this.allCacheable = context.allNodesCacheable();
     this.bySignature = new ArrayList<>(signatures.count());
     for (int i = 0; i < signatures.count(); i++) {
       bySignature.add(null);
@@ -29,12 +29,12 @@ final class NodeClasses {
   }
 
   /// The node's class; null if it must be planned individually.
-  @Nullable NodeClass of(NodeContext node, int place) {
-    NodeSignature signature = signatures.at(place);
-    if (index.apart(place)
-        || signatures.anyJob(place)
-        || !signature.ordinary()
-        || !(ordinary || node.ordinary())) {
+  @Nullable NodeClass of(NodeContext node, int position) {
+    NodeSignature signature = signatures.at(position);
+    if (index.needsOwnPlan(position)
+        || signatures.anyJob(position)
+        || !signature.shareable()
+        || !(allCacheable || node.cacheable())) {
       return null;
     }
     List<NodeClass> alike = bySignature.get(signature.number());

@@ -32,26 +32,26 @@ public final class PlanCache {
 
   /// Returns the planner for a new reconcile.
   public CachingPlanner planner(ReconcileContext context) {
-    FleetSnapshot seen = context.seen();
-    NodeIndex index = lastIndex == null ? NodeIndex.of(seen) : lastIndex.next(seen);
+    FleetSnapshot snapshot = context.snapshot();
+    NodeIndex index = lastIndex == null ? NodeIndex.of(snapshot) : lastIndex.next(snapshot);
     lastIndex = index;
     CachedNodes cached = nodes.computeIfAbsent(context.name(), _ -> new CachedNodes());
-    cached.begin(CachedNodes.Basis.of(context), context.now());
+    cached.begin(CachedNodes.PlanInputs.of(context), context.now());
     OrderGate order =
-        Predecessors.gate(seen, context.view(), other -> progress(other, index, context));
+        Predecessors.gate(snapshot, context.view(), other -> progress(other, index, context));
     return new CachingPlanner(context, index, order, cached);
   }
 
   private Predecessors.Progress progress(
       NodeWrightView view, NodeIndex index, ReconcileContext context) {
-    PackageTargets targets = PackageTargets.of(context.seen(), view);
+    PackageTargets targets = PackageTargets.of(context.snapshot(), view);
     CachedProgress cached = progress.get(view.name());
     if (cached == null
         || !cached.validFor(view, targets, index)
         || context.settings().reapplyOnReboot()) {
       cached =
           new CachedProgress(
-              view, targets, Predecessors.progress(view, targets, index, context.runtimeGate()));
+              view, targets, Predecessors.progress(view, targets, index, context.taintRules()));
       progress.put(view.name(), cached);
     }
     return cached.value();

@@ -1,14 +1,14 @@
 package io.nodewright.engine.internal.checks;
 
 import io.nodewright.engine.gate.TaintStep;
-import io.nodewright.engine.internal.facts.Deletion;
-import io.nodewright.engine.internal.facts.Deletion.DeletionHold;
+import io.nodewright.engine.internal.facts.DeletionReadiness;
+import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.maintenance.DrainTurnCheck;
+import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.MaintenanceCheck;
-import io.nodewright.engine.internal.maintenance.NewNodePods;
+import io.nodewright.engine.internal.maintenance.NewNodePodsCheck;
 import io.nodewright.engine.internal.maintenance.OrderBypass;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
 import io.nodewright.engine.internal.scheduling.Admission;
@@ -16,7 +16,7 @@ import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
 import io.nodewright.engine.internal.scheduling.AdmissionCheck;
 import io.nodewright.engine.internal.scheduling.Checks;
-import io.nodewright.engine.internal.scheduling.StopCheck;
+import io.nodewright.engine.internal.scheduling.FailureThresholdCheck;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +28,11 @@ public final class AdmissionChecks {
 
   /// The checks for one reconcile. The batch algorithm then chooses among the nodes that the node
   /// checks leave eligible.
-  public static Checks of(Scope scope) {
-    return new Checks(nodeChecks(scope), List.of(new StopCheck(scope.context())));
+  public static Checks of(NodeScope scope) {
+    return new Checks(nodeChecks(scope), List.of(new FailureThresholdCheck(scope.context())));
   }
 
-  private static List<AdmissionCheck> nodeChecks(Scope scope) {
+  private static List<AdmissionCheck> nodeChecks(NodeScope scope) {
     ReconcileContext context = scope.context();
     List<AdmissionCheck> checks =
         List.of(
@@ -52,9 +52,9 @@ public final class AdmissionChecks {
       return checks;
     }
     List<AdmissionCheck> all = new ArrayList<>(checks);
-    all.add(new NewNodePods(scope));
+    all.add(new NewNodePodsCheck(scope));
     all.add(new UnhealthyNodeCheck(scope));
-    all.add(new DrainTurnCheck(scope, List.copyOf(all)));
+    all.add(new PostponedDrainCheck(scope, List.copyOf(all)));
     all.add(new MaintenanceCheck(scope, List.copyOf(all)));
     return all;
   }
@@ -168,13 +168,13 @@ public final class AdmissionChecks {
         : Admission.OPEN;
   }
 
-  private static Admission deletionMayProceed(Scope scope) {
+  private static Admission deletionMayProceed(NodeScope scope) {
     // During a foreground deletion the garbage collector would delete each new Job in mid-run.
     String collecting =
         scope.context().view().deletingDependents()
             ? "waiting for foreground deletion to remove the NodeWright's Jobs and ConfigMaps"
             : "";
-    String cause = new Deletion(scope).hold().map(DeletionHold::message).orElse(collecting);
+    String cause = new DeletionReadiness(scope).hold().map(DeletionHold::message).orElse(collecting);
     return cause.isEmpty()
         ? Admission.OPEN
         : new Held(Effect.DELAY, Reason.BEING_DELETED, cause, "");

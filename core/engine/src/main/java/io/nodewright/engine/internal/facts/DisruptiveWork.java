@@ -14,15 +14,15 @@ public final class DisruptiveWork {
 
   /// Whether the node's next work needs permission from the policies that select it.
   ///
-  /// @param alike a node with identical facts, which is queried instead to avoid deriving them
+  /// @param representative a node with identical facts, which is queried instead to avoid deriving them
   ///   again
-  public static boolean governed(NodeContext node, NodeContext alike) {
-    return (node.member() ? alike.drain().needed() : ahead(alike))
+  public static boolean governed(NodeContext node, NodeContext representative) {
+    return (node.member() ? representative.drain().needed() : upcoming(representative))
         && !PolicyExemption.applies(node);
   }
 
   /// Whether the node needs a drain now, or will once a package's dependencies are complete.
-  public static boolean ahead(NodeContext node) {
+  public static boolean upcoming(NodeContext node) {
     if (node.settled()) {
       return false;
     }

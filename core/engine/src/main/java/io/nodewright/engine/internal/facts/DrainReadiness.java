@@ -39,13 +39,13 @@ public final class DrainReadiness {
 
   private final NodeContext node;
   private final ReconcileContext context;
-  private final List<PackageSpec> gated;
+  private final List<PackageSpec> waitingPackages;
   private @Nullable QuietStep step;
 
   DrainReadiness(NodeContext node) {
     this.node = node;
     this.context = node.context();
-    this.gated =
+    this.waitingPackages =
         context.mayInterrupt() && !node.settled() && node.unreadable().isEmpty()
             ? node.packages().values().stream().filter(this::needsDrain).toList()
             : List.of();
@@ -53,12 +53,12 @@ public final class DrainReadiness {
 
   /// Whether any package needs a drained node now.
   public boolean needed() {
-    return !gated.isEmpty();
+    return !waitingPackages.isEmpty();
   }
 
   /// The packages that need a drained node, in name order.
-  public List<PackageSpec> gated() {
-    return gated;
+  public List<PackageSpec> waitingPackages() {
+    return waitingPackages;
   }
 
   /// The protected pods that delay the node's drain, or would once it is cordoned.
@@ -68,8 +68,8 @@ public final class DrainReadiness {
       return List.of();
     }
     List<PodView> pods =
-        new ArrayList<>(context.seen().pods().onNodes().getOrDefault(node.name(), List.of()));
-    guarded().ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
+        new ArrayList<>(context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()));
+    watchedProtectedPods().ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
     return ProtectedPods.holding(selector, pods);
   }
 
@@ -93,8 +93,8 @@ public final class DrainReadiness {
     if (!heldBy.isEmpty()) {
       return new QuietStep.Held(heldBy);
     }
-    List<PodView> pods = context.seen().pods().onNodes().get(node.name());
-    boolean guardKnown = context.view().spec().protectedPods().empty() || guarded().isPresent();
+    List<PodView> pods = context.snapshot().pods().onNodes().get(node.name());
+    boolean guardKnown = context.view().spec().protectedPods().empty() || watchedProtectedPods().isPresent();
     if (pods == null || !guardKnown) {
       return new QuietStep.Unseen();
     }
@@ -120,10 +120,10 @@ public final class DrainReadiness {
             pods,
             startText(),
             node.record().drainBlocked(),
-            context.seen().pods().refused().getOrDefault(node.name(), List.of()));
+            context.snapshot().pods().refused().getOrDefault(node.name(), List.of()));
     DrainSettings settings = context.view().spec().drain();
     DrainStep drain = DrainStep.of(facts, context.name(), settings, context.now());
-    return drain instanceof DrainStep.Drained && gated.stream().anyMatch(this::owesReboot)
+    return drain instanceof DrainStep.Drained && waitingPackages.stream().anyMatch(this::needsReboot)
         ? TolerantPods.step(facts, context.name(), settings, context.now())
         : drain;
   }
@@ -138,7 +138,7 @@ public final class DrainReadiness {
         : DrainStart.write(context.now().minus(elapsed));
   }
 
-  private boolean owesReboot(PackageSpec spec) {
+  private boolean needsReboot(PackageSpec spec) {
     PackageRecord entry = node.entries().get(spec.ref());
     return entry != null
         && OwedInterrupt.of(spec, entry, node.changedKeys(spec)) instanceof Interrupt.Of owed
@@ -160,8 +160,8 @@ public final class DrainReadiness {
   }
 
   /// The protected pods; empty unless their watch uses the spec's current selector.
-  private Optional<PodsSeen.Guarded> guarded() {
-    return Optional.ofNullable(context.seen().pods().guarded().get(context.name()))
+  private Optional<PodsSeen.Guarded> watchedProtectedPods() {
+    return Optional.ofNullable(context.snapshot().pods().guarded().get(context.name()))
         .filter(seen -> seen.selector().equals(context.view().spec().protectedPods()));
   }
 
@@ -171,7 +171,7 @@ public final class DrainReadiness {
         NextStage.of(
             spec,
             node.entries(),
-            entry.flatMap(record -> FailedStages.mark(node, record)).isPresent(),
+            entry.flatMap(record -> FailedStages.failedJob(node, record)).isPresent(),
             context.uninstalls(spec),
             node.changedKeys(spec));
     return switch (next) {
@@ -225,20 +225,20 @@ public final class DrainReadiness {
 
   /// Terminating pods that the drain waits for, sorted.
   public List<PodView> terminating() {
-    return context.seen().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
+    return context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
         .filter(pod -> PodClass.of(pod, context.view().spec().drain()) instanceof PodClass.Awaited)
         .sorted(Comparator.comparing(PodView::ref))
         .toList();
   }
 
   /// When the drain stops waiting for the operator's own pods; [Instant#MAX] if there are none.
-  public Instant leavesOperatorAt() {
-    return operatorPods().isEmpty() ? Instant.MAX : OperatorPods.patienceEnds(node);
+  public Instant operatorWaitEnds() {
+    return operatorPods().isEmpty() ? Instant.MAX : OperatorPods.waitEnds(node);
   }
 
   /// The operator's own pods on the node.
   public List<PodRef> operatorPods() {
-    return context.seen().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
+    return context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
         .filter(pod -> pod.ofOperator() && !pod.finished())
         .map(PodView::ref)
         .toList();
@@ -259,7 +259,7 @@ public final class DrainReadiness {
       }
     }
     context
-        .seen()
+        .snapshot()
         .pods()
         .refused()
         .getOrDefault(node.name(), List.of())

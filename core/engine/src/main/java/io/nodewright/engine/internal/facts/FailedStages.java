@@ -18,7 +18,7 @@ public final class FailedStages {
 
   /// The permanently failed Job of the record's stage; empty if there is none, or its result is not
   /// recorded yet.
-  public static Optional<JobFacts> mark(NodeContext node, PackageRecord entry) {
+  public static Optional<JobFacts> failedJob(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (job.processed() && failed(node, job, entry)) {
         return Optional.of(job);
@@ -27,9 +27,9 @@ public final class FailedStages {
     return Optional.empty();
   }
 
-  /// Whether the record's stage has failed permanently. Unlike [#mark], this also counts a failed
+  /// Whether the record's stage has failed permanently. Unlike [#failedJob], this also counts a failed
   /// Job that is only being processed in this reconcile.
-  public static boolean include(NodeContext node, PackageRecord entry) {
+  public static boolean hasFailed(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry)) {
         return true;
@@ -42,7 +42,7 @@ public final class FailedStages {
   /// about to be uninstalled, or to run again because its config or Job is outdated.
   ///
   /// @param entries the node's package records, before or after this reconcile's patch
-  public static boolean timeOut(NodeContext node, Map<PackageRef, PackageRecord> entries) {
+  public static boolean anyFailed(NodeContext node, Map<PackageRef, PackageRecord> entries) {
     if (node.ownJobs().isEmpty()) {
       return false; // a permanent failure always has a failed Job
     }
@@ -50,7 +50,7 @@ public final class FailedStages {
     for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = entries.get(spec.ref());
       if (entry != null
-          && stay(node, entry)
+          && failedJobKept(node, entry)
           && !entry.configOutdated(spec)
           && (!context.uninstalls(spec) || entry.inUninstallCycle())) {
         return true;
@@ -60,7 +60,7 @@ public final class FailedStages {
   }
 
   /// Whether the failed Job is kept. If it is deleted, the stage runs again.
-  private static boolean stay(NodeContext node, PackageRecord entry) {
+  private static boolean failedJobKept(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry) && node.keeps(job)) {
         return true;

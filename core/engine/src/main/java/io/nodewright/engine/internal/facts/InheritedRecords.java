@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /// Interprets the package records that another operator, or an earlier release, left on a node.
 final class InheritedRecords {
-  private static final Set<String> AT_REST =
+  private static final Set<String> IDLE_STATUSES =
       Set.of(Status.COMPLETE.word(), Status.PAUSED.word(), Status.DISABLED.word());
 
   private InheritedRecords() {}
@@ -28,7 +28,7 @@ final class InheritedRecords {
       Map<String, PackageSpec> packages) {
     if (record.managed().present()
         || stored.size() < 2
-        || !(AT_REST.contains(record.statusText()) || AT_REST.contains(record.statusLabel()))) {
+        || !(IDLE_STATUSES.contains(record.statusText()) || IDLE_STATUSES.contains(record.statusLabel()))) {
       return stored;
     }
     SortedMap<PackageRef, PackageRecord> ordered = new TreeMap<>(stored);

@@ -37,7 +37,7 @@ public final class NodeContext {
     this(
         context,
         node,
-        context.seen().jobsOn(node.name()),
+        context.snapshot().jobsOn(node.name()),
         Optional.empty(),
         context.view().status().nodePriority().containsKey(node.name()));
   }
@@ -55,12 +55,12 @@ public final class NodeContext {
     this.node = node;
     this.jobs = jobs;
     this.member = member;
-    this.busy = context.seen().busyNodes().containsKey(node.name());
+    this.busy = context.snapshot().busyNodes().containsKey(node.name());
     this.order = order;
   }
 
   /// Supplies facts that were already derived from identical inputs.
-  public void assume(NodeFacts derived) {
+  public void reuseFacts(NodeFacts derived) {
     facts = derived;
   }
 
@@ -73,13 +73,13 @@ public final class NodeContext {
 
   /// Whether the node's plan depends only on its view, its Jobs, the order of NodeWrights and this
   /// NodeWright, so that it can be cached.
-  public boolean ordinary() {
+  public boolean cacheable() {
     return !busy()
         && !context.refusedOn(name())
         && !context.metadataStale(name())
         && (!context.mayHaveProtectedPods(name()) || settled())
         && !(context.settings().reapplyOnReboot() && !rollout().bootId().equals(node.bootId()))
-        && context.runtimeGate().step(node()) instanceof TaintStep.Leave;
+        && context.taintRules().step(node()) instanceof TaintStep.Leave;
   }
 
   public ReconcileContext context() {
@@ -220,8 +220,8 @@ public final class NodeContext {
     return facts().nameTaken();
   }
 
-  public Reboot reboot() {
-    return new Reboot(this);
+  public RebootFacts reboot() {
+    return new RebootFacts(this);
   }
 
   /// Whether the Job still matches the spec and the node's records, and so is not deleted.

@@ -57,7 +57,7 @@ public record NodeFacts(
                     view.taints(),
                     node.member() && (unfinished || workBegun(context, packages.entries()))),
         nameTaken(node, packages),
-        context.runtimeGate().step(view));
+        context.taintRules().step(view));
   }
 
   private static List<JobFacts> own(List<JobFacts> jobs, String nodeWright) {
@@ -100,7 +100,7 @@ public record NodeFacts(
     if (!context.refusedOn(node.name())) {
       return Optional.empty();
     }
-    return context.seen().refusals().values().stream()
+    return context.snapshot().refusals().values().stream()
         .filter(refusal -> refusal.kind() == Refusal.Kind.NAME_TAKEN)
         .filter(refusal -> refusal.key().nodeWright().equals(context.name()))
         .filter(refusal -> needs(node, refusal.key(), packages))

@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 public final class NodeHealth {
   /// How long a failing node may delay a deletion, or keep other nodes cordoned. Checks often fail
   /// for a few minutes after a reboot.
-  public static final Duration PATIENCE = Duration.ofMinutes(10);
+  public static final Duration FAILING_GRACE = Duration.ofMinutes(10);
 
   /// How long a deletion waits for checks that have not run at all. Longer than a reboot takes.
-  private static final Duration UNCHECKED = Duration.ofHours(1);
+  private static final Duration PENDING_TIMEOUT = Duration.ofHours(1);
 
   private static final NodeHealth NONE = new NodeHealth(ByName.empty(), false, false);
 
@@ -61,8 +61,8 @@ public final class NodeHealth {
   /// When a deletion stops waiting for these checks.
   private static Instant abandonedAt(Verification verification) {
     return switch (verification.state()) {
-      case PENDING -> verification.since().plus(UNCHECKED);
-      case FAILING -> verification.since().plus(PATIENCE);
+      case PENDING -> verification.since().plus(PENDING_TIMEOUT);
+      case FAILING -> verification.since().plus(FAILING_GRACE);
       case PASSED, TIMED_OUT -> verification.since();
     };
   }

@@ -12,7 +12,7 @@ import java.util.List;
 /// a fallback replica first, and they never block the drain.
 final class OperatorPods {
   /// How long the operator's PodDisruptionBudget may wait for a replacement to become ready.
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
   private OperatorPods() {}
 
@@ -29,11 +29,11 @@ final class OperatorPods {
   }
 
   private static boolean leaves(NodeContext node, PodView pod) {
-    if (node.rollout().disrupting() || !patienceEnds(node).isAfter(node.context().now())) {
+    if (node.rollout().disrupting() || !waitEnds(node).isAfter(node.context().now())) {
       return false;
     }
     return pod.terminating()
-        || node.context().seen().nodes().values().stream()
+        || node.context().snapshot().nodes().values().stream()
             .anyMatch(
                 other ->
                     other.ready()
@@ -42,12 +42,12 @@ final class OperatorPods {
   }
 
   /// When the drain stops waiting for the operator's pods; [Instant#MAX] before it starts.
-  static Instant patienceEnds(NodeContext node) {
+  static Instant waitEnds(NodeContext node) {
     DrainSettings settings = node.context().view().spec().drain();
     Duration limit =
-        settings.bounded() && settings.timeout().compareTo(PATIENCE) < 0
+        settings.bounded() && settings.timeout().compareTo(MAX_WAIT) < 0
             ? settings.timeout()
-            : PATIENCE;
+            : MAX_WAIT;
     return DrainStart.read(node.record().drainStartText())
         .map(start -> start.plus(limit))
         .orElse(Instant.MAX);

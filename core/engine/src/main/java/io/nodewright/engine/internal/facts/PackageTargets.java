@@ -27,9 +27,9 @@ public record PackageTargets(
     SortedMap<String, List<String>> inheritedKeys,
     boolean deleting) {
 
-  public static PackageTargets of(FleetSnapshot seen, NodeWrightView view) {
+  public static PackageTargets of(FleetSnapshot snapshot, NodeWrightView view) {
     SortedMap<PackageRef, SortedMap<String, String>> data = new TreeMap<>();
-    for (ConfigMapView map : seen.configMaps().values()) {
+    for (ConfigMapView map : snapshot.configMaps().values()) {
       if (map.nodeWright().equals(view.name()) && usable(map, view)) {
         data.put(map.ref(), map.data());
       }

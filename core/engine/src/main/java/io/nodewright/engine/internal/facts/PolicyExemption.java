@@ -48,12 +48,12 @@ public final class PolicyExemption {
   }
 
   private static Optional<List<PodView>> pods(NodeContext node) {
-    return Optional.ofNullable(node.context().seen().pods().onNodes().get(node.name()));
+    return Optional.ofNullable(node.context().snapshot().pods().onNodes().get(node.name()));
   }
 
   /// The names of the policies that select the node.
   public static List<String> policies(NodeContext node) {
-    return node.context().seen().maintenancePolicies().values().stream()
+    return node.context().snapshot().maintenancePolicies().values().stream()
         .filter(policy -> policy.spec().nodeSelector().matches(node.node().labels()))
         .map(MaintenancePolicyView::name)
         .toList();

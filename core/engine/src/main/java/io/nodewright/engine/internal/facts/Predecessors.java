@@ -32,10 +32,10 @@ public final class Predecessors {
   /// Determines on which nodes `self` must wait for earlier NodeWrights.
   public static OrderGate gate(
       FleetSnapshot seen, NodeWrightView self, Function<NodeWrightView, Progress> progress) {
-    Place place = self.place();
+    Place position = self.place();
     List<NodeWrightView> before = new ArrayList<>();
     for (NodeWrightView other : seen.nodeWrights().values()) {
-      if (other.place().compareTo(place) < 0) {
+      if (other.place().compareTo(position) < 0) {
         before.add(other);
       }
     }
@@ -50,24 +50,24 @@ public final class Predecessors {
   /// Finds the nodes on which `other` is incomplete. Its package records are evaluated once for all
   /// nodes with the same signature.
   public static Progress progress(
-      NodeWrightView other, PackageTargets targets, NodeIndex index, RuntimeGate runtimeGate) {
+      NodeWrightView other, PackageTargets targets, NodeIndex index, RuntimeTaintRules taintRules) {
     // A new node that awaits its taint is incomplete too.
     BitSet inScope = (BitSet) index.selected(other.spec().nodeSelector()).clone();
     inScope.and(index.linux());
     NodeSignatures signatures = index.signatures(other.name());
-    BitSet asked = new BitSet(signatures.count());
+    BitSet evaluated = new BitSet(signatures.count());
     BitSet holding = new BitSet(signatures.count());
     BitSet incomplete = new BitSet(index.nodes().size());
-    for (int place = inScope.nextSetBit(0); place >= 0; place = inScope.nextSetBit(place + 1)) {
-      NodeSignature signature = signatures.at(place);
-      if (!asked.get(signature.number())) {
-        asked.set(signature.number());
+    for (int position = inScope.nextSetBit(0); position >= 0; position = inScope.nextSetBit(position + 1)) {
+      NodeSignature signature = signatures.at(position);
+      if (!evaluated.get(signature.number())) {
+        evaluated.set(signature.number());
         holding.set(signature.number(), holdsBack(other, targets, signature.record()));
       }
       if (holding.get(signature.number())
-          || runtimeGate.reapplies(other, index.nodes().value(place))
-          || (!other.deleting() && index.nodes().value(place).awaitsChecks(other.name()))) {
-        incomplete.set(place);
+          || taintRules.reapplies(other, index.nodes().value(position))
+          || (!other.deleting() && index.nodes().value(position).awaitsChecks(other.name()))) {
+        incomplete.set(position);
       }
     }
     return new Progress(index, inScope, incomplete);
@@ -85,13 +85,13 @@ public final class Predecessors {
         scope.inScope(),
         scope.incomplete(),
         first < 0 ? "" : scope.index().nodes().name(first),
-        other.spec().sequencing() == Sequencing.ALL ? notSeen(other, scope.index().nodes()) : "");
+        other.spec().sequencing() == Sequencing.ALL ? firstMissingNode(other, scope.index().nodes()) : "");
   }
 
   /// A node that is in the other NodeWright's status but missing from the cache; empty if there is
   /// none. An incomplete node list must not end the wait for `sequencing: all`, so the node counts
   /// until that NodeWright confirms its deletion.
-  private static String notSeen(NodeWrightView other, ByName<NodeView> nodes) {
+  private static String firstMissingNode(NodeWrightView other, ByName<NodeView> nodes) {
     Cursor<NodeView> seen = nodes.cursor();
     for (String name : other.status().nodeBootIds().keySet()) {
       if (seen.at(name) == null) {

@@ -32,12 +32,12 @@ import java.util.TreeSet;
 /// The NodeWright being reconciled, and the facts that apply to all of its nodes.
 public final class ReconcileContext {
 
-  private final FleetSnapshot seen;
+  private final FleetSnapshot snapshot;
   private final NodeWrightView view;
   private final Instant now;
   private final DependencyGraph graph;
   private final TaintTolerance tolerance;
-  private final RuntimeGate runtimeGate;
+  private final RuntimeTaintRules taintRules;
   private final boolean mayInterrupt;
   private final SortedMap<PackageRef, ConfigMapView> configMaps = new TreeMap<>();
   private final PackageTargets targets;
@@ -47,33 +47,33 @@ public final class ReconcileContext {
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
 
-  public ReconcileContext(FleetSnapshot seen, NodeWrightView view, Instant now) {
-    this.seen = seen;
+  public ReconcileContext(FleetSnapshot snapshot, NodeWrightView view, Instant now) {
+    this.snapshot = snapshot;
     this.view = view;
     this.now = now;
     this.graph = DependencyGraph.of(view.spec().packages());
     this.tolerance =
         new TaintTolerance(
-            seen.settings().runtimeRequiredTaint(),
-            seen.settings().legacyEnabled(),
+            snapshot.settings().runtimeRequiredTaint(),
+            snapshot.settings().legacyEnabled(),
             view.spec().additionalTolerations());
-    this.runtimeGate = new RuntimeGate(seen);
+    this.taintRules = new RuntimeTaintRules(snapshot);
     this.anyVersionChanged = anyVersionChanged(view);
-    this.targets = PackageTargets.of(seen, view);
+    this.targets = PackageTargets.of(snapshot, view);
     this.packagesFingerprint =
-        PackagesFingerprint.of(view.spec().packages().values(), seen.settings().agentImage());
-    for (MetadataView map : seen.metadata().values()) {
+        PackagesFingerprint.of(view.spec().packages().values(), snapshot.settings().agentImage());
+    for (MetadataView map : snapshot.metadata().values()) {
       if (map.nodeWright().equals(view.name()) && !map.packages().equals(packagesFingerprint)) {
         staleMetadata.add(map.node());
       }
     }
-    for (Refusal refusal : seen.refusals().values()) {
+    for (Refusal refusal : snapshot.refusals().values()) {
       if (refusal.key().nodeWright().equals(view.name())) {
         refusedOn.add(refusal.key().node());
       }
     }
     this.mayInterrupt = mayInterrupt(view);
-    for (ConfigMapView map : seen.configMaps().values()) {
+    for (ConfigMapView map : snapshot.configMaps().values()) {
       if (map.nodeWright().equals(view.name())) {
         configMaps.put(map.ref(), map);
       }
@@ -89,8 +89,8 @@ public final class ReconcileContext {
     return false;
   }
 
-  public FleetSnapshot seen() {
-    return seen;
+  public FleetSnapshot snapshot() {
+    return snapshot;
   }
 
   public NodeWrightView view() {
@@ -106,7 +106,7 @@ public final class ReconcileContext {
   }
 
   public EngineSettings settings() {
-    return seen.settings();
+    return snapshot.settings();
   }
 
   public DependencyGraph graph() {
@@ -117,8 +117,8 @@ public final class ReconcileContext {
     return tolerance;
   }
 
-  public RuntimeGate runtimeGate() {
-    return runtimeGate;
+  public RuntimeTaintRules taintRules() {
+    return taintRules;
   }
 
   /// The spec's packages. Rules for one node use [NodeContext#packages].
@@ -163,14 +163,14 @@ public final class ReconcileContext {
     return refusedOn.contains(node) || refusedOn.contains("");
   }
 
-  /// Whether [NodeContext#ordinary] can be assumed for all nodes, which saves testing each one.
-  public boolean ordinaryEverywhere() {
-    return seen.busyNodes().isEmpty()
+  /// Whether [NodeContext#cacheable] can be assumed for all nodes, which saves testing each one.
+  public boolean allNodesCacheable() {
+    return snapshot.busyNodes().isEmpty()
         && refusedOn.isEmpty()
         && staleMetadata.isEmpty()
         && !settings().reapplyOnReboot()
         && view().spec().protectedPods().empty()
-        && runtimeGate.open();
+        && taintRules.noneRequired();
   }
 
   /// Whether the snapshot has pods on the node that `podNonInterruptLabels` could match.
@@ -178,14 +178,14 @@ public final class ReconcileContext {
     if (!mayInterrupt() || view().spec().protectedPods().empty()) {
       return false;
     }
-    PodsSeen.Guarded guarded = seen.pods().guarded().get(name());
-    return !seen.pods().onNodes().getOrDefault(node, List.of()).isEmpty()
+    PodsSeen.Guarded guarded = snapshot.pods().guarded().get(name());
+    return !snapshot.pods().onNodes().getOrDefault(node, List.of()).isEmpty()
         || (guarded != null && guarded.onNodes().containsKey(node));
   }
 
   /// The API server's rejection of a package's ConfigMap, until it accepts one.
   public Optional<Refusal> configMapRefusal(PackageRef ref) {
-    return Optional.ofNullable(seen.refusals().get(new JobKey(name(), ref, Stage.APPLY, "")));
+    return Optional.ofNullable(snapshot.refusals().get(new JobKey(name(), ref, Stage.APPLY, "")));
   }
 
   /// Whether the spec has the package at exactly this version.
@@ -223,7 +223,7 @@ public final class ReconcileContext {
 
   /// The ongoing situations for which earlier reconciles have already emitted an event.
   public SortedMap<String, String> emittedBefore() {
-    return seen.emittedEvents().getOrDefault(name(), Collections.emptySortedMap());
+    return snapshot.emittedEvents().getOrDefault(name(), Collections.emptySortedMap());
   }
 
   /// Whether any package in the spec declares an interrupt or a config interrupt.
@@ -257,7 +257,7 @@ public final class ReconcileContext {
   /// The DeploymentPolicy that the spec names; empty if it names none, or the policy does not
   /// exist.
   public Optional<PolicyView> policy() {
-    return Optional.ofNullable(seen.policies().get(view.spec().deploymentPolicy()));
+    return Optional.ofNullable(snapshot.policies().get(view.spec().deploymentPolicy()));
   }
 
   /// The first problem that makes the spec invalid. No work starts while there is one.

@@ -10,11 +10,11 @@ import java.util.Map;
 public final class RecordSize {
 
   /// The maximum total length of our annotations on one node, in characters.
-  static final int MOST = 192 * 1024;
+  static final int MAX_CHARS = 192 * 1024;
 
   /// The limit for writing `managed_<nw>`. It is higher, because an older operator's records can
-  /// exceed [#MOST] once they are copied there.
-  private static final int MOST_WITH_COPIES = 224 * 1024;
+  /// exceed [#MAX_CHARS] once they are copied there.
+  private static final int MAX_CHARS_WITH_COPIES = 224 * 1024;
 
   private static final int FIXED_PARTS = 160;
 
@@ -32,13 +32,13 @@ public final class RecordSize {
             .mapToInt(entry -> of(entry.getValue()))
             .sum();
     // Each record is also in `managed_<nw>`.
-    return stored(node) + 2 * (grown + of(more)) - MOST;
+    return stored(node) + 2 * (grown + of(more)) - MAX_CHARS;
   }
 
   /// Whether the node has room for this content of `managed_<nw>`.
   public static boolean fits(NodeContext node, NodeState.Known managed) {
     int size = managed.entries().values().stream().mapToInt(RecordSize::of).sum();
-    return stored(node) - node.record().managed().text().length() + size <= MOST_WITH_COPIES;
+    return stored(node) - node.record().managed().text().length() + size <= MAX_CHARS_WITH_COPIES;
   }
 
   private static int stored(NodeContext node) {

@@ -25,39 +25,39 @@ public final class NodeIndex {
   /// How many more signatures than nodes may accumulate before the index is rebuilt.
   private static final int SPARE_SIGNATURES = 1_000;
 
-  private final FleetSnapshot seen;
+  private final FleetSnapshot snapshot;
   private final ByName<NodeView> nodes;
   private final List<List<JobFacts>> jobs;
-  private final SortedMap<String, List<JobFacts>> strayJobs = new TreeMap<>();
-  private final List<Selected> selected = new ArrayList<>();
+  private final SortedMap<String, List<JobFacts>> jobsOfMissingNodes = new TreeMap<>();
+  private final List<SelectorMatches> selected = new ArrayList<>();
   private final SortedMap<String, NodeSignatures> signatures = new TreeMap<>();
-  private final BitSet apart = new BitSet();
+  private final BitSet needsOwnPlan = new BitSet();
   private final BitSet untouched = new BitSet();
   private final BitSet linux = new BitSet();
   private @Nullable ByName<String> bootIds;
 
   /// The positions of the nodes that a selector matches.
-  private record Selected(LabelSelector selector, BitSet nodes) {}
+  private record SelectorMatches(LabelSelector selector, BitSet nodes) {}
 
-  private NodeIndex(FleetSnapshot seen, ByName<NodeView> nodes) {
-    this.seen = seen;
+  private NodeIndex(FleetSnapshot snapshot, ByName<NodeView> nodes) {
+    this.snapshot = snapshot;
     this.nodes = nodes;
     this.jobs = new ArrayList<>(Collections.nCopies(nodes.size(), List.of()));
-    for (LabelSelector selector : selectors(seen)) {
-      selected.add(new Selected(selector, new BitSet(nodes.size())));
+    for (LabelSelector selector : selectors(snapshot)) {
+      selected.add(new SelectorMatches(selector, new BitSet(nodes.size())));
     }
   }
 
   /// Builds an index from scratch.
-  public static NodeIndex of(FleetSnapshot seen) {
-    NodeIndex index = new NodeIndex(seen, ByName.copyOf(seen.nodes()));
-    for (String name : seen.nodeWrights().keySet()) {
+  public static NodeIndex of(FleetSnapshot snapshot) {
+    NodeIndex index = new NodeIndex(snapshot, ByName.copyOf(snapshot.nodes()));
+    for (String name : snapshot.nodeWrights().keySet()) {
       index.signatures.put(name, new NodeSignatures(index.nodes.size()));
     }
-    for (int place = 0; place < index.nodes.size(); place++) {
-      index.see(place);
+    for (int position = 0; position < index.nodes.size(); position++) {
+      index.indexNode(position);
     }
-    index.placeJobs();
+    index.indexJobs();
     return index;
   }
 
@@ -69,7 +69,7 @@ public final class NodeIndex {
     boolean sameBasis =
         now.nodeWrights().keySet().equals(signatures.keySet())
             && selectors(now).equals(selectors());
-    if (!sameBasis || worn()) {
+    if (!sameBasis || tooManySignatures()) {
       return of(now);
     }
     if (sameNodes(now)) {
@@ -77,21 +77,21 @@ public final class NodeIndex {
     }
     NodeIndex next = new NodeIndex(now, ByName.<NodeView>copyOf(now.nodes()).namedAs(nodes));
     signatures.forEach((name, each) -> next.signatures.put(name, each.next(next.nodes.size())));
-    next.follow(this);
-    next.placeJobs();
+    next.reuseEntries(this);
+    next.indexJobs();
     return next;
   }
 
   @SuppressWarnings("ReferenceEquality") // one snapshot instance needs only one index
   private boolean isOf(FleetSnapshot now) {
-    return seen == now;
+    return snapshot == now;
   }
 
   /// The distinct node selectors of all NodeWrights and compartments.
-  private static List<LabelSelector> selectors(FleetSnapshot seen) {
+  private static List<LabelSelector> selectors(FleetSnapshot snapshot) {
     List<LabelSelector> all = new ArrayList<>();
-    seen.nodeWrights().values().forEach(each -> add(all, each.spec().nodeSelector()));
-    for (PolicyView policy : seen.policies().values()) {
+    snapshot.nodeWrights().values().forEach(each -> add(all, each.spec().nodeSelector()));
+    for (PolicyView policy : snapshot.policies().values()) {
       for (CompartmentSpec compartment : policy.compartments()) {
         add(all, compartment.selector());
       }
@@ -106,16 +106,16 @@ public final class NodeIndex {
   }
 
   private List<LabelSelector> selectors() {
-    return selected.stream().map(Selected::selector).toList();
+    return selected.stream().map(SelectorMatches::selector).toList();
   }
 
   @SuppressWarnings("ReferenceEquality") // the maps are immutable, so identity is enough
   private boolean sameNodes(FleetSnapshot now) {
-    return seen.nodes() == now.nodes() && seen.jobs() == now.jobs();
+    return snapshot.nodes() == now.nodes() && snapshot.jobs() == now.jobs();
   }
 
   /// Whether so many unused signatures have accumulated that the index should be rebuilt.
-  private boolean worn() {
+  private boolean tooManySignatures() {
     for (NodeSignatures each : signatures.values()) {
       if (each.count() > nodes.size() + SPARE_SIGNATURES) {
         return true;
@@ -125,72 +125,72 @@ public final class NodeIndex {
   }
 
   @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
-  private void follow(NodeIndex before) {
+  private void reuseEntries(NodeIndex before) {
     int old = 0;
-    for (int place = 0; place < nodes.size(); place++) {
-      String name = nodes.name(place);
+    for (int position = 0; position < nodes.size(); position++) {
+      String name = nodes.name(position);
       while (old < before.nodes.size() && before.nodes.name(old).compareTo(name) < 0) {
         old++;
       }
-      if (old < before.nodes.size() && before.nodes.value(old) == nodes.value(place)) {
-        keep(place, before, old);
+      if (old < before.nodes.size() && before.nodes.value(old) == nodes.value(position)) {
+        copyEntry(position, before, old);
       } else {
-        see(place);
+        indexNode(position);
       }
     }
   }
 
-  private void placeJobs() {
-    ByName<List<JobFacts>> byNode = ByName.copyOf(seen.jobs());
-    int[] places = nodes.eachPlaceOf(byNode);
-    for (int i = 0; i < places.length; i++) {
-      if (places[i] < 0) {
-        strayJobs.put(byNode.name(i), byNode.value(i));
+  private void indexJobs() {
+    ByName<List<JobFacts>> byNode = ByName.copyOf(snapshot.jobs());
+    int[] positions = nodes.eachPlaceOf(byNode);
+    for (int i = 0; i < positions.length; i++) {
+      if (positions[i] < 0) {
+        jobsOfMissingNodes.put(byNode.name(i), byNode.value(i));
         continue;
       }
-      jobs.set(places[i], byNode.value(i));
+      jobs.set(positions[i], byNode.value(i));
       for (JobFacts job : byNode.value(i)) {
         NodeSignatures owner = signatures.get(job.key().nodeWright());
         if (owner != null) {
-          owner.worksAt(places[i]);
+          owner.markJob(positions[i]);
         }
       }
     }
   }
 
-  private void keep(int place, NodeIndex before, int old) {
+  private void copyEntry(int position, NodeIndex before, int old) {
     for (int i = 0; i < selected.size(); i++) {
-      selected.get(i).nodes().set(place, before.selected.get(i).nodes().get(old));
+      selected.get(i).nodes().set(position, before.selected.get(i).nodes().get(old));
     }
     var theirs = before.signatures.values().iterator();
     for (NodeSignatures each : signatures.values()) {
-      each.keep(place, theirs.next(), old);
+      each.copyFrom(position, theirs.next(), old);
     }
-    apart.set(place, before.apart.get(old));
-    untouched.set(place, before.untouched.get(old));
-    linux.set(place, before.linux.get(old));
+    needsOwnPlan.set(position, before.needsOwnPlan.get(old));
+    untouched.set(position, before.untouched.get(old));
+    linux.set(position, before.linux.get(old));
   }
 
-  private void see(int place) {
-    NodeView node = nodes.value(place);
-    for (Selected each : selected) {
+  private void indexNode(int position) {
+    NodeView node = nodes.value(position);
+    for (SelectorMatches each : selected) {
       if (each.selector().matches(node.labels())) {
-        each.nodes().set(place);
+        each.nodes().set(position);
       }
     }
     Cursor<NodeRecord> records = ByName.copyOf(node.records()).cursor();
     Cursor<NodeConditions> conditions = ByName.copyOf(node.conditions()).cursor();
-    signatures.forEach((name, each) -> each.see(place, records.at(name), conditions.at(name)));
+    signatures.forEach((name, each) -> each.compute(position, records.at(name), conditions.at(name)));
     if (!node.taints().isEmpty()
         || node.ignored()
         || node.unschedulable()
         || node.persistentCordon()
         || node.marks().scaleDown().ours()
         || node.marks().unverified().present()) {
-      apart.set(place);
+      needsOwnPlan.set(position);
     }
-    untouched.set(place, node.untouched());
-    linux.set(place, node.linux());
+    untouched.set(position, node.untouched());
+    linux.set(position, node.linux());
   }
 
   /// The boot IDs that the nodes report, by name.
@@ -198,10 +198,10 @@ public final class NodeIndex {
     ByName<String> known = bootIds;
     if (known == null) {
       ByName.Builder<String> reported = new ByName.Builder<>(nodes);
-      for (int place = 0; place < nodes.size(); place++) {
-        String id = nodes.value(place).bootId();
+      for (int position = 0; position < nodes.size(); position++) {
+        String id = nodes.value(position).bootId();
         if (!id.isEmpty()) {
-          reported.add(nodes.name(place), id);
+          reported.add(nodes.name(position), id);
         }
       }
       known = reported.build();
@@ -220,8 +220,8 @@ public final class NodeIndex {
   }
 
   /// The Jobs whose node is not in the snapshot, by node name.
-  public SortedMap<String, List<JobFacts>> strayJobs() {
-    return strayJobs;
+  public SortedMap<String, List<JobFacts>> jobsOfMissingNodes() {
+    return jobsOfMissingNodes;
   }
 
   /// The nodes' signatures for one NodeWright, which must be in the snapshot.
@@ -236,7 +236,7 @@ public final class NodeIndex {
   /// The positions of the nodes that a selector matches. It must be a selector from the snapshot,
   /// and the caller must not modify the result.
   public BitSet selected(LabelSelector selector) {
-    for (Selected each : selected) {
+    for (SelectorMatches each : selected) {
       if (each.selector().equals(selector)) {
         return each.nodes();
       }
@@ -253,8 +253,8 @@ public final class NodeIndex {
     }
     BitSet found = new BitSet();
     int next = 0;
-    for (int place = among.nextSetBit(0); place >= 0; place = among.nextSetBit(place + 1)) {
-      found.set(next++, all.get(place));
+    for (int position = among.nextSetBit(0); position >= 0; position = among.nextSetBit(position + 1)) {
+      found.set(next++, all.get(position));
     }
     return found;
   }
@@ -271,7 +271,7 @@ public final class NodeIndex {
 
   /// Whether the node has state that its signature does not cover, such as a taint, a cordon or the
   /// ignore label, and so cannot share a plan.
-  public boolean apart(int place) {
-    return apart.get(place);
+  public boolean needsOwnPlan(int position) {
+    return needsOwnPlan.get(position);
   }
 }

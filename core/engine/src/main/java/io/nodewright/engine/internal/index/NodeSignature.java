@@ -15,10 +15,10 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
 
   /// Whether a node with this record and these conditions has this signature.
   @SuppressWarnings("ReferenceEquality") // identity is only a fast path
-  public boolean of(NodeRecord other, NodeConditions its) {
-    return conditions.present() == its.present()
-        && conditions.notReady() == its.notReady()
-        && conditions.erroring() == its.erroring()
+  public boolean matches(NodeRecord other, NodeConditions otherConditions) {
+    return conditions.present() == otherConditions.present()
+        && conditions.notReady() == otherConditions.notReady()
+        && conditions.erroring() == otherConditions.erroring()
         && (record == other || sameTexts(other));
   }
 
@@ -41,7 +41,7 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
 
   /// Whether the state annotation is readable and no cordon, drain or reboot is recorded, so that
   /// nodes with this signature can share a plan.
-  public boolean ordinary() {
+  public boolean shareable() {
     return record.state() instanceof NodeState.Known
         && !record.cordons()
         && !record.rollout().value().disrupting()

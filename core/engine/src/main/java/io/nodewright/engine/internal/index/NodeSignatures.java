@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The signature of each node for one NodeWright, by the node's position in the [NodeIndex].
 public final class NodeSignatures {
 
-  private final NodeSignature[] byPlace;
+  private final NodeSignature[] byPosition;
   private final BitSet withJob = new BitSet();
   private final SortedMap<String, List<NodeSignature>> byText;
   private int count;
@@ -24,7 +24,7 @@ public final class NodeSignatures {
   }
 
   private NodeSignatures(int size, SortedMap<String, List<NodeSignature>> byText, int count) {
-    this.byPlace = new NodeSignature[size];
+    this.byPosition = new NodeSignature[size];
     this.byText = byText;
     this.count = count;
   }
@@ -35,13 +35,13 @@ public final class NodeSignatures {
   }
 
   /// Copies the signature of an unchanged node from its position in the previous table.
-  public void keep(int place, NodeSignatures before, int old) {
-    byPlace[place] = before.byPlace[old];
+  public void copyFrom(int position, NodeSignatures before, int old) {
+    byPosition[position] = before.byPosition[old];
   }
 
   /// Computes the signature of a new or changed node.
-  void see(int place, @Nullable NodeRecord record, @Nullable NodeConditions conditions) {
-    byPlace[place] =
+  void compute(int position, @Nullable NodeRecord record, @Nullable NodeConditions conditions) {
+    byPosition[position] =
         signature(
             record == null ? NodeRecord.NONE : record,
             conditions == null ? NodeConditions.NONE : conditions);
@@ -49,12 +49,12 @@ public final class NodeSignatures {
 
   private NodeSignature signature(NodeRecord record, NodeConditions conditions) {
     NodeSignature same = last;
-    if (same != null && same.of(record, conditions)) {
+    if (same != null && same.matches(record, conditions)) {
       return same;
     }
     List<NodeSignature> alike = byText.computeIfAbsent(record.stateText(), _ -> new ArrayList<>(1));
     for (NodeSignature known : alike) {
-      if (known.of(record, conditions)) {
+      if (known.matches(record, conditions)) {
         last = known;
         return known;
       }
@@ -66,17 +66,17 @@ public final class NodeSignatures {
   }
 
   /// Records that the NodeWright has a Job on the node.
-  void worksAt(int place) {
-    withJob.set(place);
+  void markJob(int position) {
+    withJob.set(position);
   }
 
   /// Whether the NodeWright has a Job on the node.
-  public boolean anyJob(int place) {
-    return withJob.get(place);
+  public boolean anyJob(int position) {
+    return withJob.get(position);
   }
 
-  public NodeSignature at(int place) {
-    return byPlace[place];
+  public NodeSignature at(int position) {
+    return byPosition[position];
   }
 
   /// The number of distinct signatures so far. Every signature's number is lower.

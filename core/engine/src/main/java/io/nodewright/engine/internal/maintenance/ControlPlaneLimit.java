@@ -18,10 +18,10 @@ import java.util.function.BinaryOperator;
 /// them, whichever policy selects them. Someone else's cordon stops no static pod, so it does not
 /// count.
 final class ControlPlaneLimit {
-  private final SortedMap<String, Use> uses = new TreeMap<>();
+  private final SortedMap<String, DisruptionLevel> levels = new TreeMap<>();
 
   /// How far a node is out of service, in ascending order.
-  private enum Use {
+  private enum DisruptionLevel {
     /// The work has ended, but the node's health is not verified yet.
     RETURNED,
     /// About to be cordoned.
@@ -30,30 +30,30 @@ final class ControlPlaneLimit {
     DOWN
   }
 
-  ControlPlaneLimit(FleetSnapshot seen) {
-    for (NodeView node : seen.nodes().values()) {
+  ControlPlaneLimit(FleetSnapshot snapshot) {
+    for (NodeView node : snapshot.nodes().values()) {
       if (ControlPlane.isMember(node.labels())) {
-        use(node).ifPresent(use -> uses.put(node.name(), use));
+        level(node).ifPresent(level -> levels.put(node.name(), level));
       }
     }
   }
 
   /// The level according to the Node object alone, which also covers nodes that no policy selects.
-  private static Optional<Use> use(NodeView node) {
+  private static Optional<DisruptionLevel> level(NodeView node) {
     if (Unavailability.of(node).filter(why -> why != Unavailability.CORDONED).isPresent()) {
-      return Optional.of(Use.DOWN);
+      return Optional.of(DisruptionLevel.DOWN);
     }
     if (!node.unschedulable() || node.ignored()) {
       return Optional.empty();
     }
     if (node.verifications().values().stream().anyMatch(Verification::failing)) {
-      return Optional.of(Use.RETURNED);
+      return Optional.of(DisruptionLevel.RETURNED);
     }
     if (node.records().values().stream().anyMatch(each -> each.rollout().value().disrupting())) {
-      return Optional.of(Use.DOWN);
+      return Optional.of(DisruptionLevel.DOWN);
     }
     return node.records().values().stream().anyMatch(NodeRecord::cordons)
-        ? Optional.of(Use.DRAINING)
+        ? Optional.of(DisruptionLevel.DRAINING)
         : Optional.empty();
   }
 
@@ -63,26 +63,26 @@ final class ControlPlaneLimit {
 
   void count(String node, MaintenanceSlot slot) {
     if (slot.location().controlPlane()) {
-      Use use =
+      DisruptionLevel level =
           switch (slot.phase()) {
-            case UNHEALTHY, SOAKING -> Use.RETURNED;
-            case CLAIMED, REVOKED -> Use.CLAIMED;
-            case WORKING, MISSING -> Use.DOWN;
+            case UNHEALTHY, SOAKING -> DisruptionLevel.RETURNED;
+            case CLAIMED, REVOKED -> DisruptionLevel.CLAIMED;
+            case WORKING, MISSING -> DisruptionLevel.DOWN;
           };
-      uses.merge(node, use, BinaryOperator.maxBy(Comparator.<Use>naturalOrder()));
+      levels.merge(node, level, BinaryOperator.maxBy(Comparator.<DisruptionLevel>naturalOrder()));
     }
   }
 
   /// The other control-plane nodes that keep this one from starting. A node that is already down
   /// costs no further etcd member, and two unhealthy nodes must not block each other's fix.
   List<String> blockers(NodeView node) {
-    if (uses.isEmpty() || !ControlPlane.isMember(node.labels()) || !node.ready()) {
+    if (levels.isEmpty() || !ControlPlane.isMember(node.labels()) || !node.ready()) {
       return List.of();
     }
     boolean cordoned =
         node.unschedulable() && node.records().values().stream().anyMatch(NodeRecord::cordons);
     boolean unhealthy = node.verifications().values().stream().anyMatch(Verification::failing);
-    return uses.entrySet().stream()
+    return levels.entrySet().stream()
         .filter(other -> !other.getKey().equals(node.name()))
         .filter(
             other ->

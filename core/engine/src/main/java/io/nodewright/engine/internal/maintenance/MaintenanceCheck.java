@@ -3,7 +3,7 @@ package io.nodewright.engine.internal.maintenance;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.scheduling.Admission;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
@@ -38,7 +38,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private static final Set<Option> WINDOW_CLOSED =
       EnumSet.of(Option.QUEUE, Option.RELEASE_CORDON, Option.SUSPEND_DRAIN);
 
-  private final Scope scope;
+  private final NodeScope scope;
   private final List<PolicyLedger> ledgers;
   private final Admission open;
   private final List<Admission> results = new ArrayList<>();
@@ -46,16 +46,16 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private final SortedSet<String> canProceed = new TreeSet<>();
 
   /// @param earlier the checks that take precedence
-  public MaintenanceCheck(Scope scope, List<AdmissionCheck> earlier) {
+  public MaintenanceCheck(NodeScope scope, List<AdmissionCheck> earlier) {
     this.scope = scope;
     compartmentOf = Batches.compartmentOfEachNode(scope);
-    FleetSnapshot seen = scope.context().seen();
-    ControlPlaneLimit controlPlane = new ControlPlaneLimit(seen);
-    seen.maintenancePolicies()
+    FleetSnapshot snapshot = scope.context().snapshot();
+    ControlPlaneLimit controlPlane = new ControlPlaneLimit(snapshot);
+    snapshot.maintenancePolicies()
         .values()
         .forEach(policy -> controlPlane.count(policy.status().slots()));
     ledgers =
-        seen.maintenancePolicies().values().stream()
+        snapshot.maintenancePolicies().values().stream()
             .map(
                 policy ->
                     new PolicyLedger(
@@ -63,7 +63,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
                         policy.status().slots(),
                         policy.status().healthFailure(),
                         controlPlane,
-                        seen,
+                        snapshot,
                         scope.context().now()))
             .toList();
     open =
@@ -88,7 +88,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
   }
 
   public static boolean applies(ReconcileContext context) {
-    return context.mayInterrupt() && !context.seen().maintenancePolicies().isEmpty();
+    return context.mayInterrupt() && !context.snapshot().maintenancePolicies().isEmpty();
   }
 
   @Override
@@ -157,12 +157,12 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   /// Whether disruptive work has begun under the present cordon.
   static boolean begun(NodeContext node) {
-    return DisruptiveWork.begun(node) || (node.node().unschedulable() && remembersStart(node));
+    return DisruptiveWork.begun(node) || (node.node().unschedulable() && slotRecordsStart(node));
   }
 
   /// Older operators recorded the start of the work only in the slot.
-  private static boolean remembersStart(NodeContext node) {
-    return node.context().seen().maintenancePolicies().values().stream()
+  private static boolean slotRecordsStart(NodeContext node) {
+    return node.context().snapshot().maintenancePolicies().values().stream()
         .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
         .anyMatch(
             slot ->

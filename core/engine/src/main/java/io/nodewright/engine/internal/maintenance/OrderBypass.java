@@ -31,7 +31,7 @@ public final class OrderBypass {
   /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
   /// does so even without a slot.
   private static boolean usesBudget(NodeContext node) {
-    return node.context().seen().maintenancePolicies().values().stream()
+    return node.context().snapshot().maintenancePolicies().values().stream()
         .anyMatch(
             policy ->
                 policy.status().slots().containsKey(node.name())
@@ -40,18 +40,18 @@ public final class OrderBypass {
 
   private static boolean earlierFinishedHere(NodeContext node) {
     ReconcileContext context = node.context();
-    FleetSnapshot seen = context.seen();
-    return seen.nodeWrights().values().stream()
+    FleetSnapshot snapshot = context.snapshot();
+    return snapshot.nodeWrights().values().stream()
         .filter(other -> other.place().compareTo(context.view().place()) < 0)
         .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
         .map(
-            other -> new NodeContext(new ReconcileContext(seen, other, context.now()), node.node()))
+            other -> new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()))
         .allMatch(OrderBypass::finishedHere);
   }
 
   private static boolean finishedHere(NodeContext earlier) {
     NodeWrightView view = earlier.context().view();
     return !view.paused()
-        && (view.disabled() || earlier.settled() || RolloutNodes.leftAlone(earlier));
+        && (view.disabled() || earlier.settled() || RolloutNodes.releasedByDeletion(earlier));
   }
 }

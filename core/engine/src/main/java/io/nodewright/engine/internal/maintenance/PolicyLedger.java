@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// allocator both ask it whether a node may be disrupted, so they cannot disagree.
 final class PolicyLedger {
   private final MaintenancePolicyView policy;
-  private final FleetSnapshot seen;
+  private final FleetSnapshot snapshot;
   private final Instant now;
   private final String healthFailure;
   private final ControlPlaneLimit controlPlane;
@@ -43,17 +43,17 @@ final class PolicyLedger {
       SortedMap<String, MaintenanceSlot> slots,
       String healthFailure,
       ControlPlaneLimit controlPlane,
-      FleetSnapshot seen,
+      FleetSnapshot snapshot,
       Instant now) {
     this.controlPlane = controlPlane;
     this.policy = policy;
-    this.seen = seen;
+    this.snapshot = snapshot;
     this.now = now;
     this.healthFailure = healthFailure;
     this.window = Window.stateOf(policy.spec().windows(), now);
     this.slots = new TreeMap<>(slots);
     unavailable.addAll(slots.keySet());
-    for (NodeView node : seen.nodes().values()) {
+    for (NodeView node : snapshot.nodes().values()) {
       if (selects(node)) {
         selected++;
         withTopologyKey += node.labels().containsKey(policy.spec().topologyKey()) ? 1 : 0;
@@ -64,7 +64,7 @@ final class PolicyLedger {
     }
     slots.forEach(
         (name, slot) -> {
-          NodeView node = seen.nodes().get(name);
+          NodeView node = snapshot.nodes().get(name);
           domains.add(node == null ? shown(slot.location().domain()) : domain(node));
         });
   }
@@ -86,7 +86,7 @@ final class PolicyLedger {
   /// The nodes whose slot is [Phase#CLAIMED].
   List<NodeView> claimed() {
     return slots.keySet().stream()
-        .flatMap(name -> Stream.ofNullable(seen.nodes().get(name)))
+        .flatMap(name -> Stream.ofNullable(snapshot.nodes().get(name)))
         .filter(node -> inPhase(node, Phase.CLAIMED))
         .toList();
   }
@@ -219,7 +219,7 @@ final class PolicyLedger {
   }
 
   private PolicyMessages messages() {
-    return new PolicyMessages(policy, seen, usage(), healthFailure, window.until());
+    return new PolicyMessages(policy, snapshot, usage(), healthFailure, window.until());
   }
 
   /// The current use of the policy's budget.

@@ -19,7 +19,7 @@ import java.util.SortedSet;
 /// @param nextWindow when the next window opens, if all are closed
 record PolicyMessages(
     MaintenancePolicyView policy,
-    FleetSnapshot seen,
+    FleetSnapshot snapshot,
     PolicyLedger.Usage usage,
     String healthFailure,
     Instant nextWindow) {
@@ -101,7 +101,7 @@ record PolicyMessages(
   private String holder(String name) {
     MaintenanceSlot slot = usage.slots().get(name);
     if (slot == null) {
-      return Optional.ofNullable(seen.nodes().get(name))
+      return Optional.ofNullable(snapshot.nodes().get(name))
           .flatMap(Unavailability::of)
           .map(Unavailability::shown)
           .orElse("has another policy's slot");

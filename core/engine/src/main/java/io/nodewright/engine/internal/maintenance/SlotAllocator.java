@@ -32,35 +32,35 @@ import org.jspecify.annotations.Nullable;
 /// Allocates the slots of all MaintenancePolicies together. A node gets a slot in all of its
 /// policies or in none, and the NodeWright that was served least recently goes first.
 public final class SlotAllocator {
-  private final FleetSnapshot seen;
+  private final FleetSnapshot snapshot;
   private final Instant now;
-  private final List<Account> accounts = new ArrayList<>();
+  private final List<PolicyState> policies = new ArrayList<>();
   private final SortedSet<String> granted = new TreeSet<>();
   private final SortedMap<String, SortedMap<String, Verification>> unverified = new TreeMap<>();
   private long lastTurn;
 
-  private record Account(PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
+  private record PolicyState(PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
 
   /// One NodeWright's waiting nodes that have the same policies.
-  private record Request(String nodeWright, List<Account> accounts, Deque<NodeView> nodes) {
+  private record Request(String nodeWright, List<PolicyState> policies, Deque<NodeView> nodes) {
     long lastServed() {
-      return accounts.stream()
+      return policies.stream()
           .mapToLong(each -> each.turns().getOrDefault(nodeWright, 0L))
           .max()
           .orElse(0);
     }
   }
 
-  public SlotAllocator(FleetSnapshot seen, Map<String, HealthFacts> health, Instant now) {
-    this.seen = seen;
+  public SlotAllocator(FleetSnapshot snapshot, Map<String, HealthFacts> health, Instant now) {
+    this.snapshot = snapshot;
     this.now = now;
     SortedMap<String, ReconcileContext> nodeWrights = new TreeMap<>();
-    seen.nodeWrights()
-        .forEach((name, view) -> nodeWrights.put(name, new ReconcileContext(seen, view, now)));
-    ControlPlaneLimit controlPlane = new ControlPlaneLimit(seen);
-    for (MaintenancePolicyView policy : seen.maintenancePolicies().values()) {
+    snapshot.nodeWrights()
+        .forEach((name, view) -> nodeWrights.put(name, new ReconcileContext(snapshot, view, now)));
+    ControlPlaneLimit controlPlane = new ControlPlaneLimit(snapshot);
+    for (MaintenancePolicyView policy : snapshot.maintenancePolicies().values()) {
       HealthFacts facts = health.getOrDefault(policy.name(), HealthFacts.PASSING);
-      SlotLifecycle lifecycle = new SlotLifecycle(policy, facts, seen, nodeWrights, now);
+      SlotLifecycle lifecycle = new SlotLifecycle(policy, facts, snapshot, nodeWrights, now);
       SortedMap<String, MaintenanceSlot> slots =
           policy.readable() ? lifecycle.advance() : new TreeMap<>();
       controlPlane.count(slots);
@@ -68,9 +68,9 @@ public final class SlotAllocator {
       SortedMap<String, Long> turns = new TreeMap<>(policy.status().turns());
       turns.keySet().retainAll(nodeWrights.keySet());
       lastTurn = turns.values().stream().reduce(lastTurn, Math::max);
-      accounts.add(
-          new Account(
-              new PolicyLedger(policy, slots, facts.failure(), controlPlane, seen, now),
+      policies.add(
+          new PolicyState(
+              new PolicyLedger(policy, slots, facts.failure(), controlPlane, snapshot, now),
               facts,
               turns));
     }
@@ -80,7 +80,7 @@ public final class SlotAllocator {
     SortedMap<String, Verification> all =
         unverified.computeIfAbsent(
             name,
-            _ -> new TreeMap<>(Objects.requireNonNull(seen.nodes().get(name)).verifications()));
+            _ -> new TreeMap<>(Objects.requireNonNull(snapshot.nodes().get(name)).verifications()));
     next.ifPresentOrElse(each -> all.put(policy, each), () -> all.remove(policy));
   }
 
@@ -89,7 +89,7 @@ public final class SlotAllocator {
   /// @param wanted the nodes that wait for a slot, by NodeWright
   public Allocation run(Map<String, List<String>> wanted) {
     List<Request> requests = new ArrayList<>();
-    for (String nodeWright : seen.nodeWrights().keySet()) {
+    for (String nodeWright : snapshot.nodeWrights().keySet()) {
       requests.addAll(requests(nodeWright, wanted.getOrDefault(nodeWright, List.of())));
     }
     while (!requests.isEmpty()) {
@@ -101,7 +101,7 @@ public final class SlotAllocator {
                   .thenComparingLong(Request::lastServed)));
       requests.removeIf(request -> request.nodes().isEmpty());
     }
-    accounts.forEach(account -> revokeUnused(account.ledger()));
+    policies.forEach(state -> revokeUnused(state.ledger()));
     return result();
   }
 
@@ -109,12 +109,12 @@ public final class SlotAllocator {
     SortedMap<String, Request> byPolicies = new TreeMap<>();
     for (NodeView node :
         nodes.stream()
-            .flatMap(name -> Stream.ofNullable(seen.nodes().get(name)))
+            .flatMap(name -> Stream.ofNullable(snapshot.nodes().get(name)))
             .sorted(Comparator.comparing(each -> suspended(each, nodeWright)))
             .toList()) {
       if (!node.ignored()) {
-        List<Account> selecting =
-            accounts.stream().filter(each -> each.ledger().selects(node)).toList();
+        List<PolicyState> selecting =
+            policies.stream().filter(each -> each.ledger().selects(node)).toList();
         String key =
             selecting.stream()
                 .map(each -> each.ledger().policy().name())
@@ -138,20 +138,20 @@ public final class SlotAllocator {
   private void serve(Request request) {
     while (!request.nodes().isEmpty()) {
       NodeView node = request.nodes().removeFirst();
-      if (request.accounts().stream().allMatch(each -> each.ledger().obstacle(node).isEmpty())) {
+      if (request.policies().stream().allMatch(each -> each.ledger().obstacle(node).isEmpty())) {
         granted.add(node.name());
-        request.accounts().forEach(account -> claim(account, node, request.nodeWright()));
+        request.policies().forEach(state -> claim(state, node, request.nodeWright()));
         return;
       }
     }
   }
 
-  private void claim(Account account, NodeView node, String nodeWright) {
-    PolicyLedger ledger = account.ledger();
+  private void claim(PolicyState state, NodeView node, String nodeWright) {
+    PolicyLedger ledger = state.ledger();
     if (!ledger.granted(node)) {
       boolean disrupted = ledger.slot(node.name()).filter(MaintenanceSlot::disrupted).isPresent();
       ledger.put(node, SlotLifecycle.claim(nodeWright, disrupted, now));
-      account.turns().put(nodeWright, ++lastTurn);
+      state.turns().put(nodeWright, ++lastTurn);
     }
   }
 
@@ -162,7 +162,7 @@ public final class SlotAllocator {
       MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();
       boolean draining =
           node.record(slot.nodeWright()).cordons()
-              && seen.nodeWrights().containsKey(slot.nodeWright());
+              && snapshot.nodeWrights().containsKey(slot.nodeWright());
       if (!draining && !granted.contains(node.name())) {
         ledger.put(node, SlotLifecycle.revoke(slot, now));
       }
@@ -173,12 +173,12 @@ public final class SlotAllocator {
     List<MaintenancePolicyView> updates = new ArrayList<>();
     SortedSet<String> confirm = new TreeSet<>(unverified.keySet());
     NavigableSet<Instant> deadlines = new TreeSet<>(List.of(Instant.MAX));
-    for (Account account : accounts) {
-      MaintenancePolicyView policy = account.ledger().policy();
+    for (PolicyState state : policies) {
+      MaintenancePolicyView policy = state.ledger().policy();
       MaintenanceStatus status =
-          PolicyStatuses.of(account.ledger(), account.health(), account.turns(), now);
+          PolicyStatuses.of(state.ledger(), state.health(), state.turns(), now);
       deadlines.addAll(status.nextOpenings());
-      deadlines.add(account.ledger().validUntil());
+      deadlines.add(state.ledger().validUntil());
       status.slots().values().forEach(slot -> deadlines.add(SlotLifecycle.expiry(policy, slot)));
       if (policy.readable() && !status.equals(policy.status())) {
         updates.add(policy.withStatus(status));
@@ -197,7 +197,7 @@ public final class SlotAllocator {
   /// A stale view of a node must not free its slot, start its soak or exempt it from the budget.
   private boolean needsLiveRead(
       String name, @Nullable MaintenanceSlot before, @Nullable MaintenanceSlot after) {
-    NodeView node = seen.nodes().get(name);
+    NodeView node = snapshot.nodes().get(name);
     if (node == null || after == null) {
       return true;
     }

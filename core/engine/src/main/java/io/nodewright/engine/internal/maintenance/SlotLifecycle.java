@@ -32,7 +32,7 @@ final class SlotLifecycle {
 
   private final MaintenancePolicyView policy;
   private final NodeVerifier verifier;
-  private final FleetSnapshot seen;
+  private final FleetSnapshot snapshot;
   private final SortedMap<String, ReconcileContext> nodeWrights;
   private final Instant now;
   private final SortedMap<String, Optional<Verification>> changes = new TreeMap<>();
@@ -40,12 +40,12 @@ final class SlotLifecycle {
   SlotLifecycle(
       MaintenancePolicyView policy,
       HealthFacts health,
-      FleetSnapshot seen,
+      FleetSnapshot snapshot,
       SortedMap<String, ReconcileContext> nodeWrights,
       Instant now) {
     this.policy = policy;
     this.verifier = new NodeVerifier(policy, health, now);
-    this.seen = seen;
+    this.snapshot = snapshot;
     this.nodeWrights = nodeWrights;
     this.now = now;
   }
@@ -57,7 +57,7 @@ final class SlotLifecycle {
         .status()
         .slots()
         .forEach((name, slot) -> advance(name, slot).ifPresent(next -> slots.put(name, next)));
-    for (NodeView node : seen.nodes().values()) {
+    for (NodeView node : snapshot.nodes().values()) {
       if (slots.size() < MaintenanceStatus.MAX_SLOTS
           && !slots.containsKey(node.name())
           && !node.ignored()) {
@@ -73,7 +73,7 @@ final class SlotLifecycle {
   }
 
   private Optional<MaintenanceSlot> advance(String name, MaintenanceSlot slot) {
-    NodeView node = seen.nodes().get(name);
+    NodeView node = snapshot.nodes().get(name);
     if (node == null) {
       return absent(slot);
     }
@@ -114,7 +114,7 @@ final class SlotLifecycle {
       return Optional.of(revoke(claim(nodeWright, true, now), now));
     }
     // If the status was lost, a cordon for one of its slots may still be in flight.
-    String writer = seen.busyNodes().get(node.name());
+    String writer = snapshot.busyNodes().get(node.name());
     return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
         ? Optional.empty()
         : on(node, writer)
@@ -143,7 +143,7 @@ final class SlotLifecycle {
               ? Optional.of(slot)
               : verify(node, slot);
       case REVOKED -> {
-        if (now.isBefore(expiry(policy, slot)) || seen.busyNodes().containsKey(node.name())) {
+        if (now.isBefore(expiry(policy, slot)) || snapshot.busyNodes().containsKey(node.name())) {
           yield Optional.of(slot);
         }
         yield slot.disrupted() || unverified(node) ? verify(node, slot) : Optional.empty();
@@ -154,7 +154,7 @@ final class SlotLifecycle {
 
   private boolean governs(NodeView node) {
     return policy.spec().nodeSelector().matches(node.labels())
-        && (!PolicyExemption.candidate(node, seen.settings())
+        && (!PolicyExemption.candidate(node, snapshot.settings())
             || node.records().values().stream()
                 .anyMatch(each -> each.rollout().value().drain().serving()));
   }

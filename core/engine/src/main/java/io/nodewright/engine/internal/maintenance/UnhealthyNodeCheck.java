@@ -5,7 +5,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.scheduling.Admission;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 /// other node of the policy. After `healthTimeout` the node counts as failed, and the budget
 /// decides.
 public final class UnhealthyNodeCheck implements AdmissionCheck {
-  private final Scope scope;
+  private final NodeScope scope;
 
   /// For each policy, the hold that its first unhealthy node causes.
   private final SortedMap<String, Held> holds = new TreeMap<>();
 
   private record Failure(NodeView node, String policy, Verification verification) {}
 
-  public UnhealthyNodeCheck(Scope scope) {
+  public UnhealthyNodeCheck(NodeScope scope) {
     this.scope = scope;
     for (Failure each : failures(scope.context())) {
       holds.computeIfAbsent(each.policy(), _ -> hold(each, scope.context().now()));
@@ -41,7 +41,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
 
   private static List<Failure> failures(ReconcileContext context) {
     List<Failure> failures = new ArrayList<>();
-    for (NodeView node : context.seen().nodes().values()) {
+    for (NodeView node : context.snapshot().nodes().values()) {
       if (!node.verifications().isEmpty() && !node.ignored()) {
         NodeHealth.of(context, node)
             .awaited()
@@ -57,7 +57,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
   }
 
   private static Held hold(Failure failure, Instant now) {
-    Instant patienceEnds = failure.verification().since().plus(NodeHealth.PATIENCE);
+    Instant graceEnds = failure.verification().since().plus(NodeHealth.FAILING_GRACE);
     return new Held(
             Effect.DELAY,
             Reason.OTHER_NODE_UNHEALTHY,
@@ -67,7 +67,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
             "correct the spec, repair that node, or run `kubectl nodewright node ignore %s`"
                 .formatted(failure.node().name()),
             new Since.At(failure.verification().since()),
-            now.isBefore(patienceEnds) ? patienceEnds : Instant.MAX)
+            now.isBefore(graceEnds) ? graceEnds : Instant.MAX)
         .with(Admission.Option.QUEUE);
   }
 
@@ -95,7 +95,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         && failures(context).stream()
             .anyMatch(
                 each ->
-                    !context.now().isBefore(each.verification().since().plus(NodeHealth.PATIENCE))
+                    !context.now().isBefore(each.verification().since().plus(NodeHealth.FAILING_GRACE))
                         || !new NodeContext(context, each.node()).stagesEnded());
   }
 }

@@ -11,14 +11,14 @@ import io.nodewright.engine.internal.plan.drain.DrainWork;
 import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.job.PauseWork;
-import io.nodewright.engine.internal.plan.job.SharedState;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.HealthWork;
 import io.nodewright.engine.internal.plan.node.NodeStatuses;
 import io.nodewright.engine.internal.plan.node.RebootReset;
-import io.nodewright.engine.internal.plan.node.RolloutMarks;
+import io.nodewright.engine.internal.plan.node.RolloutRecordUpdate;
 import io.nodewright.engine.internal.plan.node.TaintWork;
 import io.nodewright.engine.internal.plan.stage.JobReview;
-import io.nodewright.engine.internal.plan.stage.StageStarts;
+import io.nodewright.engine.internal.plan.stage.StageStarter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodeWork;
 import io.nodewright.engine.internal.scheduling.Admission;
@@ -45,12 +45,12 @@ import java.util.SortedMap;
 public final class NodePlanner {
 
   private final NodeContext node;
-  private final NodeAdmission slot;
+  private final NodeAdmission admission;
   private final NodeWork work;
 
-  private NodePlanner(NodeContext node, NodeAdmission slot) {
+  private NodePlanner(NodeContext node, NodeAdmission admission) {
     this.node = node;
-    this.slot = slot;
+    this.admission = admission;
     this.work = new NodeWork(node);
   }
 
@@ -61,12 +61,12 @@ public final class NodePlanner {
   /// @param complete whether it has also passed its health checks
   private record Progress(boolean settled, boolean delivered, boolean complete, Status status) {}
 
-  public static NodePlan plan(NodeContext node, NodeAdmission slot, SharedState shared) {
-    return new NodePlanner(node, slot).run(shared);
+  public static NodePlan plan(NodeContext node, NodeAdmission admission, SharedPlanState shared) {
+    return new NodePlanner(node, admission).run(shared);
   }
 
-  private NodePlan run(SharedState shared) {
-    if (!slot.holds().isOpen()) {
+  private NodePlan run(SharedPlanState shared) {
+    if (!admission.holds().isOpen()) {
       work.hold();
     }
     List<StageJob> started = node.busy() ? reportOnly(shared) : applyRules(shared);
@@ -75,12 +75,12 @@ public final class NodePlanner {
     boolean reset = node.reboot().due() && node.unreadable().isEmpty();
     if (!reset) {
       release(progress.settled());
-      NodeStatuses.conditions(node, work, progress.complete(), work.entries(), slot);
+      NodeStatuses.conditions(node, work, progress.complete(), work.entries(), admission);
     }
     HealthWork.run(node, work);
-    RolloutMarks.run(node, work, slot, progress.settled());
+    RolloutRecordUpdate.run(node, work, admission, progress.settled());
     // A newly admitted node is patched by the next reconcile anyway.
-    if (!slot.admittedNow() && !reset) {
+    if (!admission.admittedNow() && !reset) {
       work.publish(progress.status());
     }
     NodeStatuses.events(node, work, progress.status());
@@ -89,16 +89,16 @@ public final class NodePlanner {
   }
 
   /// A node with writes in flight gets no actions, but must not drop out of `status.waits`.
-  private List<StageJob> reportOnly(SharedState shared) {
+  private List<StageJob> reportOnly(SharedPlanState shared) {
     if (HeldNodes.reported(node.context().view().status())) {
-      NodePlanner discarded = new NodePlanner(node, slot);
+      NodePlanner discarded = new NodePlanner(node, admission);
       discarded.applyRules(shared);
       discarded.work.verdicts().forEach(work::report);
     }
     return List.of();
   }
 
-  private List<StageJob> applyRules(SharedState shared) {
+  private List<StageJob> applyRules(SharedPlanState shared) {
     if (node.unreadable().isPresent()) {
       return List.of();
     }
@@ -109,8 +109,8 @@ public final class NodePlanner {
     node.packages().values().forEach(spec -> ConfigReset.run(spec, node, work));
     PauseWork.run(node, work);
     JobReview.run(node, work, !node.context().view().paused());
-    DrainWork.run(node, work, !slot.holds().isOpen());
-    List<StageJob> started = StageStarts.run(node, work, shared, hold());
+    DrainWork.run(node, work, !admission.holds().isOpen());
+    List<StageJob> started = StageStarter.run(node, work, shared, hold());
     if (node.context().metadataStale(node.name())) {
       work.metadata();
     }
@@ -120,9 +120,9 @@ public final class NodePlanner {
 
   /// Why no stage may start on the node.
   private Optional<Verdict> hold() {
-    return slot.holds().isOpen() && node.drain().timedOut()
+    return admission.holds().isOpen() && node.drain().timedOut()
         ? Optional.of(DrainWait.of(node, ""))
-        : slot.holds().waitReason(node);
+        : admission.holds().waitReason(node);
   }
 
   /// Polls a name conflict. Nothing is created on such a node, so only a read can show that the
@@ -136,18 +136,18 @@ public final class NodePlanner {
   }
 
   private Progress progress() {
-    boolean settled = recordStays() ? node.settled() : satisfies(node.packages());
+    boolean settled = recordsUnchanged() ? node.settled() : satisfies(node.packages());
     boolean delivered =
-        recordStays()
+        recordsUnchanged()
             ? node.facts().packages().complete()
             : settled && satisfies(node.context().packages());
     boolean complete = delivered && !HealthWork.pending(node, work);
     return new Progress(
-        settled, delivered, complete, NodeStatuses.of(node, slot, work.entries(), complete));
+        settled, delivered, complete, NodeStatuses.of(node, admission, work.entries(), complete));
   }
 
-  private boolean recordStays() {
-    return node.unreadable().isPresent() || work.recordStays();
+  private boolean recordsUnchanged() {
+    return node.unreadable().isPresent() || work.recordsUnchanged();
   }
 
   private boolean satisfies(SortedMap<String, PackageSpec> packages) {
@@ -159,8 +159,8 @@ public final class NodePlanner {
   private void release(boolean settled) {
     boolean over =
         settled
-            || RolloutNodes.leftAlone(node)
-            || slot.holds().has(Admission.Option.RELEASE_CORDON);
+            || RolloutNodes.releasedByDeletion(node)
+            || admission.holds().has(Admission.Option.RELEASE_CORDON);
     if (over && !node.health().keepsCordon() && mayUncordon()) {
       Uncordon.run(node, work);
     }
@@ -189,7 +189,7 @@ public final class NodePlanner {
     if (progress.settled() || node.stagesEnded()) {
       HealthWork.report(node, work);
     }
-    if (DrainWait.outlastsHold(node, slot.holds())) {
+    if (DrainWait.outlastsHold(node, admission.holds())) {
       work.report(DrainWait.forRecordedBlockers(node));
     }
     if (progress.settled() && !progress.delivered()) {
@@ -206,24 +206,24 @@ public final class NodePlanner {
   }
 
   private NodePlan result(List<StageJob> started, Status status) {
-    boolean postponed = node.busy() || slot.throttled();
+    boolean postponed = node.busy() || admission.throttled();
     List<Action> actions = postponed ? List.of() : work.actions();
-    Instant changesAt = RequeueAfter.changesAt(node, slot);
+    Instant changesAt = RequeueAfter.changesAt(node, admission);
     return new NodePlan(
         actions.isEmpty()
             ? Optional.empty()
             : Optional.of(
                 new NodeActions(
                     node.name(), node.unfinishedJob() || !node.entries().isEmpty(), actions)),
-        recordStays() ? status : NodeStatuses.of(node, slot, node.entries(), node.complete()),
+        recordsUnchanged() ? status : NodeStatuses.of(node, admission, node.entries(), node.complete()),
         node.complete(),
         node.settled(),
         node.record().state().published(),
         started,
         work.verdicts(),
-        podsWanted() && slot.holds().isOpen(),
+        podsWanted() && admission.holds().isOpen(),
         postponed ? emittedBefore() : work.emittedEvents(),
-        plain() && work.retryAt().equals(Instant.MAX),
+        unremarkable() && work.retryAt().equals(Instant.MAX),
         work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
   }
 
@@ -233,7 +233,7 @@ public final class NodePlanner {
     return node.drain().needed() || (node.record().cordons() && !node.settled());
   }
 
-  private boolean plain() {
+  private boolean unremarkable() {
     return node.unreadable().isEmpty()
         && !node.ignored()
         && node.untolerated().isEmpty()
@@ -252,7 +252,7 @@ public final class NodePlanner {
       return true;
     }
     return node.drain().needed()
-        && (slot.running()
+        && (admission.running()
             || node.node().unschedulable()
             || node.record().cordons()
             || !node.drain().heldBy().isEmpty());

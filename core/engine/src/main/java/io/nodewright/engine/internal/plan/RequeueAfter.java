@@ -4,7 +4,7 @@ import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.interrupt.InterruptResult;
@@ -26,17 +26,17 @@ public final class RequeueAfter {
   private RequeueAfter() {}
 
   /// The earliest time at which the decision for the whole NodeWright can change.
-  public static Instant at(Scope scope, NodePlans plans, boolean poll, boolean throttled) {
+  public static Instant at(NodeScope scope, NodePlans plans, boolean poll, boolean throttled) {
     ReconcileContext context = scope.context();
     Instant now = context.now();
-    Earliest next = new Earliest(now, plans.changesAt());
+    EarliestTime next = new EarliestTime(now, plans.changesAt());
     for (PlannedNode each : plans.individual()) {
       if (each.plan().actions().isPresent()) {
         next.orAt(now.plus(SOON));
       }
     }
     for (NodeView node : scope.outside()) {
-      if (!context.seen().jobsOn(node.name()).isEmpty()) {
+      if (!context.snapshot().jobsOn(node.name()).isEmpty()) {
         jobs(new NodeContext(context, node), next); // a deselected node finishes its Jobs
       }
     }
@@ -46,7 +46,7 @@ public final class RequeueAfter {
     if (poll) {
       next.orAt(now.plus(POLL));
     }
-    for (Refusal refusal : context.seen().refusals().values()) {
+    for (Refusal refusal : context.snapshot().refusals().values()) {
       if (refusal.key().nodeWright().equals(context.name())) {
         next.orAt(refusal.retryAt());
       }
@@ -56,9 +56,9 @@ public final class RequeueAfter {
   }
 
   /// When time alone can change the node's plan; [Instant#MAX] for never.
-  static Instant changesAt(NodeContext node, NodeAdmission slot) {
-    Earliest next = new Earliest(node.context().now(), Instant.MAX);
-    next.orAt(slot.holds().until());
+  static Instant changesAt(NodeContext node, NodeAdmission admission) {
+    EarliestTime next = new EarliestTime(node.context().now(), Instant.MAX);
+    next.orAt(admission.holds().until());
     next.orAt(node.health().changesAt());
     jobs(node, next);
     drain(node, next);
@@ -66,11 +66,11 @@ public final class RequeueAfter {
   }
 
   /// Adds the deadlines of the node's Jobs.
-  private static void jobs(NodeContext node, Earliest next) {
+  private static void jobs(NodeContext node, EarliestTime next) {
     for (JobFacts job : node.ownJobs()) {
       if (job.unfinished()) {
         Evidence.settlesAt(job, next.now).ifPresent(next::orAt);
-        StuckPods.missedAt(job).ifPresent(next::orAt);
+        StuckPods.noPodCheckAt(job).ifPresent(next::orAt);
         PullFailure.of(job).map(PullFailure::reportAt).ifPresent(next::orAt);
       }
       if (job.key().stage().isInterrupt()
@@ -81,7 +81,7 @@ public final class RequeueAfter {
   }
 
   /// Adds the timeouts and retry times of the node's drain.
-  private static void drain(NodeContext node, Earliest next) {
+  private static void drain(NodeContext node, EarliestTime next) {
     if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
       return;
     }
@@ -89,7 +89,7 @@ public final class RequeueAfter {
     if (timeout.isPositive()) {
       drain.began().ifPresent(began -> next.orAt(began.plus(timeout)));
     }
-    next.orAt(node.drain().leavesOperatorAt());
+    next.orAt(node.drain().operatorWaitEnds());
     node.drain().terminating().forEach(pod -> next.orAt(pod.termination().stuckAt()));
     if (drain instanceof DrainStep.TimedOut timedOut) {
       node.drain().rechecks(timedOut).values().forEach(next::orAt);
@@ -100,11 +100,11 @@ public final class RequeueAfter {
   }
 
   /// Tracks the earliest of a set of future times.
-  private static final class Earliest {
+  private static final class EarliestTime {
     private final Instant now;
     private Instant at;
 
-    private Earliest(Instant now, Instant latest) {
+    private EarliestTime(Instant now, Instant latest) {
       this.now = now;
       this.at = latest;
     }

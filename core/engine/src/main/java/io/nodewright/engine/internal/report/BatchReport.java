@@ -5,7 +5,7 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.scheduling.Batches;
-import io.nodewright.engine.internal.scheduling.StopCheck;
+import io.nodewright.engine.internal.scheduling.FailureThresholdCheck;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchNews;
 import io.nodewright.engine.rollout.BatchState;
@@ -25,7 +25,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
   /// The status of each compartment, by name.
   SortedMap<String, CompartmentStatus> published(Membership membership, ByName<NodePlan> plans) {
     if (context.heldByPolicy()) {
-      return standing(membership);
+      return storedCompartments(membership);
     }
     SortedMap<String, int[]> counts = new TreeMap<>();
     batches.compartments().byName().keySet().forEach(name -> counts.put(name, new int[3]));
@@ -54,7 +54,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
     return published;
   }
 
-  private SortedMap<String, CompartmentStatus> standing(Membership membership) {
+  private SortedMap<String, CompartmentStatus> storedCompartments(Membership membership) {
     SortedMap<String, CompartmentStatus> published = new TreeMap<>();
     context
         .view()
@@ -95,7 +95,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
                     compartment.matched()));
           }
         });
-    return items.isEmpty() ? "" : String.join("; ", items) + "; " + new StopCheck(context).remedy();
+    return items.isEmpty() ? "" : String.join("; ", items) + "; " + new FailureThresholdCheck(context).remedy();
   }
 
   private int erroring(String compartment, ByName<NodePlan> plans) {
@@ -117,14 +117,14 @@ record BatchReport(ReconcileContext context, Batches batches) {
 
   List<Action> events() {
     List<Action> events = new ArrayList<>();
-    for (BatchNews news : batches.step().events()) {
-      events.add(event(news));
+    for (BatchNews change : batches.step().events()) {
+      events.add(event(change));
     }
     return events;
   }
 
-  private Action event(BatchNews news) {
-    return switch (news) {
+  private Action event(BatchNews change) {
+    return switch (change) {
       case BatchNews.Started(String compartment, int batch, List<String> nodes) ->
           context.event(
               EventType.BATCH_STARTED,
@@ -151,7 +151,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
               EventType.ROLLOUT_STOPPED,
               stoppedText(compartment, failedBatches, failedNodes, population)
                   + "; "
-                  + new StopCheck(context).remedy());
+                  + new FailureThresholdCheck(context).remedy());
       case BatchNews.Removed(String compartment) ->
           context.event(
               EventType.COMPARTMENT_REMOVED,

@@ -3,8 +3,8 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.ArrayList;
@@ -14,13 +14,13 @@ import java.util.List;
 final class GenerationEvents {
 
   private final ReconcileContext context;
-  private final Scope scope;
-  private final ConfigGates gates;
+  private final NodeScope scope;
+  private final ConfigDelivery configDelivery;
 
-  GenerationEvents(ReconcileContext context, Scope scope, ConfigGates gates) {
+  GenerationEvents(ReconcileContext context, NodeScope scope, ConfigDelivery configDelivery) {
     this.context = context;
     this.scope = scope;
-    this.gates = gates;
+    this.configDelivery = configDelivery;
   }
 
   /// Empty if the events for this generation were already emitted.
@@ -30,7 +30,7 @@ final class GenerationEvents {
       return events;
     }
     for (PackageSpec spec : context.packages().values()) {
-      gates.held(spec).ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
+      configDelivery.held(spec).ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
       if (context.uninstalls(spec) && !context.view().deleting()) {
         uninstall(spec, events);
       }

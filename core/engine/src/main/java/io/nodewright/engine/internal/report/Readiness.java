@@ -2,8 +2,8 @@ package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.configgate.ConfigBounds;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutStep;
 import io.nodewright.engine.status.Conditions;
@@ -18,16 +18,16 @@ import java.util.Optional;
 /// stalled.
 final class Readiness {
   private final ReconcileContext context;
-  private final Scope scope;
-  private final ConfigGates gates;
+  private final NodeScope scope;
+  private final ConfigDelivery configDelivery;
 
   /// Why the rollout cannot finish without intervention.
   record Stall(String reason, String message) {}
 
-  Readiness(ReconcileContext context, Scope scope, ConfigGates gates) {
+  Readiness(ReconcileContext context, NodeScope scope, ConfigDelivery configDelivery) {
     this.context = context;
     this.scope = scope;
-    this.gates = gates;
+    this.configDelivery = configDelivery;
   }
 
   /// Corrects the overall status for pending work that the nodes' records do not show yet.
@@ -36,7 +36,7 @@ final class Readiness {
       return rollUp;
     }
     boolean invalid = specProblem().isPresent();
-    if (!invalid && gates.idle() && !scope.anyAwaitsTaint() && !anyRebooted()) {
+    if (!invalid && configDelivery.upToDate() && !scope.anyAwaitsTaint() && !anyRebooted()) {
       return Status.COMPLETE;
     }
     if (context.view().disabled()) {
@@ -78,7 +78,7 @@ final class Readiness {
     }
     if (status == Status.IN_PROGRESS
         || held.isEmpty()
-        || gates.delivering()
+        || configDelivery.delivering()
         || !step.admitted().isEmpty()
         || step.running().stream().anyMatch(node -> nodes.get(node) != Status.ERRORING)) {
       return Optional.empty();
@@ -102,13 +102,13 @@ final class Readiness {
 
   void addTo(Conditions conditions, Optional<Stall> stall) {
     stall.ifPresent(why -> conditions.set("Stalled", true, why.reason(), why.message()));
-    if (!gates.idle()) {
+    if (!configDelivery.upToDate()) {
       conditions.set(
           "ConfigPending",
           true,
           "ConfigChanged",
           "The changed configMap of %s has not been delivered yet."
-              .formatted(Texts.some(gates.pendingPackages())));
+              .formatted(Texts.some(configDelivery.pendingPackages())));
     }
   }
 }

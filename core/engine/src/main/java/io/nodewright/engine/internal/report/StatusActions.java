@@ -4,12 +4,12 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.scheduling.BudgetMessages;
-import io.nodewright.engine.internal.scheduling.StopRecord;
+import io.nodewright.engine.internal.scheduling.RolloutStopBackup;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.HeldNodes;
@@ -27,10 +27,10 @@ import java.util.TreeMap;
 /// Adds the status write, and the events that accompany it, to the NodeWright's own actions.
 public final class StatusActions {
   private final ReconcileContext context;
-  private final Scope scope;
+  private final NodeScope scope;
   private final List<Action> own;
 
-  public StatusActions(Scope scope, List<Action> own) {
+  public StatusActions(NodeScope scope, List<Action> own) {
     this.context = scope.context();
     this.scope = scope;
     this.own = own;
@@ -65,14 +65,14 @@ public final class StatusActions {
     return latest;
   }
 
-  public void publish(PublishedStatus status, BatchReport rollout, ConfigGates gates) {
+  public void publish(PublishedStatus status, BatchReport rollout, ConfigDelivery configDelivery) {
     String version = context.settings().operatorVersion();
     if (!context.view().operatorVersion().equals(version)) {
       // Both writes test the same resourceVersion, so the status is written in the next reconcile.
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }
-    Optional<Action> stops = StopRecord.update(context.view(), status);
+    Optional<Action> stops = RolloutStopBackup.update(context.view(), status);
     if (stops.isPresent()) {
       own.addFirst(stops.get()); // first, so that reported stops survive a restore
       return;
@@ -82,7 +82,7 @@ public final class StatusActions {
       own.addFirst(
           new Action.WriteStatus(
               context.view(), status, change.urgent(context.settings().reapplyOnReboot())));
-      own.addAll(new GenerationEvents(context, scope, gates).events());
+      own.addAll(new GenerationEvents(context, scope, configDelivery).events());
       if (change.firstNodes()) {
         own.addAll(new OwnedConfigMaps(context, scope).firstNodeEvents());
       }

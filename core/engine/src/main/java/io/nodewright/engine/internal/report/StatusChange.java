@@ -23,7 +23,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         || after.changesScheduling(before)
         || bootIdsMatter(reapplyOnReboot)
         || !newWaits().isEmpty()
-        || !claims(before).equals(claims(after));
+        || !conditionKeys(before).equals(conditionKeys(after));
   }
 
   /// Whether the NodeWright has nodes for the first time. Nodes that were deselected and then
@@ -56,7 +56,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
                         && condition
                             .reason()
                             .equals(Verdict.Reason.WAITS_FOR_PROTECTED_PODS.word())))
-        .filter(condition -> !claims(before).contains(claim(condition)))
+        .filter(condition -> !conditionKeys(before).contains(conditionKey(condition)))
         .toList();
   }
 
@@ -68,7 +68,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
                 condition.type().equals(BudgetMessages.CONDITION)
                     || condition.type().equals("DeletionBlocked")
                     || condition.type().equals(UnsupportedNodes.CONDITION))
-        .filter(condition -> !claims(before).contains(claim(condition)))
+        .filter(condition -> !conditionKeys(before).contains(conditionKey(condition)))
         .toList();
   }
 
@@ -87,14 +87,14 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         && (reapplyOnReboot || !before.nodeBootIds().keySet().equals(after.nodeBootIds().keySet()));
   }
 
-  private static List<Object> claims(PublishedStatus status) {
+  private static List<Object> conditionKeys(PublishedStatus status) {
     return status.conditions().stream()
         .filter(condition -> !condition.type().equals("Transition"))
-        .map(StatusChange::claim)
+        .map(StatusChange::conditionKey)
         .toList();
   }
 
-  private static Object claim(Condition condition) {
+  private static Object conditionKey(Condition condition) {
     return List.of(
         condition.type(), condition.deprecatedTwin(), condition.holds(), condition.reason());
   }

@@ -1,14 +1,14 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
-import io.nodewright.engine.internal.facts.Deletion;
+import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.Reboot;
+import io.nodewright.engine.internal.facts.RebootFacts;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.scheduling.Batches;
 import io.nodewright.engine.internal.scheduling.BudgetMessages;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -37,22 +37,22 @@ import java.util.SortedMap;
 public final class StatusReport {
 
   private final ReconcileContext context;
-  private final Scope scope;
-  private final OrderGate gate;
+  private final NodeScope scope;
+  private final OrderGate orderGate;
   private final NodePlans planned;
   private final ByName<NodePlan> plans;
   private final Batches rollout;
-  private final ConfigGates gates;
+  private final ConfigDelivery configDelivery;
 
   public StatusReport(
-      Scope scope, OrderGate gate, NodePlans planned, Batches rollout, ConfigGates gates) {
+      NodeScope scope, OrderGate orderGate, NodePlans planned, Batches rollout, ConfigDelivery configDelivery) {
     this.context = scope.context();
     this.scope = scope;
-    this.gate = gate;
+    this.orderGate = orderGate;
     this.planned = planned;
     this.plans = planned.all();
     this.rollout = rollout;
-    this.gates = gates;
+    this.configDelivery = configDelivery;
   }
 
   /// Derives the status and adds the writes and events that publish it to `actions`.
@@ -60,7 +60,7 @@ public final class StatusReport {
     StatusActions writes = new StatusActions(scope, actions);
     PublishedStatus status = derive(writes.applied(planned.individual()), verdicts);
     PublishedStatus stored = Truncation.apply(context, status);
-    writes.publish(stored, new BatchReport(context, rollout), gates);
+    writes.publish(stored, new BatchReport(context, rollout), configDelivery);
     return status.withConditions(stored.conditions());
   }
 
@@ -71,9 +71,9 @@ public final class StatusReport {
     EnumSet<Status> found = EnumSet.noneOf(Status.class);
     int inProgress = 0;
     boolean settled = true;
-    for (int place = 0; place < plans.size(); place++) {
-      String name = plans.name(place);
-      NodePlan plan = plans.value(place);
+    for (int position = 0; position < plans.size(); position++) {
+      String name = plans.name(position);
+      NodePlan plan = plans.value(position);
       Status status = plan.status();
       statusOf.add(name, status);
       found.add(status);
@@ -89,13 +89,13 @@ public final class StatusReport {
 
     Status rollUp = status(found, complete.size() == plans.size());
     return assemble(
-        new Nodes(rollUp, statusOf.build(), stateOf.build(), complete, inProgress, settled),
+        new NodeTotals(rollUp, statusOf.build(), stateOf.build(), complete, inProgress, settled),
         applied,
         verdicts);
   }
 
   /// The totals over all node plans.
-  private record Nodes(
+  private record NodeTotals(
       Status rollUp,
       ByName<Status> statuses,
       ByName<NodeState.Known> states,
@@ -103,8 +103,8 @@ public final class StatusReport {
       int inProgress,
       boolean settled) {}
 
-  private PublishedStatus assemble(Nodes nodes, Optional<String> applied, List<Verdict> verdicts) {
-    Readiness readiness = new Readiness(context, scope, gates);
+  private PublishedStatus assemble(NodeTotals nodes, Optional<String> applied, List<Verdict> verdicts) {
+    Readiness readiness = new Readiness(context, scope, configDelivery);
     Status status = readiness.status(nodes.rollUp());
     BatchReport batches = new BatchReport(context, rollout);
     Membership membership =
@@ -120,7 +120,7 @@ public final class StatusReport {
                 nodes.complete(),
                 applied,
                 stopped,
-                new Deletion(scope).hold());
+                new DeletionReadiness(scope).hold());
     PackageConditions.addTo(conditions, context, planned.individual());
     BudgetMessages.addTo(conditions, rollout.step().holds());
     List<WaitSummary> waits = HeldNodes.of(before).summarize(verdicts, context.now());
@@ -152,7 +152,7 @@ public final class StatusReport {
             context.view().paused(),
             context.view().disabled(),
             context.policyMissing(),
-            gate.barrier().isPresent(),
+            orderGate.barrier().isPresent(),
             ofNodes,
             everyNodeComplete)
         .status();
@@ -163,13 +163,13 @@ public final class StatusReport {
   private ByName<Integer> nodeOrder(Membership membership) {
     ByName<Integer> admitted = ByName.copyOf(membership.order());
     ByName.Builder<Integer> order = new ByName.Builder<>(admitted);
-    int[] places = scope.nodes().eachPlaceOf(admitted);
-    for (int i = 0; i < places.length; i++) {
+    int[] positions = scope.nodes().eachPlaceOf(admitted);
+    for (int i = 0; i < positions.length; i++) {
       order.add(
           admitted.name(i),
-          places[i] < 0
+          positions[i] < 0
               ? admitted.value(i)
-              : assigned(scope.nodes().value(places[i]), admitted.value(i)));
+              : assigned(scope.nodes().value(positions[i]), admitted.value(i)));
     }
     return order.build();
   }
@@ -203,15 +203,15 @@ public final class StatusReport {
         && plans.size() == reported.size()) {
       return reported; // fast path: all nodes are in scope, and each reports a boot ID
     }
-    ByName<NodeContext> cases = scope.nodes();
-    ByName.Builder<String> ids = new ByName.Builder<>(cases);
-    for (int place = 0; place < cases.size(); place++) {
-      String name = cases.name(place);
-      NodeContext node = cases.value(place);
+    ByName<NodeContext> contexts = scope.nodes();
+    ByName.Builder<String> ids = new ByName.Builder<>(contexts);
+    for (int position = 0; position < contexts.size(); position++) {
+      String name = contexts.name(position);
+      NodeContext node = contexts.value(position);
       boolean handled = node.reboot().handled();
       String id =
           node.node().bootId().isEmpty() || !handled
-              ? Reboot.handledBootId(context.view(), node.node())
+              ? RebootFacts.handledBootId(context.view(), node.node())
               : node.node().bootId();
       if (!id.isEmpty()) {
         ids.add(name, id);

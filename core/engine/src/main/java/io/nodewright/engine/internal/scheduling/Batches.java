@@ -2,7 +2,7 @@ package io.nodewright.engine.internal.scheduling;
 
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
 import io.nodewright.engine.names.ByName;
@@ -49,7 +49,7 @@ public final class Batches {
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
   /// @param unrestricted returns [RolloutNodes#of] for each position in the scope
-  public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
+  public Batches(NodeScope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
     for (int i = 0; i < scope.nodes().size(); i++) {
@@ -64,10 +64,10 @@ public final class Batches {
     // Without the policy the compartments are unknown, so their stored state is left alone.
     this.step =
         context.heldByPolicy()
-            ? RolloutStep.unchanged(remembered())
+            ? RolloutStep.unchanged(storedMembership())
             : Rollout.step(
                 withoutDisplaced(
-                    FailedBatches.restore(remembered(), scope, compartments, nodes), scope, nodes),
+                    FailedBatches.restore(storedMembership(), scope, compartments, nodes), scope, nodes),
                 compartments,
                 nodes,
                 scope.selection(),
@@ -98,16 +98,16 @@ public final class Batches {
 
   /// Removes the queued members that their batch has skipped. They must join a later batch, or
   /// their results would never count towards a failure threshold.
-  private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
+  private Membership withoutDisplaced(Membership stored, NodeScope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
     }
-    ByName<String> homes = compartments.assign(nodes, scope.selection(), new TreeMap<>());
+    ByName<String> compartmentOf = compartments.assign(nodes, scope.selection(), new TreeMap<>());
     SortedMap<String, Instant> kept = new TreeMap<>(stored.pickedAt());
     for (String name : stored.pickedAt().keySet()) {
       int i = scope.nodes().place(name);
       if (i >= 0
-          && stored.batches().containsKey(homes.value(i))
+          && stored.batches().containsKey(compartmentOf.value(i))
           && stored.batches().values().stream()
               .noneMatch(batch -> batch.currentBatchNodes().contains(name))
           && checked.get(i).skippedInQueue()
@@ -136,7 +136,7 @@ public final class Batches {
   ///
   /// @param position the node's position in the scope
   @SuppressWarnings("ReferenceEquality") // most nodes share one instance, which is quick to compare
-  public NodeAdmission slot(int position, NodeContext node) {
+  public NodeAdmission admission(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
       // A queued member does not count as running, so that such nodes can share one plan.
@@ -166,7 +166,7 @@ public final class Batches {
   }
 
   /// The compartment of each node in scope. A member of a batch stays in that batch's compartment.
-  public static ByName<String> compartmentOfEachNode(Scope scope) {
+  public static ByName<String> compartmentOfEachNode(NodeScope scope) {
     Compartments all = compartments(scope.context(), scope.nodes().size());
     SortedMap<String, String> inBatches = new TreeMap<>();
     if (all.byName().size() > 1) {
@@ -206,9 +206,9 @@ public final class Batches {
 
   /// The membership in the stored status. A new package version restarts the node order, and the
   /// batches if so configured.
-  private Membership remembered() {
+  private Membership storedMembership() {
     PublishedStatus status = context.view().status();
-    SortedMap<String, BatchState> batches = StopRecord.restored(context.view());
+    SortedMap<String, BatchState> batches = RolloutStopBackup.restored(context.view());
     status.compartments().forEach((name, compartment) -> batches.put(name, compartment.batch()));
     batches.values().removeIf(state -> state.equals(BatchState.NONE));
     Membership memory =

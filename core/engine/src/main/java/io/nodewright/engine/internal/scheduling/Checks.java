@@ -1,6 +1,6 @@
 package io.nodewright.engine.internal.scheduling;
 
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import java.util.List;
 
 /// The checks of one reconcile, each list in order of precedence.
@@ -9,6 +9,6 @@ public record Checks(List<AdmissionCheck> nodes, List<BatchCheck> batches) {
   /// Creates the checks for a reconcile.
   @FunctionalInterface
   public interface Factory {
-    Checks of(Scope scope);
+    Checks of(NodeScope scope);
   }
 }

@@ -1,7 +1,7 @@
 package io.nodewright.engine.internal.scheduling;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -24,28 +24,28 @@ import java.util.stream.IntStream;
 /// towards a `failureThreshold`. Batch sizes start over.
 final class FailedBatches {
 
-  private final Scope scope;
+  private final NodeScope scope;
   private final ByName<RolloutNode> nodes;
 
-  private FailedBatches(Scope scope, ByName<RolloutNode> nodes) {
+  private FailedBatches(NodeScope scope, ByName<RolloutNode> nodes) {
     this.scope = scope;
     this.nodes = nodes;
   }
 
   /// Adds the rebuilt batch state of each compartment that has a failed node to `stored`.
   static Membership restore(
-      Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
+      Membership stored, NodeScope scope, Compartments compartments, ByName<RolloutNode> nodes) {
     if (!scope.context().view().status().compartments().isEmpty()) {
       return stored;
     }
     FailedBatches failed = new FailedBatches(scope, nodes);
     SortedMap<String, Instant> members = new TreeMap<>(stored.pickedAt());
     SortedMap<String, BatchState> states = new TreeMap<>(stored.batches());
-    ByName<String> homes = compartments.assign(nodes, scope.selection(), new TreeMap<>());
+    ByName<String> compartmentOf = compartments.assign(nodes, scope.selection(), new TreeMap<>());
     for (CompartmentSpec spec : compartments.byName().values()) {
       List<Integer> started =
           IntStream.range(0, nodes.size())
-              .filter(i -> homes.value(i).equals(spec.name()) && failed.started(i))
+              .filter(i -> compartmentOf.value(i).equals(spec.name()) && failed.started(i))
               .boxed()
               .toList();
       if (spec.hasBatches()

@@ -65,7 +65,7 @@ public final class RolloutNodes {
       return health.holdsBatch() ? Outcome.NONE : Outcome.COMPLETE;
     }
 
-    boolean failed = FailedStages.timeOut(node, node.entries()) || node.drain().timedOut();
+    boolean failed = FailedStages.anyFailed(node, node.entries()) || node.drain().timedOut();
     // Earlier failures do not count on a node that is being reset after a reboot, because it has to
     // run again.
     if (failed && !node.reboot().due() && !node.ignored()) {
@@ -76,7 +76,7 @@ public final class RolloutNodes {
 
   /// Whether a deletion has finished on this node, which can then return to service while other
   /// nodes are still uninstalling.
-  public static boolean leftAlone(NodeContext node) {
+  public static boolean releasedByDeletion(NodeContext node) {
     return node.deletionFinished() && !node.context().suspended();
   }
 

@@ -34,22 +34,22 @@ public final class StartLimit {
   }
 
   /// Returns the node's admission, marked as throttled if the limit is used up.
-  public NodeAdmission apply(NodeContext node, NodeAdmission slot) {
-    if ((slot.running() ? starts : statusUpdates) > 0 || !limited(node, slot)) {
-      return slot;
+  public NodeAdmission apply(NodeContext node, NodeAdmission admission) {
+    if ((admission.running() ? starts : statusUpdates) > 0 || !limited(node, admission)) {
+      return admission;
     }
     reached = true;
     return new NodeAdmission(
         false,
-        slot.admittedNow(),
-        slot.running() ? slot.holds().and(THROTTLED) : slot.holds(),
+        admission.admittedNow(),
+        admission.running() ? admission.holds().and(THROTTLED) : admission.holds(),
         true);
   }
 
   /// Counts a node whose plan has actions.
-  public void count(NodeContext node, NodeAdmission slot) {
-    if (limited(node, slot)) {
-      if (slot.running()) {
+  public void count(NodeContext node, NodeAdmission admission) {
+    if (limited(node, admission)) {
+      if (admission.running()) {
         starts--;
       } else {
         statusUpdates--;
@@ -62,7 +62,7 @@ public final class StartLimit {
     return reached;
   }
 
-  private static boolean limited(NodeContext node, NodeAdmission slot) {
+  private static boolean limited(NodeContext node, NodeAdmission admission) {
     if ((node.complete() && node.record().managed().present())
         || node.record().cordons()
         || node.unfinishedJob()
@@ -71,7 +71,7 @@ public final class StartLimit {
     }
     String status = node.record().statusText();
     boolean idle =
-        slot.running()
+        admission.running()
             ? !status.equals(Status.IN_PROGRESS.word()) && !status.equals(Status.ERRORING.word())
             : status.equals(NodeRecord.ABSENT) || status.equals(Status.COMPLETE.word());
     return idle && !node.busy();

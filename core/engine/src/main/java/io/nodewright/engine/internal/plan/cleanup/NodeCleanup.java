@@ -6,12 +6,12 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.job.PauseWork;
-import io.nodewright.engine.internal.plan.job.Resumption;
+import io.nodewright.engine.internal.plan.job.JobResumption;
 import io.nodewright.engine.internal.plan.node.HealthWork;
 import io.nodewright.engine.internal.plan.node.TaintWork;
 import io.nodewright.engine.internal.plan.stage.JobReview;
@@ -40,11 +40,11 @@ public final class NodeCleanup {
 
   private final ReconcileContext context;
 
-  private final SortedMap<String, List<JobFacts>> strayJobs;
+  private final SortedMap<String, List<JobFacts>> jobsOfMissingNodes;
 
-  public NodeCleanup(Scope scope) {
+  public NodeCleanup(NodeScope scope) {
     this.context = scope.context();
-    this.strayJobs = scope.index().strayJobs();
+    this.jobsOfMissingNodes = scope.index().jobsOfMissingNodes();
   }
 
   /// The cleanup for deleted and deselected nodes.
@@ -52,22 +52,22 @@ public final class NodeCleanup {
   /// @param outside the existing nodes that are not in scope
   public List<NodeActions> outOfScope(List<NodeView> outside) {
     List<NodeActions> all = new ArrayList<>();
-    strayJobs.forEach((node, jobs) -> gone(node, jobs).ifPresent(all::add));
+    jobsOfMissingNodes.forEach((node, jobs) -> cleanUpDeleted(node, jobs).ifPresent(all::add));
     for (NodeView node : outside) {
-      if (touched(node) && !context.runtimeGate().heldOut(node)) {
-        left(node).ifPresent(all::add);
+      if (touched(node) && !context.taintRules().awaitsTaint(node)) {
+        cleanUpDeselected(node).ifPresent(all::add);
       }
     }
     return all;
   }
 
   /// Deletes the Jobs of a deleted node, whatever their state.
-  private Optional<NodeActions> gone(String node, List<JobFacts> jobs) {
+  private Optional<NodeActions> cleanUpDeleted(String node, List<JobFacts> jobs) {
     List<Action> actions = new ArrayList<>();
     jobs.stream()
         .filter(job -> job.key().nodeWright().equals(context.name()) && !job.deleting())
         .forEach(job -> actions.add(new Action.DeleteJob(job, "its node was deleted")));
-    if (actions.isEmpty() || context.seen().busyNodes().containsKey(node)) {
+    if (actions.isEmpty() || context.snapshot().busyNodes().containsKey(node)) {
       return Optional.empty();
     }
     actions.addFirst(new Action.ConfirmGone(new TreeSet<>(Set.of(node))));
@@ -78,14 +78,14 @@ public final class NodeCleanup {
     return node.record(context.name()).touched()
         || taintAbandoned(node)
         || node.conditionsOf(context.name()).present()
-        || context.seen().jobsOn(node.name()).stream()
+        || context.snapshot().jobsOn(node.name()).stream()
             .anyMatch(job -> job.key().nodeWright().equals(context.name()));
   }
 
   /// Cleans up a deselected node. Running and suspended Jobs finish and their results are recorded.
   /// Then the status annotation and label are removed. The state annotation stays, even if it is
   /// unreadable.
-  private Optional<NodeActions> left(NodeView view) {
+  private Optional<NodeActions> cleanUpDeselected(NodeView view) {
     NodeContext node = new NodeContext(context, view);
     if (node.busy()) {
       return Optional.empty();
@@ -94,7 +94,7 @@ public final class NodeCleanup {
     if (node.unreadable().isEmpty()) {
       ConfigReset.letFinish(node, work);
       PauseWork.run(node, work);
-      endWhatCannotGoOn(node, work);
+      deleteUnresumableJobs(node, work);
       JobReview.run(node, work, false);
     }
     if (!node.unfinishedJob()) {
@@ -105,11 +105,11 @@ public final class NodeCleanup {
 
   /// Deletes suspended Jobs that need a drained node, because a deselected node is never drained.
   /// Their stages start again if the node is selected again.
-  private void endWhatCannotGoOn(NodeContext node, NodeWork work) {
+  private void deleteUnresumableJobs(NodeContext node, NodeWork work) {
     if (context.view().paused() || context.view().disabled()) {
       return;
     }
-    Resumption resumption = new Resumption(node);
+    JobResumption resumption = new JobResumption(node);
     node.ownJobs().stream()
         .filter(job -> job.unfinished() && job.suspended() && !job.deleting())
         .filter(resumption::waitsForDrain)
@@ -162,7 +162,7 @@ public final class NodeCleanup {
   /// NodeWrights that are deleted together must not each leave the taint to the other.
   private boolean taintAbandoned(NodeView node) {
     return context
-        .runtimeGate()
+        .taintRules()
         .abandoned(
             node,
             each -> !each.deleting() || Predecessors.mayUninstall(each, node.record(each.name())));
@@ -176,7 +176,7 @@ public final class NodeCleanup {
     }
     ScaleDownWork.run(node, work);
     if (taintAbandoned(node.node())) {
-      TaintWork.remove(node, work, List.of(context.runtimeGate().configured()));
+      TaintWork.remove(node, work, List.of(context.taintRules().configured()));
     }
     SortedSet<NodeEdit.Key> keys = keysToRemove(node, permanently);
     if (!keys.isEmpty()) {
@@ -226,9 +226,9 @@ public final class NodeCleanup {
   }
 
   /// The nodes in scope, plus any others that still have state from the NodeWright.
-  public SortedMap<String, NodeContext> touchedAnywhere(Scope scope) {
+  public SortedMap<String, NodeContext> touchedAnywhere(NodeScope scope) {
     SortedMap<String, NodeContext> all = new TreeMap<>(scope.nodes());
-    for (NodeView node : context.seen().nodes().values()) {
+    for (NodeView node : context.snapshot().nodes().values()) {
       if (!all.containsKey(node.name())
           && (node.record(context.name()).touched()
               || node.marks().ownTaint()

@@ -4,7 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 public final class OwnedConfigMaps {
 
   private final ReconcileContext context;
-  private final Scope scope;
+  private final NodeScope scope;
 
-  public OwnedConfigMaps(ReconcileContext context, Scope scope) {
+  public OwnedConfigMaps(ReconcileContext context, NodeScope scope) {
     this.context = context;
     this.scope = scope;
   }
@@ -48,7 +48,7 @@ public final class OwnedConfigMaps {
         context.configMap(ref).map(Action.DeleteConfigMap::new).ifPresent(actions::add);
       }
     }
-    for (MetadataView metadata : context.seen().metadata().values()) {
+    for (MetadataView metadata : context.snapshot().metadata().values()) {
       if (metadata.nodeWright().equals(context.name())
           && !scope.representatives().containsKey(metadata.node())
           && !unfinishedOn(metadata.node())) {
@@ -68,18 +68,18 @@ public final class OwnedConfigMaps {
   }
 
   private List<Action> ensure(PackageSpec spec) {
-    ConfigMapView there = context.configMaps().get(spec.ref());
+    ConfigMapView existing = context.configMaps().get(spec.ref());
     if (refused(spec.ref())) {
       return List.of();
     }
     // If an ownerless ConfigMap exists, the create adopts it.
     Action create = new Action.CreateConfigMap(context.view(), spec);
-    if (there == null) {
+    if (existing == null) {
       Optional<Action> warning =
           context.wants(spec.ref()) ? configNotKnown(spec) : configLost(spec);
       return Stream.concat(warning.stream(), Stream.of(create)).toList();
     }
-    return there.ownerUid().isEmpty() && !there.deleting() ? List.of(create) : List.of();
+    return existing.ownerUid().isEmpty() && !existing.deleting() ? List.of(create) : List.of();
   }
 
   /// Orphans the ConfigMap of an earlier package version. A foreground deletion removes the
@@ -177,7 +177,7 @@ public final class OwnedConfigMaps {
   }
 
   private boolean usedByUnfinishedJob(PackageRef ref) {
-    return context.seen().jobs().values().stream()
+    return context.snapshot().jobs().values().stream()
         .flatMap(List::stream)
         .anyMatch(
             job ->
@@ -187,7 +187,7 @@ public final class OwnedConfigMaps {
   }
 
   private boolean unfinishedOn(String node) {
-    return context.seen().jobsOn(node).stream()
+    return context.snapshot().jobsOn(node).stream()
         .filter(job -> job.key().nodeWright().equals(context.name()))
         .anyMatch(JobFacts::unfinished);
   }

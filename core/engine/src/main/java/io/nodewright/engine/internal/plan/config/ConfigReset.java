@@ -24,11 +24,11 @@ public final class ConfigReset {
     for (JobFacts job : node.ownJobs()) {
       if (ranWithOldData(spec, job)) {
         work.first(new Action.DeleteJob(job, "the config that it ran with has changed"));
-        work.voided(job);
+        work.discarded(job);
       }
     }
     work.put(reset(spec, Objects.requireNonNull(node.entries().get(spec.ref()))));
-    work.judged(spec.ref());
+    work.resultApplied(spec.ref());
   }
 
   /// A deselected node finishes its stage, with whichever data its pod has mounted.

@@ -79,7 +79,7 @@ sealed interface ConfigStep {
   }
 
   private static boolean writing(NodeContext node) {
-    return node.context().name().equals(node.context().seen().busyNodes().get(node.name()));
+    return node.context().name().equals(node.context().snapshot().busyNodes().get(node.name()));
   }
 
   private static boolean hasBegun(PackageSpec delivered, NodeContext node) {
@@ -98,7 +98,7 @@ sealed interface ConfigStep {
     // A successful reboot kills its own container, sometimes twice, so that is not a failure yet.
     return entry.stage() != Stage.INTERRUPT
         || entry.restarts() > 1
-        || FailedStages.include(node, entry);
+        || FailedStages.hasFailed(node, entry);
   }
 
   private static boolean finished(String packageName, NodeContext node) {

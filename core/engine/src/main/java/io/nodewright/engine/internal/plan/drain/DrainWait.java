@@ -165,7 +165,7 @@ public final class DrainWait {
         "");
   }
 
-  private Verdict verdict(Reason reason, String message, Since since, String release) {
-    return new Verdict(node.name(), packageName, reason, message, since, release);
+  private Verdict verdict(Reason reason, String message, Since since, String remedy) {
+    return new Verdict(node.name(), packageName, reason, message, since, remedy);
   }
 }

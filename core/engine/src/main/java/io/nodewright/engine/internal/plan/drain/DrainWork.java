@@ -42,9 +42,9 @@ public final class DrainWork {
   public static void run(NodeContext node, NodeWork work, boolean held) {
     DrainWork quiet = new DrainWork(node, work);
     if (!node.drain().needed()) {
-      quiet.forget(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+      quiet.removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
     } else if (held) {
-      quiet.forget(NodeEdit.Key.DRAIN_START);
+      quiet.removeKeys(NodeEdit.Key.DRAIN_START);
     } else {
       quiet.step();
     }
@@ -56,7 +56,7 @@ public final class DrainWork {
       case QuietStep.Unseen _ -> {}
       case QuietStep.AwaitsFallback _ -> startFallback();
       case QuietStep.Held(var by) -> {
-        forget(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+        removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
         emitHeld(by);
       }
       case QuietStep.Drains(DrainStep drain) -> drain(drain);
@@ -89,7 +89,7 @@ public final class DrainWork {
     }
     record(step.blockers());
     switch (step) {
-      case DrainStep.Call call -> call(call);
+      case DrainStep.Call call -> removePods(call);
       case DrainStep.Checks checks ->
           checks
               .pods()
@@ -109,7 +109,7 @@ public final class DrainWork {
     }
   }
 
-  private void call(DrainStep.Call call) {
+  private void removePods(DrainStep.Call call) {
     Duration grace = context.view().spec().drain().gracePeriod();
     call.evict()
         .forEach(pod -> work.then(new Action.EvictPod(pod, node.node(), context.view(), grace)));
@@ -119,7 +119,7 @@ public final class DrainWork {
 
   private void record(List<DrainBlocker> blockers) {
     if (blockers.isEmpty()) {
-      forget(NodeEdit.Key.DRAIN_BLOCKED);
+      removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
     } else if (!blockers.equals(node.record().drainBlocked())) {
       work.edit(new NodeEdit.PutDrainBlocked(blockers));
     }
@@ -129,7 +129,7 @@ public final class DrainWork {
     boolean operatorStays = !node.drain().operatorPods().isEmpty();
     // Keep the drain's start time, or the wait for the operator's pod would start over.
     if (operatorStays && !node.rollout().disrupting()) {
-      forget(NodeEdit.Key.DRAIN_BLOCKED);
+      removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
     } else {
       end(operatorStays ? "; the operator's own pod stays" : "");
     }
@@ -147,7 +147,7 @@ public final class DrainWork {
                     EventType.DRAINED,
                     DrainTexts.drained(context.name(), Duration.between(since, context.now()))
                         + remark));
-    forget(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+    removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
   }
 
   /// Reports once that someone else has cordoned the node.
@@ -160,7 +160,7 @@ public final class DrainWork {
 
   /// Reports protected pods when the wait starts and whenever the pods change.
   private void emitHeld(List<PodRef> by) {
-    for (PackageSpec spec : node.drain().gated()) {
+    for (PackageSpec spec : node.drain().waitingPackages()) {
       String note = DrainTexts.held(context.name(), spec.ref().key(), by);
       work.emitOnChange("held " + spec.ref().key(), note, EventType.PROTECTED_PODS_RUNNING, note);
     }
@@ -174,15 +174,15 @@ public final class DrainWork {
     work.emitOnChange("drain timed out", since.toString(), EventType.DRAIN_TIMEOUT, note);
   }
 
-  private void forget(NodeEdit.Key... keys) {
-    SortedSet<NodeEdit.Key> there = new TreeSet<>();
+  private void removeKeys(NodeEdit.Key... keys) {
+    SortedSet<NodeEdit.Key> present = new TreeSet<>();
     for (NodeEdit.Key key : keys) {
       if (!text(key).equals(NodeRecord.ABSENT)) {
-        there.add(key);
+        present.add(key);
       }
     }
-    if (!there.isEmpty()) {
-      work.edit(new NodeEdit.Remove(there));
+    if (!present.isEmpty()) {
+      work.edit(new NodeEdit.Remove(present));
     }
   }
 

@@ -72,7 +72,7 @@ public final class VolumeWait {
   private static boolean outstanding(NodeContext node) {
     NodeTeardown teardown = node.node().teardown();
     long staying =
-        node.context().seen().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
+        node.context().snapshot().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
             .filter(pod -> !pod.finished())
             .flatMap(pod -> pod.claims().stream())
             .distinct()

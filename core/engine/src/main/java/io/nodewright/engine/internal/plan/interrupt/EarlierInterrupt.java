@@ -56,7 +56,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
   }
 
   /// Whether the Job can be deleted now: its result is recorded and is not a permanent failure.
-  boolean mayGo() {
+  boolean deletable() {
     return !failed && !job.unfinished() && job.processed() && !job.deleting();
   }
 

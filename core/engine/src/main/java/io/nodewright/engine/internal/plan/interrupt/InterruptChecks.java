@@ -20,7 +20,7 @@ final class InterruptChecks {
 
   static void run(NodeContext node, NodeWork work, Interrupt.Type type) {
     ReconcileContext context = node.context();
-    List<PodView> pods = context.seen().pods().onNodes().getOrDefault(node.name(), List.of());
+    List<PodView> pods = context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of());
     work.first(
         new Action.ConfirmPods(
             node.name(),

@@ -53,7 +53,7 @@ public final class InterruptReview {
   }
 
   /// Fails the Job if it has exhausted its restarts.
-  public void judge(JobFacts job) {
+  public void enforceRestartLimit(JobFacts job) {
     switch (RestartVerdict.of(job)) {
       case RestartVerdict.GoesOn _ -> {}
       case RestartVerdict.Spent(int restarts) -> {
@@ -84,7 +84,7 @@ public final class InterruptReview {
 
   /// Emits `NodeNeverBack`, once per process, for a Job that is failing but cannot terminate. No
   /// other event follows while its node is unreachable.
-  public void emitNeverBack(JobFacts job) {
+  public void emitUnreachable(JobFacts job) {
     if (!InterruptResult.neverBack(job, node.context().now())) {
       return;
     }
@@ -95,7 +95,7 @@ public final class InterruptReview {
                 job.name(),
                 covered(job),
                 node.name(),
-                PackageWaits.NEVER_BACK_CAUSE);
+                PackageWaits.UNREACHABLE_CAUSE);
     work.emitOnChange("never back " + job.uid(), "", EventType.NODE_NEVER_BACK, note);
   }
 
@@ -126,7 +126,7 @@ public final class InterruptReview {
   }
 
   /// Completes the `skipped` packages whose shared interrupt Job has already succeeded.
-  public void promote() {
+  public void completeSkipped() {
     if (node.ownJobs().isEmpty()) {
       return; // only a successful Job can complete a package
     }
@@ -139,7 +139,7 @@ public final class InterruptReview {
     for (PackageRecord entry : entries) {
       if (entry.at(Stage.INTERRUPT, StageState.SKIPPED) && satisfied(entry)) {
         work.put(InterruptResult.completed(entry, entry.restarts()));
-        work.judged(entry.ref());
+        work.resultApplied(entry.ref());
       }
     }
   }

@@ -3,7 +3,7 @@ package io.nodewright.engine.internal.plan.job;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.work.NodeWork;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -91,25 +91,25 @@ public final class NodeOrders {
   private NodeOrder lastAssigned(PackageSpec spec) {
     String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
     boolean uncertain =
-        !context.seen().nodes().containsKey(parts[2])
-            || context.seen().busyNodes().containsValue(context.name());
+        !context.snapshot().nodes().containsKey(parts[2])
+            || context.snapshot().busyNodes().containsValue(context.name());
     return new NodeOrder(
         "", Integer.parseInt(parts[0]), uncertain ? Integer.parseInt(parts[1]) : -1);
   }
 
   /// The state that the next reconcile needs to avoid numbers whose writes are in flight.
-  public SortedMap<String, String> memory() {
+  public SortedMap<String, String> carriedOver() {
     return lastAssigned;
   }
 
   /// Marks a claim on number 0 as used once its node has stored the number, so that 0 stays taken
   /// if that Node is deleted.
-  public List<Action> confirmClaims(ConfigGates gates) {
+  public List<Action> confirmClaims(ConfigDelivery configDelivery) {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {
       context
           .configMap(spec.ref())
-          .filter(map -> !gates.opening(spec) && used(map.firstNode(), spec))
+          .filter(map -> !configDelivery.aboutToChange(spec) && used(map.firstNode(), spec))
           .ifPresent(
               map -> {
                 FirstNode claim = map.firstNode();
@@ -128,7 +128,7 @@ public final class NodeOrders {
   }
 
   private boolean used(FirstNode claim, PackageSpec spec) {
-    NodeView node = context.seen().nodes().get(claim.node());
+    NodeView node = context.snapshot().nodes().get(claim.node());
     return !claim.started()
         && node != null
         && new NodeOrder(spec.ref().version(), claim.rollout(), 0)

@@ -73,7 +73,7 @@ final class PackageOrder {
     this.spec = spec;
     this.configMap = configMap;
     this.claim = configMap.firstNode();
-    context.seen().nodes().values().forEach(node -> read(node.record(context.name())));
+    context.snapshot().nodes().values().forEach(node -> read(node.record(context.name())));
     if (latest > INHERITED || (latest == INHERITED && claim.rollout() == INHERITED)) {
       inherited = 0; // the older operator's rollout has ended
     }
@@ -170,7 +170,7 @@ final class PackageOrder {
         return first(List.of());
       }
       Instant free = own ? expiry.plus(RESERVED) : expiry;
-      if (claimedNow || (!own && context.seen().busyNodes().containsKey(claim.node()))) {
+      if (claimedNow || (!own && context.snapshot().busyNodes().containsKey(claim.node()))) {
         return new Result.Wait(claim.node(), now.isBefore(free) ? free : now.plus(RESERVED));
       }
       if (!claim.started() && claimant().isPresent() && now.isBefore(free)) {
@@ -178,7 +178,7 @@ final class PackageOrder {
       }
       // The cache may not show that the node has used its claim.
       before.add(
-          Optional.ofNullable(context.seen().nodes().get(claim.node()))
+          Optional.ofNullable(context.snapshot().nodes().get(claim.node()))
               .<Action>map(seen -> new Action.ConfirmNode(seen, context.name()))
               .orElseGet(() -> new Action.ConfirmGone(new TreeSet<>(List.of(claim.node())))));
     }
@@ -199,6 +199,6 @@ final class PackageOrder {
   }
 
   private Optional<NodeView> claimant() {
-    return Optional.ofNullable(context.seen().nodes().get(claim.node())).filter(claim::isOf);
+    return Optional.ofNullable(context.snapshot().nodes().get(claim.node())).filter(claim::isOf);
   }
 }

@@ -1,7 +1,7 @@
 package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodeWork;
@@ -29,17 +29,17 @@ import java.util.Optional;
 public final class PackageWaits {
 
   /// The cause to report for a Job that is failing but cannot terminate.
-  public static final String NEVER_BACK_CAUSE =
+  public static final String UNREACHABLE_CAUSE =
       "its deadline passed and its pod cannot terminate because the node is unreachable";
 
   private final NodeContext node;
   private final NodeWork work;
-  private final ConfigGates gates;
+  private final ConfigDelivery configDelivery;
 
-  public PackageWaits(NodeContext node, NodeWork work, ConfigGates gates) {
+  public PackageWaits(NodeContext node, NodeWork work, ConfigDelivery configDelivery) {
     this.node = node;
     this.work = work;
-    this.gates = gates;
+    this.configDelivery = configDelivery;
   }
 
   public void running(PackageSpec spec, PackageRecord record, JobFacts job) {
@@ -80,11 +80,11 @@ public final class PackageWaits {
                 cause.isEmpty() ? "" : "; last error: " + cause),
         failed.map(job -> (Since) new Since.At(job.created())).orElse(new Since.Unknown()),
         failed
-            .map(job -> remedyFor(job) + (neverBack(job) ? "" : " or change the package"))
+            .map(job -> remedyFor(job) + (unreachable(job) ? "" : " or change the package"))
             .orElse("change the package"));
   }
 
-  private boolean neverBack(JobFacts job) {
+  private boolean unreachable(JobFacts job) {
     return InterruptResult.neverBack(job, node.context().now());
   }
 
@@ -92,15 +92,15 @@ public final class PackageWaits {
     if (!job.key().stage().isInterrupt()) {
       return Evidence.of(job, node.context().now()).cause();
     }
-    if (neverBack(job)) {
-      return NEVER_BACK_CAUSE;
+    if (unreachable(job)) {
+      return UNREACHABLE_CAUSE;
     }
     String reason = job.phase() instanceof JobPhase.Failed failed ? failed.reason() : "";
     return job.run().cause().isEmpty() ? reason : job.run().cause();
   }
 
   public void done(PackageSpec spec) {
-    gates
+    configDelivery
         .held(spec)
         .ifPresentOrElse(
             why -> report(spec, Reason.CONFIG_CHANGE_HELD, "done; " + why),
@@ -120,7 +120,7 @@ public final class PackageWaits {
             .filter(job -> job.covers().contains(record.ref()))
             .findFirst();
     if (covering.filter(JobFacts::deleting).isPresent()) {
-      waitsToGo(spec, covering.get());
+      waitsForDeletion(spec, covering.get());
     } else if (covering.isEmpty()) {
       report(spec, Reason.WAITS_FOR_INTERRUPT, "waiting for its interrupt");
     } else if (covering.get().key().ref().equals(record.ref())) {
@@ -134,7 +134,7 @@ public final class PackageWaits {
   /// permanently, the package waits for the retry, even to be uninstalled.
   private void sharesInterrupt(PackageSpec spec, JobFacts job) {
     String host = job.key().ref().shown();
-    boolean failed = (job.phase() instanceof JobPhase.Failed && job.processed()) || neverBack(job);
+    boolean failed = (job.phase() instanceof JobPhase.Failed && job.processed()) || unreachable(job);
     String cause = failed ? causeOf(job) : "";
     report(
         spec,
@@ -150,13 +150,13 @@ public final class PackageWaits {
   }
 
   private String remedyFor(JobFacts job) {
-    return neverBack(job)
+    return unreachable(job)
         ? "recover the node, or delete the Node if it will not return"
         : "fix the cause, then delete Job " + job.name();
   }
 
   private void interrupt(PackageSpec spec, PackageRecord record, JobFacts job) {
-    if (record.state() == StageState.ERRORING && neverBack(job)) {
+    if (record.state() == StageState.ERRORING && unreachable(job)) {
       timedOut(spec, record, Optional.of(job));
       return;
     }
@@ -204,12 +204,12 @@ public final class PackageWaits {
     if (!job.suspended() || view.paused() || view.disabled()) {
       return false;
     }
-    Resumption resumption = new Resumption(node);
+    JobResumption resumption = new JobResumption(node);
     if (resumption.waitsForDrain(job)) {
       notDrained(spec);
       return true;
     }
-    Optional<JobFacts> other = resumption.inTheWay(job);
+    Optional<JobFacts> other = resumption.conflictingJob(job);
     if (other.isEmpty()) {
       return false;
     }
@@ -219,7 +219,7 @@ public final class PackageWaits {
             .waitReason("", Reason.WAITS_FOR_INTERRUPT, "suspended; resumes once %s has ended"));
   }
 
-  public boolean waitsToGo(PackageSpec spec, JobFacts job) {
+  public boolean waitsForDeletion(PackageSpec spec, JobFacts job) {
     return report(
         spec,
         new BlockingJob(job)
@@ -229,7 +229,7 @@ public final class PackageWaits {
   /// The wait reason for a Job that is being created. If the last create was rejected, that stays
   /// the reason until one succeeds.
   public Verdict starting(JobKey key, String what) {
-    Refusal refusal = node.context().seen().refusals().get(key);
+    Refusal refusal = node.context().snapshot().refusals().get(key);
     return refusal != null
         ? rejected(refusal)
         : new Verdict(
@@ -255,8 +255,8 @@ public final class PackageWaits {
   /// Records the package's wait reason. Always returns true, so that callers can write `condition
   /// && report(...)`.
   public boolean report(
-      PackageSpec spec, Reason reason, String message, Since since, String release) {
-    work.report(spec.name(), reason, message, since, release);
+      PackageSpec spec, Reason reason, String message, Since since, String remedy) {
+    work.report(spec.name(), reason, message, since, remedy);
     return true;
   }
 

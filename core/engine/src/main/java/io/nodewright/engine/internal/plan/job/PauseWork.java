@@ -16,7 +16,7 @@ public final class PauseWork {
     boolean paused = node.context().view().paused();
     boolean disabled = node.context().view().disabled();
     for (JobFacts job : node.ownJobs()) {
-      if (!job.unfinished() || !work.counts(job)) {
+      if (!job.unfinished() || !work.relevant(job)) {
         continue;
       }
       if (paused && !job.suspended()) {
@@ -25,7 +25,7 @@ public final class PauseWork {
           && !disabled
           && job.suspended()
           && node.keeps(job)
-          && new Resumption(node).may(job)) {
+          && new JobResumption(node).mayResume(job)) {
         work.metadata();
         work.then(new Action.SuspendJob(job, false));
       }

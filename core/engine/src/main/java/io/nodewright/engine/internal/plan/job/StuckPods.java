@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public final class StuckPods {
 
   /// How long a Job may have no pod before that is reported.
-  static final Duration POD_MISSED = Duration.ofMinutes(2);
+  static final Duration NO_POD_TIMEOUT = Duration.ofMinutes(2);
 
   private static final String POD_REJECTED = "PodRejected";
 
@@ -38,14 +38,14 @@ public final class StuckPods {
     StuckPods pods = new StuckPods(node, work, job);
     if (evidence.stuck()) {
       pods.cannotStart(evidence);
-    } else if (missedAt(job).filter(at -> !at.isAfter(node.context().now())).isPresent()) {
-      pods.missed();
+    } else if (noPodCheckAt(job).filter(at -> !at.isAfter(node.context().now())).isPresent()) {
+      pods.reportNoPod();
     }
   }
 
   /// When to read the events of a Job that has no pod. A known cause is read again, since it can
   /// change.
-  public static Optional<Instant> missedAt(JobFacts job) {
+  public static Optional<Instant> noPodCheckAt(JobFacts job) {
     boolean without =
         job.phase() instanceof JobPhase.Unfinished
             && !job.suspended()
@@ -58,25 +58,25 @@ public final class StuckPods {
     }
     Optional<PodRejection> known = PodRejection.of(job.notes());
     return known.isEmpty()
-        ? Optional.of(job.activeSince().plus(POD_MISSED))
+        ? Optional.of(job.activeSince().plus(NO_POD_TIMEOUT))
         : known
             .filter(each -> !each.message().isEmpty())
-            .map(each -> each.readAt().plus(POD_MISSED));
+            .map(each -> each.readAt().plus(NO_POD_TIMEOUT));
   }
 
   private void cannotStart(Evidence evidence) {
     String action = evidence.pullFailure() ? "ImagePullFailed" : "ContainerNotStarted";
-    String once = action + " " + evidence.inTrouble();
-    if (job.notes().contains(once)) {
+    String noteKey = action + " " + evidence.inTrouble();
+    if (job.notes().contains(noteKey)) {
       return;
     }
     work.emit(
         evidence.pullFailure() ? EventType.IMAGE_PULL_FAILED : EventType.CONTAINER_NOT_STARTED,
         note(evidence.cause()));
-    noted(once);
+    addNote(noteKey);
   }
 
-  private void missed() {
+  private void reportNoPod() {
     SortedSet<String> notes = new PodRejection(node.context().now(), "").addTo(job.notes());
     if (notes.add(POD_REJECTED)) {
       work.emit(
@@ -91,9 +91,9 @@ public final class StuckPods {
     work.then(new Action.NoteOnJob(job, notes));
   }
 
-  private void noted(String once) {
+  private void addNote(String noteKey) {
     SortedSet<String> told = new TreeSet<>(job.notes());
-    told.add(once);
+    told.add(noteKey);
     work.then(
         new Action.NoteOnJob(job, told)); // after the event, so that it is emitted at least once
   }

@@ -30,7 +30,7 @@ public final class HealthWork {
 
   private static boolean governed(NodeContext node, NodeWork work) {
     return !node.ignored()
-        && !node.context().seen().maintenancePolicies().isEmpty()
+        && !node.context().snapshot().maintenancePolicies().isEmpty()
         && (work.disrupts() || (DisruptiveWork.begun(node) && !node.stagesEnded()))
         && !PolicyExemption.applies(node)
         && !PolicyExemption.policies(node).isEmpty();
@@ -49,7 +49,7 @@ public final class HealthWork {
           restarted(
               node,
               work,
-              Objects.requireNonNull(node.context().seen().maintenancePolicies().get(name))));
+              Objects.requireNonNull(node.context().snapshot().maintenancePolicies().get(name))));
     }
     store(node, work, next);
   }
@@ -70,7 +70,7 @@ public final class HealthWork {
   /// A soak restarts when the node is uncordoned.
   private static SortedMap<String, Verification> carriedOver(NodeContext node, NodeWork work) {
     SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
-    all.keySet().retainAll(node.context().seen().maintenancePolicies().keySet());
+    all.keySet().retainAll(node.context().snapshot().maintenancePolicies().keySet());
     Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
     all.replaceAll(
         (_, each) ->

@@ -25,11 +25,11 @@ public final class NodeStatuses {
 
   public static Status of(
       NodeContext node,
-      NodeAdmission slot,
+      NodeAdmission admission,
       Map<PackageRef, PackageRecord> entries,
       boolean complete) {
     boolean anyEntry = anyEntry(node, entries);
-    Holds holds = slot.holds();
+    Holds holds = admission.holds();
     boolean draining = node.drain().needed() && (holds.isOpen() || node.record().cordons());
     return NodeStatusRuleBuilder.builder()
         .unreadable(holds.has(Reason.STATE_UNREADABLE))
@@ -40,13 +40,13 @@ public final class NodeStatuses {
         .tainted(holds.has(Effect.BLOCK))
         .waitsForOrder(holds.has(Reason.WAITS_FOR_ORDER))
         .timedOut(
-            FailedStages.timeOut(node, entries) || node.drain().timedOut() || healthTimedOut(node))
+            FailedStages.anyFailed(node, entries) || node.drain().timedOut() || healthTimedOut(node))
         .policyMissing(holds.has(Reason.POLICY_MISSING))
         .begun(
             (node.stagesEnded() && node.health().pending())
                 || (node.member()
                     && (node.unfinishedJob()
-                        || (slot.running()
+                        || (admission.running()
                             && (anyEntry || draining)
                             && !holds.has(Admission.Option.QUEUE)))))
         .build()
@@ -60,14 +60,14 @@ public final class NodeStatuses {
       NodeWork work,
       boolean complete,
       Map<PackageRef, PackageRecord> entries,
-      NodeAdmission slot) {
+      NodeAdmission admission) {
     NodeConditions stored = node.node().conditionsOf(node.context().name());
     boolean notReady = !complete;
     boolean erroring = anyErroring(node, entries) || healthTimedOut(node);
     if (stored.present() && stored.notReady() == notReady && stored.erroring() == erroring) {
       return;
     }
-    if (!stored.present() && slot.admittedNow()) {
+    if (!stored.present() && admission.admittedNow()) {
       return; // the next reconcile sets them when it starts the first stage
     }
     var now = node.context().now();

@@ -33,7 +33,7 @@ public final class RebootReset {
         .jobs()
         .forEach(job -> work.first(new Action.DeleteJob(job, "its node was rebooted")));
     SortedSet<NodeEdit.Key> keys = node.reboot().keys();
-    List<PackageRef> refs = node.reboot().toForget();
+    List<PackageRef> refs = node.reboot().recordsToRemove();
     if (keys.isEmpty() && refs.isEmpty()) {
       return;
     }

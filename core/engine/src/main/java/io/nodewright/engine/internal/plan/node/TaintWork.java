@@ -28,10 +28,10 @@ public final class TaintWork {
     if (!context.view().spec().autoTaintNewNodes()) {
       return all;
     }
-    for (NodeView view : context.seen().nodes().values()) {
+    for (NodeView view : context.snapshot().nodes().values()) {
       if (view.untouched()
-          && context.runtimeGate().step(view) instanceof TaintStep.Apply(List<String> forWhom)
-          && forWhom.contains(context.name())) {
+          && context.taintRules().step(view) instanceof TaintStep.Apply(List<String> owners)
+          && owners.contains(context.name())) {
         NodeContext node = new NodeContext(context, view);
         NodeWork work = new NodeWork(node);
         work.leaveRecords();
@@ -42,7 +42,7 @@ public final class TaintWork {
             new Since.Unknown(),
             "");
         verdicts.addAll(work.verdicts());
-        if (forWhom.getFirst().equals(context.name()) && !node.busy()) {
+        if (owners.getFirst().equals(context.name()) && !node.busy()) {
           apply(node, work);
           all.add(new NodeActions(view.name(), true, work.actions()));
         }
@@ -53,8 +53,8 @@ public final class TaintWork {
 
   /// Taints a rebooted node, if this is the first NodeWright that requires the taint.
   static void rebooted(NodeContext node, NodeWork work) {
-    if (node.taintStep() instanceof TaintStep.Apply(List<String> forWhom)
-        && forWhom.getFirst().equals(node.context().name())) {
+    if (node.taintStep() instanceof TaintStep.Apply(List<String> owners)
+        && owners.getFirst().equals(node.context().name())) {
       apply(node, work);
     }
   }
@@ -62,7 +62,7 @@ public final class TaintWork {
   private static void apply(NodeContext node, NodeWork work) {
     ReconcileContext context = node.context();
     work.then(
-        new Action.TaintNode(node.node(), context.view(), context.runtimeGate().configured()));
+        new Action.TaintNode(node.node(), context.view(), context.taintRules().configured()));
     work.emit(EventType.TAINTED, "runtime-required taint applied");
   }
 

@@ -45,15 +45,15 @@ public final class JobReview {
   public static void run(NodeContext node, NodeWork work, boolean compare) {
     JobReview review = new JobReview(node, work);
     for (JobFacts job : node.ownJobs()) {
-      if (review.ours(job) && work.counts(job)) {
+      if (review.ours(job) && work.relevant(job)) {
         review.record(job);
       }
     }
-    review.interrupts.promote();
+    review.interrupts.completeSkipped();
     if (compare) {
       for (JobFacts job : node.ownJobs()) {
-        if (work.counts(job)) {
-          review.judge(job);
+        if (work.relevant(job)) {
+          review.deleteIfObsolete(job);
         }
       }
     }
@@ -77,7 +77,7 @@ public final class JobReview {
           JobResult.ofFinished(job, work.entries(), evidence, this::interruptFollows),
           evidence);
       work.then(new Action.MarkJobProcessed(job, ttl(job))); // only after the result is stored
-      work.judged(job.key().ref());
+      work.resultApplied(job.key().ref());
     } else if (!job.hasTtl()) {
       work.then(new Action.MarkJobProcessed(job, ttl(job)));
     }
@@ -96,7 +96,7 @@ public final class JobReview {
       interrupts.emitEnd(job, result);
       apply(job, result, evidence);
       work.then(new Action.MarkJobProcessed(job, ttl(job)));
-      job.covers().forEach(work::judged);
+      job.covers().forEach(work::resultApplied);
       return;
     }
     apply(
@@ -104,8 +104,8 @@ public final class JobReview {
         evidence.stuck() ? JobResult.ofAttempts(job, work.entries(), evidence) : result,
         evidence);
     StuckPods.emit(node, work, job, evidence);
-    interrupts.judge(job);
-    interrupts.emitNeverBack(job);
+    interrupts.enforceRestartLimit(job);
+    interrupts.emitUnreachable(job);
   }
 
   private boolean interruptFollows(PackageRef ref) {
@@ -125,7 +125,7 @@ public final class JobReview {
     work.put(result.put());
     result.remove().forEach(work::remove);
     if (result.changesRecord()) {
-      work.judged(job.key().ref());
+      work.resultApplied(job.key().ref());
     }
     if (result.failedPermanently() && !job.key().stage().isInterrupt()) {
       emitFailure(job, evidence);
@@ -175,7 +175,7 @@ public final class JobReview {
     }
   }
 
-  private void judge(JobFacts job) {
+  private void deleteIfObsolete(JobFacts job) {
     ReconcileContext context = node.context();
     JobFate fate =
         JobFate.of(job, context.view().uid(), work.entries(), node.packages(), context::template);
@@ -185,7 +185,7 @@ public final class JobReview {
       case JobFate.Reopen(String why) -> {
         Optional.ofNullable(work.entries().get(job.key().ref()))
             .ifPresent(entry -> work.put(entry.with(StageState.IN_PROGRESS, 0)));
-        work.judged(job.key().ref());
+        work.resultApplied(job.key().ref());
         work.then(new Action.DeleteJob(job, why));
       }
     }

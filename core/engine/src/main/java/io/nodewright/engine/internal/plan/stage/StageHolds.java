@@ -3,8 +3,8 @@ package io.nodewright.engine.internal.plan.stage;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RecordSize;
-import io.nodewright.engine.internal.plan.config.ConfigGates;
-import io.nodewright.engine.internal.plan.interrupt.InterruptStarts;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.PackageWaits;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodeWork;
@@ -30,10 +30,10 @@ final class StageHolds {
 
   private final NodeContext node;
   private final NodeWork work;
-  private final ConfigGates gates;
-  private final PackageWaits verdicts;
+  private final ConfigDelivery configDelivery;
+  private final PackageWaits waits;
   private final Optional<Verdict> hold;
-  private final InterruptStarts interrupts;
+  private final InterruptStarter interrupts;
   private final SortedSet<PackageRef> drainHeld = new TreeSet<>();
   private boolean turnTaken;
 
@@ -42,14 +42,14 @@ final class StageHolds {
   StageHolds(
       NodeContext node,
       NodeWork work,
-      ConfigGates gates,
-      PackageWaits verdicts,
+      ConfigDelivery configDelivery,
+      PackageWaits waits,
       Optional<Verdict> hold,
-      InterruptStarts interrupts) {
+      InterruptStarter interrupts) {
     this.node = node;
     this.work = work;
-    this.gates = gates;
-    this.verdicts = verdicts;
+    this.configDelivery = configDelivery;
+    this.waits = waits;
     this.hold = hold;
     this.interrupts = interrupts;
   }
@@ -61,12 +61,12 @@ final class StageHolds {
 
   /// Whether the stage must wait. If so, the wait reason is recorded.
   boolean held(PackageSpec spec, PackageRecord record) {
-    if (heldAsAWhole(spec)) {
+    if (nodeHeld(spec)) {
       return true;
     }
-    if (work.wasJudged(spec.ref())) {
+    if (work.hasUnstoredResult(spec.ref())) {
       turnTaken = true;
-      return verdicts.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
+      return waits.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
     }
     return heldByConfig(spec)
         || heldByPackages(spec, record)
@@ -77,15 +77,15 @@ final class StageHolds {
         || heldBySerial(spec);
   }
 
-  boolean heldAsAWhole(PackageSpec spec) {
-    return hold.isPresent() && verdicts.report(spec, hold.get());
+  boolean nodeHeld(PackageSpec spec) {
+    return hold.isPresent() && waits.report(spec, hold.get());
   }
 
   /// A stage that started now would run with data that is about to be replaced.
   private boolean heldByConfig(PackageSpec spec) {
-    return gates.opening(spec)
+    return configDelivery.aboutToChange(spec)
         && takesTurn(
-            verdicts.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
+            waits.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
   /// With `serial`, a package that waits only for its own ConfigMap or Job keeps its turn.
@@ -101,17 +101,17 @@ final class StageHolds {
           DependencyGraph.dependentsToGoFirst(
               spec, node.packages(), work.entries(), context.view().deleting());
       return !dependents.isEmpty()
-          && verdicts.report(
+          && waits.report(
               spec,
               Reason.WAITS_FOR_DEPENDENCY,
               "waiting until " + PackageWaits.shown(dependents) + " is uninstalled");
     }
     if (context.view().deleting()) {
       return !PackageProgress.mustEnd(work.entries(), record, context.uninstalls(spec))
-          && verdicts.report(spec, Reason.BEING_DELETED, "the NodeWright is being deleted");
+          && waits.report(spec, Reason.BEING_DELETED, "the NodeWright is being deleted");
     }
     if (context.graph().cyclic().contains(spec.name())) {
-      return verdicts.report(
+      return waits.report(
           spec,
           Reason.SPEC_UNUSABLE,
           "depends on itself",
@@ -120,13 +120,13 @@ final class StageHolds {
     }
     Optional<Verdict> broken = DependencyWait.of(context, spec);
     if (broken.isPresent()) {
-      return verdicts.report(spec, broken.get());
+      return waits.report(spec, broken.get());
     }
     List<PackageRef> waiting =
         DependencyGraph.notDone(
             spec, node.packages(), work.entries(), node.changedKeys(), context.view().deleting());
     return !waiting.isEmpty()
-        && verdicts.report(
+        && waits.report(
             spec,
             Reason.WAITS_FOR_DEPENDENCY,
             "waiting for " + PackageWaits.shown(waiting) + " on this node");
@@ -137,7 +137,7 @@ final class StageHolds {
     boolean fresh = !work.entries().containsKey(record.ref());
     int excess = fresh ? RecordSize.excess(node, work.entries(), record) : 0;
     return excess > 0
-        && verdicts.report(
+        && waits.report(
             spec,
             Reason.RECORD_TOO_LARGE,
             "the node's state annotations would be %d characters too large".formatted(excess),
@@ -151,7 +151,7 @@ final class StageHolds {
   private boolean heldByInterrupt(PackageSpec spec) {
     for (JobFacts job : node.activeJobs()) {
       if (job.key().stage().isInterrupt()) {
-        return verdicts.report(
+        return waits.report(
             spec,
             new BlockingJob(job)
                 .waitReason(
@@ -159,7 +159,7 @@ final class StageHolds {
       }
     }
     return interrupts.nodeClaimed()
-        && verdicts.report(
+        && waits.report(
             spec,
             Reason.WAITS_FOR_INTERRUPT,
             "waiting for an interrupt that is ready on this node");
@@ -167,7 +167,7 @@ final class StageHolds {
 
   /// Whether [#held] found that the stage waits for the drain, having passed all earlier checks.
   boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
-    return drainHeld.contains(spec.ref()) && !work.wasJudged(record.ref());
+    return drainHeld.contains(spec.ref()) && !work.hasUnstoredResult(record.ref());
   }
 
   private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
@@ -175,32 +175,32 @@ final class StageHolds {
       return false;
     }
     drainHeld.add(spec.ref());
-    verdicts.notDrained(spec);
+    waits.notDrained(spec);
     return true;
   }
 
   private boolean heldByObjects(PackageSpec spec, PackageRecord record) {
     for (JobFacts job : node.ownJobs()) {
-      if (inTheWay(job, spec, record)) {
-        return verdicts.waitsToGo(spec, job);
+      if (conflicts(job, spec, record)) {
+        return waits.waitsForDeletion(spec, job);
       }
     }
     if (node.context().configMap(spec.ref()).isEmpty()) {
       Optional<Refusal> rejected = node.context().configMapRefusal(spec.ref());
       if (rejected.isPresent()) {
-        return verdicts.report(spec, verdicts.rejected(rejected.get()));
+        return waits.report(spec, waits.rejected(rejected.get()));
       }
-      return verdicts.report(spec, Reason.WAITS_FOR_CONFIG_MAP, "waiting for its ConfigMap");
+      return waits.report(spec, Reason.WAITS_FOR_CONFIG_MAP, "waiting for its ConfigMap");
     }
     JobKey key = new JobKey(node.context().name(), spec.ref(), record.stage(), node.name());
-    Refusal refusal = node.context().seen().refusals().get(key);
+    Refusal refusal = node.context().snapshot().refusals().get(key);
     if (refusal != null && refusal.retryAt().isAfter(node.context().now())) {
-      return verdicts.report(spec, verdicts.rejected(refusal));
+      return waits.report(spec, waits.rejected(refusal));
     }
     return false;
   }
 
-  private boolean inTheWay(JobFacts job, PackageSpec spec, PackageRecord record) {
+  private boolean conflicts(JobFacts job, PackageSpec spec, PackageRecord record) {
     return job.key().ref().name().equals(spec.name())
         && (job.unfinished() || (isOf(job, record) && earlierRun(spec, record).isEmpty()));
   }
@@ -227,12 +227,12 @@ final class StageHolds {
     if (!node.context().view().spec().serial()) {
       return false;
     }
-    boolean otherAtWork =
+    boolean otherInProgress =
         turnTaken
             || node.ownJobs().stream()
                 .anyMatch(job -> job.unfinished() && !job.key().ref().equals(spec.ref()));
-    return otherAtWork
-        && verdicts.report(
+    return otherInProgress
+        && waits.report(
             spec, Reason.WAITS_FOR_SERIAL_TURN, "serial: another package is running on this node");
   }
 }

@@ -33,15 +33,15 @@ public final class NodeWork {
 
   private final NodeContext node;
   private SortedMap<PackageRef, PackageRecord> entries;
-  private boolean entriesAreOwn;
+  private boolean entriesCopied;
   private RolloutRecord rollout;
   private Records records = Records.STORED;
   private boolean disrupts;
   private boolean held;
   private UnaryOperator<Verification.Reboot> reboot = UnaryOperator.identity();
   private Instant retryAt = Instant.MAX;
-  private final SortedSet<String> judged = new TreeSet<>();
-  private final SortedSet<String> voided = new TreeSet<>();
+  private final SortedSet<String> resultApplied = new TreeSet<>();
+  private final SortedSet<String> discarded = new TreeSet<>();
   private boolean metadataWritten;
   private final List<NodeEdit> otherEdits = new ArrayList<>();
   private final List<Action> first = new ArrayList<>();
@@ -67,14 +67,14 @@ public final class NodeWork {
 
   /// The package records as they will be after this reconcile's patch.
   public SortedMap<PackageRef, PackageRecord> entries() {
-    return entriesAreOwn ? Collections.unmodifiableSortedMap(entries) : entries;
+    return entriesCopied ? Collections.unmodifiableSortedMap(entries) : entries;
   }
 
   /// The records for modification. The stored map is copied on the first call.
-  private SortedMap<PackageRef, PackageRecord> ownEntries() {
-    if (!entriesAreOwn) {
+  private SortedMap<PackageRef, PackageRecord> mutableEntries() {
+    if (!entriesCopied) {
       entries = new TreeMap<>(entries);
-      entriesAreOwn = true;
+      entriesCopied = true;
     }
     return entries;
   }
@@ -82,8 +82,8 @@ public final class NodeWork {
   /// Makes this the package's current record, whatever version the last one had.
   public void put(PackageRecord record) {
     if (!record.equals(entries.get(record.ref()))) {
-      ownEntries().keySet().removeIf(ref -> ref.name().equals(record.ref().name()));
-      ownEntries().put(record.ref(), record);
+      mutableEntries().keySet().removeIf(ref -> ref.name().equals(record.ref().name()));
+      mutableEntries().put(record.ref(), record);
     }
   }
 
@@ -92,12 +92,12 @@ public final class NodeWork {
   }
 
   public void remove(PackageRef ref) {
-    ownEntries().remove(ref);
+    mutableEntries().remove(ref);
   }
 
   /// Removes `nodeState_<nw>`, as a reset does.
   public void clearRecords() {
-    ownEntries().clear();
+    mutableEntries().clear();
     records = Records.CLEARED;
   }
 
@@ -162,22 +162,22 @@ public final class NodeWork {
 
   /// Records that a Job's result was applied to the package in this reconcile. Its next stage waits
   /// until a later reconcile sees that result stored.
-  public void judged(PackageRef ref) {
-    judged.add(ref.name());
+  public void resultApplied(PackageRef ref) {
+    resultApplied.add(ref.name());
   }
 
-  public boolean wasJudged(PackageRef ref) {
-    return judged.contains(ref.name());
+  public boolean hasUnstoredResult(PackageRef ref) {
+    return resultApplied.contains(ref.name());
   }
 
   /// Discards the result of a Job that this reconcile deletes.
-  public void voided(JobFacts job) {
-    voided.add(job.name());
+  public void discarded(JobFacts job) {
+    discarded.add(job.name());
   }
 
   /// Whether the Job's result is still relevant: it is neither discarded nor being deleted.
-  public boolean counts(JobFacts job) {
-    return !job.deleting() && !voided.contains(job.name());
+  public boolean relevant(JobFacts job) {
+    return !job.deleting() && !discarded.contains(job.name());
   }
 
   /// Whether the NodeWright releases its cordon in this reconcile.
@@ -252,8 +252,8 @@ public final class NodeWork {
   }
 
   public void report(
-      String packageName, Verdict.Reason reason, String message, Since since, String release) {
-    report(new Verdict(node.name(), packageName, reason, message, since, release));
+      String packageName, Verdict.Reason reason, String message, Since since, String remedy) {
+    report(new Verdict(node.name(), packageName, reason, message, since, remedy));
   }
 
   public void report(Verdict verdict) {
@@ -265,8 +265,8 @@ public final class NodeWork {
   }
 
   /// Whether no rule has modified the package records.
-  public boolean recordStays() {
-    return !entriesAreOwn;
+  public boolean recordsUnchanged() {
+    return !entriesCopied;
   }
 
   /// Whether there is any edit to the node so far.
@@ -281,7 +281,7 @@ public final class NodeWork {
     if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
       otherEdits.add(new NodeEdit.PutStatus(status));
       ReconcileContext context = node.context();
-      NodeLabels.summary(context.seen(), node.node(), Map.of(context.name(), status), context.now())
+      NodeLabels.summary(context.snapshot(), node.node(), Map.of(context.name(), status), context.now())
           .ifPresent(otherEdits::add);
     }
     String version = node.context().settings().operatorVersion();
@@ -326,7 +326,7 @@ public final class NodeWork {
   /// stale. An earlier patch makes that unnecessary, since it tests the node's annotations.
   private void confirmNode(List<Action> all) {
     for (int i = 0; i < all.size() && !(all.get(i) instanceof Action.PatchNode); i++) {
-      if (takesAway(all.get(i))) {
+      if (destructive(all.get(i))) {
         all.add(i, new Action.ConfirmNode(node.node(), node.context().name()));
         return;
       }
@@ -334,7 +334,7 @@ public final class NodeWork {
   }
 
   /// Whether the action stops a Job, marks its result as processed, or removes a pod.
-  private static boolean takesAway(Action action) {
+  private static boolean destructive(Action action) {
     return action instanceof Action.DeleteJob
         || action instanceof Action.EndInterruptJob
         || action instanceof Action.EvictPod

@@ -1,0 +1,21 @@
+package io.nodewright.agent.step;
+
+import io.nodewright.agent.report.AgentFailure;
+
+/// A step failed. Unlike an [AgentFailure], this does not prevent the remaining checks from
+/// running.
+final class StepFailedException extends Exception {
+
+  private static final long serialVersionUID = 1L;
+
+  private final transient AgentFailure failure;
+
+  StepFailedException(AgentFailure failure) {
+    super(failure.text(), failure, false, false);
+    this.failure = failure;
+  }
+
+  AgentFailure failure() {
+    return failure;
+  }
+}

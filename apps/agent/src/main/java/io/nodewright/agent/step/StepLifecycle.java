@@ -1,0 +1,108 @@
+package io.nodewright.agent.step;
+
+import io.nodewright.agent.config.Mode;
+import io.nodewright.agent.config.Step;
+import io.nodewright.agent.process.SignalName;
+import io.nodewright.agent.record.StepLog;
+import io.nodewright.agent.record.StepLogs;
+import io.nodewright.agent.report.AgentFailure;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.LogField;
+import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.FailurePhase;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The full lifecycle of one step: prints its header, opens its log, runs it, records success and
+/// deletes old logs.
+record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog messages) {
+
+  /// Check steps write no completion marker.
+  static final SuccessRecorder NOTHING_TO_RECORD = () -> {};
+
+  /// Records that a step succeeded. Called before the log is closed, so that a log error cannot
+  /// lose the result.
+  @FunctionalInterface
+  interface SuccessRecorder {
+    void write() throws AgentFailure;
+  }
+
+  /// Runs the step.
+  ///
+  /// @throws StepFailed if the step fails
+  /// @throws AgentFailure if its log or completion marker cannot be written
+  void run(Step step, SuccessRecorder record) throws AgentFailure, StepFailedException {
+    printHeader(step);
+    switch (stepRun.prepare(step)) {
+      case StepRun.Prepared.CannotStart(var outcome) ->
+          throw failed(step, outcome, new StepLog.Disabled()); // never started, so no log
+      case StepRun.Prepared.Ready ready -> run(step, ready, record);
+    }
+  }
+
+  private void run(Step step, StepRun.Prepared.Ready ready, SuccessRecorder record)
+      throws AgentFailure, StepFailedException {
+    StepLog log = logs.openForStep(step.path());
+    StepOutcome outcome = stepRun.run(step, ready, log);
+    if (!outcome.success(step)) {
+      closeQuietly(log);
+      throw failed(step, outcome, log);
+    }
+    try {
+      record.write();
+    } catch (AgentFailure e) {
+      closeQuietly(log);
+      throw e;
+    }
+    try {
+      log.close();
+    } catch (IOException e) {
+      throw FailurePhase.LOG.failure(
+          "old logs of step \"%s\" cannot be removed: %s".formatted(step.path(), IoErrorMessages.of(e)));
+    }
+  }
+
+  private void printHeader(Step step) throws AgentFailure {
+    byte[] header = StepHeader.of(mode, step, stepRun.versions()).getBytes(StandardCharsets.UTF_8);
+    try {
+      stepRun.context().stdout().write(header);
+      stepRun.context().stdout().flush();
+    } catch (IOException e) {
+      throw AgentFailure.ofStep(
+          step.path(), "output cannot be written: " + IoErrorMessages.of(e), List.of());
+    }
+  }
+
+  /// Only warns if the log cannot be closed, so that the original failure stays the reported cause.
+  private void closeQuietly(StepLog log) {
+    try {
+      log.close();
+    } catch (IOException e) {
+      messages.warn("log: old logs cannot be removed: " + IoErrorMessages.of(e));
+    }
+  }
+
+  private StepFailedException failed(Step step, StepOutcome outcome, StepLog log) {
+    List<LogField> details = new ArrayList<>();
+    details.add(LogField.of("stage", mode.id()));
+    details.add(LogField.of("step", step.path()));
+    String text =
+        switch (outcome) {
+          case StepOutcome.Exited(int code) -> {
+            details.add(LogField.of("exit_code", Integer.toString(code)));
+            yield "step failed";
+          }
+          case StepOutcome.Killed(int signal) -> {
+            details.add(LogField.of("signal", SignalName.of(signal)));
+            yield "step failed";
+          }
+          case StepOutcome.NotStarted(String cause) -> cause;
+          case StepOutcome.OutputLost(String cause) -> "output cannot be forwarded: " + cause;
+        };
+    details.add(LogField.of("accepted", step.acceptedCodes()));
+    details.add(LogField.of("log", log.hostPath().orElse("none")));
+    return new StepFailedException(AgentFailure.ofStep(step.path(), text, details));
+  }
+}

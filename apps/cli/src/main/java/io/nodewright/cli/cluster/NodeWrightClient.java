@@ -1,0 +1,145 @@
+package io.nodewright.cli.cluster;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Reads and patches NodeWrights.
+public final class NodeWrightClient {
+
+  private static final String PATH = "/apis/" + Keys.GROUP_VERSION + "/nodewrights";
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private final ApiClient api;
+
+  public NodeWrightClient(ApiClient api) {
+    this.api = api;
+  }
+
+  /// The result of looking up a NodeWright by name.
+  public sealed interface Lookup {
+    record Found(NodeWrightView view) implements Lookup {}
+
+    record NotFound() implements Lookup {}
+
+    /// The request failed.
+    ///
+    /// @param why the error message
+    record Unreadable(String why) implements Lookup {}
+  }
+
+  /// Reads a NodeWright.
+  ///
+  /// @throws Failure if it does not exist
+  public NodeWrightView get(String name) {
+    return find(name).orElseThrow(() -> missing(name));
+  }
+
+  public static Failure missing(String name) {
+    return new Failure("nodewright \"" + name + "\" not found");
+  }
+
+  public Optional<NodeWrightView> find(String name) {
+    try {
+      return Optional.of(
+          NodeWrightViews.of(api.object(PATH + "/" + ApiClient.encoded(name), NodeWright.class)));
+    } catch (ApiFailure e) {
+      if (e.notFound()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /// Reads a NodeWright, and returns an API error as a value instead of throwing it.
+  public Lookup lookUp(String name) {
+    try {
+      return find(name).<Lookup>map(Lookup.Found::new).orElseGet(Lookup.NotFound::new);
+    } catch (ApiFailure e) {
+      return new Lookup.Unreadable(e.line());
+    }
+  }
+
+  /// A NodeWright's status as raw JSON, with the resourceVersion at which it was read.
+  public record StoredStatus(JsonNode status, String resourceVersion) {}
+
+  /// Reads a NodeWright's raw status.
+  ///
+  /// @throws Failure if the NodeWright does not exist
+  public StoredStatus stored(String name) {
+    try {
+      JsonNode whole = api.json(PATH + "/" + ApiClient.encoded(name));
+      return new StoredStatus(
+          whole.path("status"), whole.path("metadata").path("resourceVersion").stringValue(""));
+    } catch (ApiFailure e) {
+      throw e.notFound() ? missing(name) : e;
+    }
+  }
+
+  public JsonNode status(String name) {
+    return stored(name).status();
+  }
+
+  /// Passes the name of every NodeWright to `each`.
+  public void names(Consumer<String> each) {
+    api.names(PATH, each);
+  }
+
+  /// Passes the name of every package in the NodeWright to `each`.
+  public void packages(String name, Consumer<String> each) {
+    JsonNode whole = api.json(PATH + "/" + ApiClient.encoded(name));
+    whole.path("spec").path("packages").propertyNames().forEach(each);
+  }
+
+  public SortedMap<String, NodeWrightView> list() {
+    SortedMap<String, NodeWrightView> all = new TreeMap<>();
+    api.items(
+        PATH,
+        item -> {
+          NodeWrightView view =
+              NodeWrightViews.of(
+                  api.typed(
+                      JSON.writeValueAsString(item).getBytes(StandardCharsets.UTF_8),
+                      NodeWright.class));
+          all.put(view.name(), view);
+        });
+    return all;
+  }
+
+  /// Sets an annotation. The patch changes a single key, so it needs no resourceVersion.
+  public void annotate(String name, String key, String value) {
+    ObjectNode patch = Documents.object();
+    patch.putObject("metadata").putObject("annotations").put(key, value);
+    merge(PATH + "/" + ApiClient.encoded(name), name, patch);
+  }
+
+  public void unannotate(String name, String key) {
+    ObjectNode patch = Documents.object();
+    patch.putObject("metadata").putObject("annotations").putNull(key);
+    merge(PATH + "/" + ApiClient.encoded(name), name, patch);
+  }
+
+  /// Sends a merge patch to the status subresource.
+  public void mergeStatus(String name, JsonNode patch) {
+    merge(PATH + "/" + ApiClient.encoded(name) + "/status", name, patch);
+  }
+
+  private void merge(String path, String name, JsonNode patch) {
+    try {
+      api.merge(path, patch);
+    } catch (ApiFailure e) {
+      throw e.notFound() ? missing(name) : e;
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.nodewright.cli.cluster;
+
+import io.nodewright.cli.console.Console;
+import io.nodewright.cli.console.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/// Finds the operator's namespace and Deployment on first use, and caches the result.
+public final class OperatorDiscovery {
+
+  private static final String DEFAULT = "nodewright";
+  private static final String LEGACY = "skyhook";
+  private static final String LABEL = "control-plane%3Dcontroller-manager";
+
+  private final ApiClient api;
+  private final Console console;
+  private final String given;
+  private @Nullable Location found;
+
+  /// @param given the value of `--namespace`; empty if it was not set
+  public OperatorDiscovery(ApiClient api, Console console, String given) {
+    this.api = api;
+    this.console = console;
+    this.given = given;
+  }
+
+  private record Location(String namespace, List<OperatorDeployment> deployments) {}
+
+  /// The operator's namespace; `--namespace` or the default if no Deployment is found.
+  public String namespace() {
+    return found().namespace();
+  }
+
+  /// The operator's Deployment; empty if it is not found or access is forbidden.
+  public Optional<OperatorDeployment> deployment() {
+    return found().deployments().stream().findFirst();
+  }
+
+  /// The operator's Deployment.
+  ///
+  /// @throws Failure if it is not found or cannot be read
+  public OperatorDeployment required() {
+    Location known = found();
+    if (!known.deployments().isEmpty()) {
+      return known.deployments().getFirst();
+    }
+    in(known.namespace()); // throws the RBAC error, if that was the cause
+    throw new Failure("no operator deployment found in namespace \"" + known.namespace() + "\"");
+  }
+
+  private Location found() {
+    Location known = found;
+    if (known == null) {
+      known = discover();
+      found = known;
+      console.detail(
+          "operator namespace: "
+              + known.namespace()
+              + (known.deployments().isEmpty() ? " (no Deployment found)" : ""));
+    }
+    return known;
+  }
+
+  /// Tries each source in order of precedence.
+  private Location discover() {
+    if (!given.isEmpty()) {
+      return new Location(given, readableIn(given));
+    }
+    List<OperatorDeployment> usual = readableIn(DEFAULT);
+    if (!usual.isEmpty()) {
+      return new Location(DEFAULT, usual);
+    }
+    List<OperatorDeployment> legacy = readableIn(LEGACY);
+    if (!legacy.isEmpty()) {
+      console.note(
+          "operator found in legacy namespace \"skyhook\"; new installs default to"
+              + " \"nodewright\" (pass --namespace skyhook to hide this note)");
+      return new Location(LEGACY, legacy);
+    }
+    return searchAllNamespaces();
+  }
+
+  private Location searchAllNamespaces() {
+    List<OperatorDeployment> all = new ArrayList<>();
+    try {
+      all.addAll(list("/apis/apps/v1/deployments"));
+    } catch (ApiFailure e) {
+      console.detail("cannot list Deployments in other namespaces: " + e.line());
+    }
+    TreeMap<String, OperatorDeployment> byNamespace = new TreeMap<>();
+    all.forEach(each -> byNamespace.putIfAbsent(each.namespace(), each));
+    if (byNamespace.isEmpty()) {
+      return new Location(DEFAULT, List.of());
+    }
+    String first = byNamespace.firstKey();
+    if (byNamespace.size() > 1) {
+      console.warning(
+          "operators found in several namespaces (%s); using \"%s\""
+              .formatted(String.join(", ", byNamespace.keySet()), first));
+    }
+    return new Location(first, List.of(byNamespace.firstEntry().getValue()));
+  }
+
+  /// Treats a namespace in which listing is forbidden as empty.
+  private List<OperatorDeployment> readableIn(String namespace) {
+    try {
+      return in(namespace);
+    } catch (ApiFailure e) {
+      if (e.forbidden()) {
+        console.detail(e.line());
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  private List<OperatorDeployment> in(String namespace) {
+    return list("/apis/apps/v1/namespaces/" + ApiClient.encoded(namespace) + "/deployments");
+  }
+
+  private List<OperatorDeployment> list(String path) {
+    List<OperatorDeployment> ours = new ArrayList<>();
+    for (JsonNode each : api.json(path + "?labelSelector=" + LABEL).path("items")) {
+      if (OperatorDeployment.isOperator(each)) {
+        ours.add(OperatorDeployment.of(each));
+      }
+    }
+    return ours;
+  }
+}

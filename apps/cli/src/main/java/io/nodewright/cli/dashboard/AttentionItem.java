@@ -1,0 +1,66 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.cli.dashboard.ViewQuery.Link;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// An entry in the list of problems that need attention: the nodes of one NodeWright that wait for
+/// the same reason.
+///
+/// @param cause the first node's cause
+/// @param example the first node's name if the nodes' messages differ, otherwise empty
+record AttentionItem(
+    String nodeWright, Verdict.Severity rank, Cause cause, String example, List<Link> nodes) {
+
+  private static final int MAX_LISTED_NODES = 3;
+
+  /// Groups all wait reasons except routine ones, most severe first.
+  static List<AttentionItem> of(List<Rollout> rollouts, ViewQuery query, Instant now) {
+    List<AttentionItem> all = new ArrayList<>();
+    for (Rollout rollout : rollouts) {
+      Stream.concat(
+              rollout.members().values().stream().flatMap(each -> each.reasons().stream()),
+              rollout.reasons().stream())
+          .filter(each -> each.reason().severity().compareTo(Verdict.Severity.HELD) >= 0)
+          .collect(Collectors.groupingBy(Verdict::reason, TreeMap::new, Collectors.toList()))
+          .values()
+          .forEach(same -> all.add(group(rollout, same, query, now)));
+    }
+    all.sort(Comparator.comparing(AttentionItem::rank).reversed());
+    return all;
+  }
+
+  private static AttentionItem group(
+      Rollout rollout, List<Verdict> same, ViewQuery query, Instant now) {
+    Verdict first = same.getFirst();
+    List<String> names =
+        same.stream().map(Verdict::node).filter(name -> !name.isEmpty()).distinct().toList();
+    List<Link> links = new ArrayList<>();
+    names.stream().limit(MAX_LISTED_NODES).forEach(name -> links.add(query.toggle("node", name, name)));
+    if (names.size() > MAX_LISTED_NODES) {
+      links.add(
+          query
+              .withoutFilters()
+              .with("nodewright", rollout.name())
+              .toggle(
+                  "reason",
+                  first.reason().word(),
+                  String.format(Locale.ROOT, "All %,d nodes", names.size())));
+    }
+    boolean alike =
+        names.size() < 2 || same.stream().allMatch(each -> each.message().equals(first.message()));
+    return new AttentionItem(
+        rollout.name(),
+        first.reason().severity(),
+        Cause.of(rollout, first, now),
+        alike ? "" : first.node(),
+        links);
+  }
+}

@@ -1,0 +1,75 @@
+package io.nodewright.cli.edit;
+
+import io.nodewright.cli.console.Documents;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// The result of a command that changes the cluster.
+public final class ChangeReport {
+
+  private record Reason(String node, String text) {}
+
+  private final List<String> changed = new ArrayList<>();
+  private final List<Reason> skipped = new ArrayList<>();
+  private final List<Reason> failed = new ArrayList<>();
+  private boolean batchReset;
+
+  public ChangeReport() {}
+
+  /// Records an object that was changed, or would be without `--dry-run`.
+  public void changed(String name) {
+    changed.add(name);
+  }
+
+  public void skipped(String name, String reason) {
+    skipped.add(new Reason(name, reason));
+  }
+
+  public void failed(String name, String error) {
+    failed.add(new Reason(name, error));
+  }
+
+  /// Records that the batch state was reset.
+  public void batchReset() {
+    batchReset = true;
+  }
+
+  public boolean anyFailed() {
+    return !failed.isEmpty();
+  }
+
+  /// The summary line, such as `2 of 3 nodes updated`.
+  public String summary() {
+    int all = changed.size() + failed.size();
+    return all == 0 ? "nothing to update" : changed.size() + " of " + all + " nodes updated";
+  }
+
+  /// The report for JSON or YAML output.
+  ///
+  /// @param command the full command name, such as `node reset`
+  /// @param nodeWright empty if the command does not apply to a NodeWright
+  public ObjectNode document(String command, boolean dryRun, String nodeWright) {
+    ObjectNode json = Documents.object();
+    json.put("command", command);
+    json.put("dryRun", dryRun);
+    if (nodeWright.isEmpty()) {
+      json.putNull("nodewright");
+    } else {
+      json.put("nodewright", nodeWright);
+    }
+    ArrayNode names = json.putArray("changed");
+    changed.forEach(names::add);
+    reasons(json.putArray("skipped"), skipped, "reason");
+    reasons(json.putArray("failed"), failed, "error");
+    json.put("batchReset", batchReset);
+    return json;
+  }
+
+  private static void reasons(ArrayNode array, List<Reason> reasons, String member) {
+    for (Reason each : reasons) {
+      array.addObject().put("node", each.node()).put(member, each.text());
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.nodewright.cli.edit;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Extends a reset so that it either keeps or restarts the node numbering (`SKYHOOK_NODE_ORDER`).
+/// Both go in one patch, because the operator starts on the first nodes before the last are reset.
+public final class NodeOrderEdit {
+
+  private NodeOrderEdit() {}
+
+  /// Each node keeps its position in the node order.
+  public static NodeChange keeping(String nodeWright, NodeChange reset) {
+    return with(nodeWright, reset, rollout -> rollout.withOrderKept(true));
+  }
+
+  /// Restarts the node order, so that the next node to start gets position 0.
+  ///
+  /// @param nodes all nodes of the cluster
+  /// @param packages selects the packages whose order restarts, by name
+  public static NodeChange restarting(
+      String nodeWright, NodeChange reset, Collection<NodeSummary> nodes, Predicate<String> packages) {
+    SortedMap<String, Integer> latest = new TreeMap<>();
+    for (NodeSummary node : nodes) {
+      node.rollout(nodeWright)
+          .orders()
+          .forEach((name, order) -> latest.merge(name, order.rollout(), Math::max));
+    }
+    latest.keySet().removeIf(packages.negate());
+    return with(
+        nodeWright,
+        reset,
+        rollout -> {
+          RolloutRecord restarted = rollout;
+          for (Map.Entry<String, Integer> each : latest.entrySet()) {
+            restarted = restarted.withOrder(each.getKey(), NodeOrder.reset(each.getValue()));
+          }
+          return restarted;
+        });
+  }
+
+  private static NodeChange with(
+      String nodeWright, NodeChange reset, UnaryOperator<RolloutRecord> edit) {
+    return node -> {
+      PlannedEdit step = reset.plan(node);
+      RolloutRecord stored = node.rollout(nodeWright);
+      RolloutRecord edited = edit.apply(stored);
+      if (step instanceof PlannedEdit.Change change && !edited.equals(stored)) {
+        ObjectNode annotations = NodeStatePatches.annotations(change.patch());
+        if (!annotations.has(Keys.rollout(nodeWright))) {
+          annotations.put(Keys.rollout(nodeWright), RolloutRecords.write(edited));
+        }
+      }
+      return step;
+    };
+  }
+}

@@ -1,0 +1,57 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Warnings about NodeWright specs that are valid but risky.
+final class RiskWarnings {
+  private RiskWarnings() {}
+
+  static List<String> of(NodeWrightView view, int selected) {
+    NodeWrightSpec spec = view.spec();
+    List<String> found = new ArrayList<>();
+    if (selected > 1
+        && spec.budget() instanceof Budget.Unset
+        && spec.deploymentPolicy().isEmpty()) {
+      found.add(
+          "no budget limits how many of its %d nodes change at once; set interruptionBudget or deploymentPolicy"
+              .formatted(selected));
+    }
+    if (view.deleting()) {
+      return found;
+    }
+    if (spec.nodeSelector().empty()) {
+      found.add("nodeSelectors is empty, which selects every node, including the control plane");
+    } else if (selected == 0) {
+      found.add("nodeSelectors matches no Linux node");
+    }
+    if (spec.runtimeRequired()) {
+      found.add(
+          spec.sequencing() == Sequencing.ALL
+              ? "sequencing: all with runtimeRequired can deadlock: one failed node can keep every new node tainted; prefer sequencing: node"
+              : "with runtimeRequired, a failing package keeps new nodes tainted; try it on a few nodes first");
+    }
+
+    return found;
+  }
+
+  static Optional<String> barrier(NodeWrightView earlier, NodeWrightView later) {
+    if (earlier.spec().sequencing() != Sequencing.ALL
+        || earlier.spec().priority() >= later.spec().priority()
+        || earlier.disabled()
+        || earlier.deleting()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s: with sequencing: all, one failed or ignored node would stop %s on every node%s"
+            .formatted(
+                earlier.name(),
+                later.name(),
+                later.spec().runtimeRequired() ? " and keep new nodes tainted" : ""));
+  }
+}

@@ -1,0 +1,74 @@
+package io.nodewright.operator.admission;
+
+import io.nodewright.api.admission.PolicyDefaults;
+import io.nodewright.api.admission.Review;
+import io.nodewright.api.admission.Warning;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The response to an admission request.
+///
+/// @param refusal the denial message; empty if the request is allowed
+/// @param additions defaults to patch into the object
+record AdmissionResponse(
+    String refusal, List<String> warnings, List<PolicyDefaults.Addition> additions) {
+
+  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final int FORBIDDEN = 403;
+
+  AdmissionResponse {
+    warnings = List.copyOf(warnings);
+    additions = List.copyOf(additions);
+  }
+
+  static AdmissionResponse of(Review review) {
+    return new AdmissionResponse(
+        review.refusal(), review.warnings().stream().map(Warning::message).toList(), List.of());
+  }
+
+  static AdmissionResponse refused(String why) {
+    return new AdmissionResponse(why, List.of(), List.of());
+  }
+
+  static AdmissionResponse adding(List<PolicyDefaults.Addition> additions) {
+    return new AdmissionResponse("", List.of(), additions);
+  }
+
+  /// A copy with these warnings appended.
+  AdmissionResponse withWarnings(List<String> more) {
+    return new AdmissionResponse(
+        refusal, Stream.concat(warnings.stream(), more.stream()).toList(), additions);
+  }
+
+  /// Serializes this response as an AdmissionReview.
+  byte[] json(String uid) {
+    Map<String, Object> response = new LinkedHashMap<>();
+    response.put("uid", uid);
+    response.put("allowed", refusal.isEmpty());
+    if (!refusal.isEmpty()) {
+      response.put("status", Map.of("code", FORBIDDEN, "reason", "Forbidden", "message", refusal));
+    }
+    if (!warnings.isEmpty()) {
+      response.put("warnings", warnings);
+    }
+    if (!additions.isEmpty()) {
+      List<Map<String, Object>> patch =
+          additions.stream()
+              .<Map<String, Object>>map(
+                  each -> Map.of("op", "add", "path", each.path(), "value", each.value()))
+              .toList();
+      response.put("patchType", "JSONPatch");
+      response.put("patch", Base64.getEncoder().encodeToString(JSON.writeValueAsBytes(patch)));
+    }
+    Map<String, Object> review = new LinkedHashMap<>();
+    review.put("apiVersion", "admission.k8s.io/v1");
+    review.put("kind", "AdmissionReview");
+    review.put("response", response);
+    return JSON.writeValueAsString(review).getBytes(StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,10 @@
+package io.nodewright.operator.admission;
+
+/// One mutating or validating webhook.
+@FunctionalInterface
+interface AdmissionWebhook {
+
+  /// Responds to a request. An internal error is thrown, which makes the API server reject the
+  /// write.
+  AdmissionResponse admit(AdmissionRequest request);
+}

@@ -1,0 +1,75 @@
+package io.nodewright.operator.checks;
+
+import io.nodewright.controller.publish.Utf8;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Sanitizes a server's response for use in a status: one short line, without markup or the
+/// credentials that some proxies echo.
+final class ResponseSanitizer {
+  private static final int MAX_QUOTED = 256;
+
+  /// Large enough to get past the style sheet at the top of an HTML error page.
+  private static final int MAX_SCANNED = 8_192;
+
+  private static final String HIDDEN = "[redacted]";
+  private static final Pattern SECRET_HEADER =
+      Pattern.compile("(?i)key|token|secret|auth|password|cookie|credential");
+
+  /// Also catches a token that was echoed only in part.
+  private static final Pattern AUTHORIZATION = Pattern.compile("(Bearer|Basic) [\\w.~+/=-]{16,}");
+
+  private static final Pattern MARKUP =
+      Pattern.compile("(?is)<(script|style)\\b.*?(</\\1>|$)|<[^>]*(>|$)");
+
+  private final List<String> secrets;
+
+  /// @param headers the request's headers; a value is redacted if its name suggests a secret
+  ResponseSanitizer(List<String> credentials, Map<String, String> headers) {
+    Stream<String> headerValues =
+        headers.entrySet().stream()
+            .filter(header -> SECRET_HEADER.matcher(header.getKey()).find())
+            .map(Map.Entry::getValue);
+    secrets =
+        Stream.concat(credentials.stream(), headerValues)
+            .filter(secret -> !secret.isEmpty())
+            .flatMap(ResponseSanitizer::spellings)
+            .distinct()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
+  }
+
+  /// The start of the text, sanitized; empty if nothing printable remains.
+  String quote(String text) {
+    String safe = text.strip();
+    for (String secret : secrets) {
+      safe = safe.replace(secret, HIDDEN);
+      // Truncate on each iteration, because redacting a short secret lengthens the text.
+      safe = safe.substring(0, Math.min(safe.length(), 16 * MAX_SCANNED));
+    }
+    safe = Utf8.shorten(safe, MAX_SCANNED);
+    safe = AUTHORIZATION.matcher(safe).replaceAll("$1 " + HIDDEN);
+    if (safe.startsWith("<")) {
+      safe = MARKUP.matcher(safe).replaceAll(" ");
+    }
+    return Utf8.shorten(safe.replaceAll("[\\p{C}\\p{Z}]+", " ").strip(), MAX_QUOTED);
+  }
+
+  /// A URL without its user and parameters, where sign-in pages keep tokens and one-time values.
+  String quoteUrl(String url) {
+    return quote(url.replaceFirst("[?#;].*", "").replaceFirst("//[^/]*@", "//"));
+  }
+
+  private static Stream<String> spellings(String secret) {
+    return Stream.of(
+        secret,
+        URLEncoder.encode(secret, StandardCharsets.UTF_8),
+        secret.replace("\\", "\\\\").replace("\"", "\\\""),
+        secret.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+  }
+}

@@ -1,0 +1,45 @@
+package io.nodewright.api.job;
+
+import io.nodewright.api.value.Times;
+import io.nodewright.engine.snapshot.FirstNode;
+import java.time.Instant;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Encodes the `first-node` annotation of a package's ConfigMap, by which one node claims
+/// `SKYHOOK_NODE_ORDER` 0.
+final class FirstNodeAnnotation {
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private FirstNodeAnnotation() {}
+
+  /// A malformed claim counts as none, because the Nodes themselves show whether order 0 is taken.
+  static FirstNode read(String text) {
+    try {
+      JsonNode json = JSON.readTree(text);
+      String node = json.path("node").stringValue("");
+      return node.isEmpty()
+          ? FirstNode.NONE
+          : new FirstNode(
+              json.path("rollout").intValue(0),
+              node,
+              json.path("uid").stringValue(""),
+              Times.parse(json.path("claimed").stringValue("")).orElse(Instant.EPOCH),
+              json.path("started").booleanValue(false));
+    } catch (JacksonException _) {
+      return FirstNode.NONE;
+    }
+  }
+
+  static String write(FirstNode claim) {
+    return JSON.writeValueAsString(
+        JSON.createObjectNode()
+            .put("rollout", claim.rollout())
+            .put("node", claim.node())
+            .put("uid", claim.nodeUid())
+            .put("claimed", Times.text(claim.claimed()))
+            .put("started", claim.started()));
+  }
+}

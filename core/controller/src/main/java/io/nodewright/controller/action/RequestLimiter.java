@@ -1,0 +1,98 @@
+package io.nodewright.controller.action;
+
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.port.TokenBucket;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Limits the concurrency and rate of requests, and admits them by [Priority].
+final class RequestLimiter {
+
+  /// Fits one connection, and is well below the API server's default limit for a client.
+  static final int IN_FLIGHT = 32;
+
+  /// A stage takes 6 requests per node, so 1,000 nodes need 20 s, less than their pods do.
+  static final double PER_SECOND = 300;
+
+  /// Lets 100 nodes start a stage without waiting.
+  static final double BURST = 600;
+
+  private final PriorityQueue<Waiter> waiting =
+      new PriorityQueue<>(Comparator.comparing(Waiter::priority));
+  private final Scheduler scheduler;
+  private final TokenBucket budget;
+  private int free;
+  private boolean awaitingToken;
+
+  RequestLimiter(Scheduler scheduler, int inFlight, TokenBucket budget) {
+    this.scheduler = scheduler;
+    this.free = inFlight;
+    this.budget = budget;
+  }
+
+  static RequestLimiter standard(Scheduler scheduler) {
+    return new RequestLimiter(
+        scheduler, IN_FLIGHT, new TokenBucket(scheduler::nanoTime, PER_SECOND, BURST));
+  }
+
+  /// Waits for a permit to send one request. Unless this throws, the caller must call [#release].
+  void acquire(Priority priority) throws InterruptedException {
+    Waiter self = new Waiter(priority, new CompletableFuture<>());
+    synchronized (this) {
+      waiting.add(self);
+    }
+    admit();
+    try {
+      scheduler.await(self.admitted());
+    } catch (InterruptedException e) {
+      if (!withdraw(self)) {
+        release();
+      }
+      throw e;
+    }
+  }
+
+  /// Releases the permit.
+  void release() {
+    synchronized (this) {
+      free++;
+    }
+    admit();
+  }
+
+  private synchronized boolean withdraw(Waiter waiter) {
+    return waiting.remove(waiter);
+  }
+
+  private void admit() {
+    for (Waiter next = next(); next != null; next = next()) {
+      next.admitted().complete(true);
+    }
+  }
+
+  private synchronized @Nullable Waiter next() {
+    if (free == 0 || awaitingToken || waiting.isEmpty()) {
+      return null;
+    }
+    long nanos = budget.take();
+    if (nanos > 0) {
+      awaitingToken = true;
+      scheduler.after(Duration.ofNanos(nanos), this::tokenDue);
+      return null;
+    }
+    free--;
+    return waiting.remove();
+  }
+
+  private void tokenDue() {
+    synchronized (this) {
+      awaitingToken = false;
+    }
+    admit();
+  }
+
+  private record Waiter(Priority priority, CompletableFuture<Boolean> admitted) {}
+}

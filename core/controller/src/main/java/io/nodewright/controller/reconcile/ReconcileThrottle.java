@@ -1,0 +1,48 @@
+package io.nodewright.controller.reconcile;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/// Limits reconciles to a tenth of the time under load, by pausing after each round of them. A
+/// request after an idle period is not delayed.
+final class ReconcileThrottle {
+
+  /// Rounds take a tenth of the time, unless the delay would exceed [#MAX_INTERVAL].
+  private static final int INTERVAL_FACTOR = 10;
+
+  /// Requests within this time share a round.
+  static final Duration MIN_INTERVAL = Duration.ofMillis(20);
+
+  /// The longest delay, however slow reconciles are.
+  static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
+
+  private final LongSupplier nanoTime;
+  private boolean anyRound;
+  private long roundBegan;
+  private long taken;
+
+  ReconcileThrottle(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /// The time until the next round may begin; zero if it may begin now.
+  synchronized Duration untilNext() {
+    if (!anyRound) {
+      return Duration.ZERO;
+    }
+    long pause = Math.clamp(INTERVAL_FACTOR * taken, MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos());
+    return Duration.ofNanos(Math.max(0, roundBegan + pause - nanoTime.getAsLong()));
+  }
+
+  /// Starts a round. Every reconcile until the next call counts towards it.
+  synchronized void roundBegins() {
+    anyRound = true;
+    roundBegan = nanoTime.getAsLong();
+    taken = 0;
+  }
+
+  /// Adds a reconcile's duration to the round.
+  synchronized void reconcileTook(Duration duration) {
+    taken += duration.toNanos();
+  }
+}

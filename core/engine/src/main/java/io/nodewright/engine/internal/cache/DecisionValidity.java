@@ -1,0 +1,73 @@
+package io.nodewright.engine.internal.cache;
+
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.SortedMap;
+
+/// The snapshot and period for which a cached decision is valid.
+///
+/// @param deadline when time alone can change the decision; [Instant#MAX] for never
+public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant deadline) {
+  /// Whether the decision can be reused. It also expires after the resync interval, which limits
+  /// the cost of a missed deadline.
+  public boolean covers(FleetSnapshot current, Instant now) {
+    return !now.isBefore(from)
+        && now.isBefore(requeueAt(from))
+        // The record pattern stops compiling if the snapshot gains a field that is not compared.
+        && current
+            instanceof
+            FleetSnapshot(
+                var settings,
+                var nodes,
+                var nodeWrights,
+                var policies,
+                var jobs,
+                var configMaps,
+                var metadata,
+                var refusals,
+                var busyNodes,
+                var pods,
+                var emittedEvents,
+                var maintenancePolicies)
+        && same(snapshot.nodeWrights(), nodeWrights)
+        && same(snapshot.nodes(), nodes)
+        && same(snapshot.jobs(), jobs)
+        && same(snapshot.policies(), policies)
+        && same(snapshot.maintenancePolicies(), maintenancePolicies)
+        && same(snapshot.configMaps(), configMaps)
+        && same(snapshot.metadata(), metadata)
+        && snapshot.settings().equals(settings)
+        && snapshot.refusals().equals(refusals)
+        && snapshot.busyNodes().equals(busyNodes)
+        && snapshot.pods().equals(pods)
+        && snapshot.emittedEvents().equals(emittedEvents);
+  }
+
+  /// The deadline or the next resync, whichever is earlier.
+  public Instant requeueAt(Instant now) {
+    Instant resync = now.plus(snapshot.settings().idleInterval());
+    return deadline.isBefore(resync) ? deadline : resync;
+  }
+
+  /// Whether both maps have the same keys and identical value instances.
+  @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
+  private static <V> boolean same(SortedMap<String, V> before, SortedMap<String, V> now) {
+    if (before.size() != now.size()) {
+      return false;
+    }
+    Iterator<V> other = now.values().iterator();
+    for (V value : before.values()) {
+      if (value != other.next()) {
+        return false;
+      }
+    }
+    Iterator<String> name = now.keySet().iterator();
+    for (String known : before.keySet()) {
+      if (!known.equals(name.next())) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,72 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.status.Texts;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Whether a NodeWright that is being deleted can release its nodes, and what blocks that.
+public final class DeletionReadiness {
+
+  private final ReconcileContext context;
+  private final SortedMap<String, NodeContext> nodes;
+
+  public DeletionReadiness(NodeScope scope) {
+    this.context = scope.context();
+    this.nodes = scope.representatives();
+  }
+
+  /// Why the deletion is blocked; empty if it is not.
+  public Optional<DeletionHold> hold() {
+    if (!context.view().deleting()) {
+      return Optional.empty();
+    }
+    SortedSet<String> unreadable = new TreeSet<>();
+    nodes.forEach(
+        (name, node) -> {
+          if (node.unreadable().isPresent()) {
+            unreadable.add(name);
+          }
+        });
+    if (!unreadable.isEmpty()) {
+      return Optional.of(
+          new DeletionHold(
+              "MalformedNodeState",
+              "the state of node(s) %s cannot be read; repair or remove annotation nodeState_%s there"
+                  .formatted(Texts.some(unreadable), context.name())));
+    }
+    if (uninstallWork() && context.view().paused()) {
+      return Optional.of(
+          new DeletionHold(
+              "PausedWithPendingUninstall",
+              "packages have to be uninstalled, but the NodeWright is paused; remove the pause"
+                  + " annotation"));
+    }
+    if (uninstallWork() && context.view().disabled()) {
+      return Optional.of(
+          new DeletionHold(
+              "DisabledWithPendingUninstall",
+              "packages have to be uninstalled, but the NodeWright is disabled; remove the"
+                  + " disable annotation"));
+    }
+    return Optional.empty();
+  }
+
+  /// Whether the NodeWright is being deleted and has nothing left to uninstall or verify.
+  public boolean readyToRelease() {
+    return context.view().deleting()
+        && hold().isEmpty()
+        && !uninstallWork()
+        && (context.suspended()
+            || nodes.values().stream()
+                .noneMatch(node -> node.record().cordons() && node.health().keepsCordon()));
+  }
+
+  private boolean uninstallWork() {
+    return nodes.values().stream().anyMatch(NodeContext::uninstallWork);
+  }
+
+  /// The reason and message of the `DeletionBlocked` condition.
+  public record DeletionHold(String reason, String message) {}
+}

@@ -1,0 +1,61 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.internal.index.NodeIndex;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.Selection;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The nodes in a NodeWright's scope: those that it selects and can work on.
+///
+/// @param inScope their positions in `index`
+/// @param representatives for each of `nodes`, a node with identical facts, so that a scan of a
+///   large cluster touches few objects
+/// @param outside all other nodes of the cluster
+public record NodeScope(
+    ReconcileContext context,
+    NodeIndex index,
+    BitSet inScope,
+    ByName<NodeContext> nodes,
+    ByName<NodeContext> representatives,
+    List<NodeView> outside) {
+  /// The positions in `index` of the Linux nodes that the NodeWright selects, except new nodes that
+  /// have yet to be tainted.
+  public static BitSet select(NodeWrightView nodeWright, NodeIndex index, RuntimeTaintRules taintRules) {
+    BitSet inScope = (BitSet) index.selected(nodeWright.spec().nodeSelector()).clone();
+    inScope.and(index.linux());
+    if (!index.anyUntouched()) {
+      return inScope;
+    }
+    for (int position = inScope.nextSetBit(0); position >= 0; position = inScope.nextSetBit(position + 1)) {
+      if (taintRules.awaitsTaint(index.nodes().value(position))) {
+        inScope.clear(position);
+      }
+    }
+    return inScope;
+  }
+
+  /// Matches label selectors against the nodes in scope.
+  public Selection selection() {
+    return selector -> index.selected(selector, inScope);
+  }
+
+  /// Selected nodes that do not run Linux.
+  public List<String> unsupported() {
+    return selectedOutside().filter(node -> !node.linux()).map(NodeView::name).toList();
+  }
+
+  /// Whether a selected node will enter the scope once it has its runtime-required taint.
+  public boolean anyAwaitsTaint() {
+    return selectedOutside().anyMatch(NodeView::linux);
+  }
+
+  private Stream<NodeView> selectedOutside() {
+    BitSet positions = (BitSet) index.selected(context.view().spec().nodeSelector()).clone();
+    positions.andNot(inScope);
+    return positions.stream().mapToObj(index.nodes()::value);
+  }
+}

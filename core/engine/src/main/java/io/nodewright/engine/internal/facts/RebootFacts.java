@@ -1,0 +1,118 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// What `REAPPLY_ON_REBOOT` still has to reset on a node. The new boot ID is recorded last, and
+/// nothing starts before that, so a crash cannot reset new work.
+public final class RebootFacts {
+
+  private final NodeContext node;
+
+  RebootFacts(NodeContext node) {
+    this.node = node;
+  }
+
+  /// Whether to reset the node now. The reset waits for an uninstall in progress, because a package
+  /// without a record would count as uninstalled while half of it remains on the host. A NodeWright
+  /// that is being deleted reapplies nothing, so it resets nothing.
+  public boolean due() {
+    return unhandled() && !node.context().view().deleting() && !uninstalling();
+  }
+
+  /// Whether nothing is left to do about a reboot, so that the new boot ID may be recorded.
+  public boolean handled() {
+    return !unhandled() || node.context().view().deleting() || (!uninstalling() && done());
+  }
+
+  private boolean unhandled() {
+    ReconcileContext context = node.context();
+    return context.settings().reapplyOnReboot() && rebooted(context.view(), node.node());
+  }
+
+  private boolean uninstalling() {
+    return node.facts().packages().uninstalling()
+        || node.ownJobs().stream()
+            .anyMatch(job -> job.unfinished() && job.key().stage().isUninstall());
+  }
+
+  /// Whether the node's boot ID differs from the last one that the NodeWright handled. The first ID
+  /// it sees is not a reboot.
+  static boolean rebooted(NodeWrightView nodeWright, NodeView node) {
+    String handled = handledBootId(nodeWright, node);
+    return !handled.isEmpty() && !node.bootId().isEmpty() && !handled.equals(node.bootId());
+  }
+
+  private boolean done() {
+    return node.unreadable().isEmpty()
+        && !waitsForTaint()
+        && jobs().isEmpty()
+        && keys().isEmpty()
+        && recordsToRemove().isEmpty();
+  }
+
+  public boolean waitsForTaint() {
+    return node.taintStep() instanceof TaintStep.Apply(List<String> forWhom)
+        && forWhom.contains(node.context().name());
+  }
+
+  public List<JobFacts> jobs() {
+    return node.ownJobs().stream().filter(job -> !job.deleting()).toList();
+  }
+
+  /// Whether the node has the record of an uninstall that cannot finish. It is the only trace of
+  /// what remains on the host, so the reset keeps it.
+  private boolean hasUnfinishedUninstall() {
+    return node.entries().values().stream().anyMatch(PackageRecord::inUninstallCycle);
+  }
+
+  /// The package records to remove individually, when the state annotation is kept for an
+  /// unfinished uninstall.
+  public List<PackageRef> recordsToRemove() {
+    return hasUnfinishedUninstall()
+        ? node.entries().values().stream()
+            .filter(entry -> !entry.inUninstallCycle())
+            .map(PackageRecord::ref)
+            .toList()
+        : List.of();
+  }
+
+  /// The annotations and labels that the reset removes. It keeps the cordon and `rebooted_<nw>`,
+  /// and also the state annotation if that records an unfinished uninstall.
+  public SortedSet<NodeEdit.Key> keys() {
+    NodeRecord record = node.record();
+    SortedSet<NodeEdit.Key> keys = new TreeSet<>();
+    if (!hasUnfinishedUninstall()) {
+      addIf(keys, NodeEdit.Key.STATE, record.stateText());
+      addIf(keys, NodeEdit.Key.VERSION, record.versionText());
+    }
+    addIf(keys, NodeEdit.Key.STATUS, record.statusText());
+    addIf(keys, NodeEdit.Key.STATUS_LABEL, record.statusLabel());
+    addIf(keys, NodeEdit.Key.DRAIN_START, record.drainStartText());
+    addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
+    return keys;
+  }
+
+  private static void addIf(SortedSet<NodeEdit.Key> keys, NodeEdit.Key key, String stored) {
+    if (!stored.equals(NodeRecord.ABSENT)) {
+      keys.add(key);
+    }
+  }
+
+  /// The last boot ID that the NodeWright handled. Older operators kept it only in the status.
+  public static String handledBootId(NodeWrightView nodeWright, NodeView node) {
+    String recorded = node.record(nodeWright.name()).rollout().value().bootId();
+    return recorded.isEmpty()
+        ? nodeWright.status().nodeBootIds().getOrDefault(node.name(), "")
+        : recorded;
+  }
+}

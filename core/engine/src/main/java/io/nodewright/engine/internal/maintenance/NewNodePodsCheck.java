@@ -1,0 +1,66 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Watches the pods of nodes with the runtime-required taint, which decide whether a
+/// MaintenancePolicy applies to them.
+public record NewNodePodsCheck(NodeScope scope) implements AdmissionCheck {
+  /// Each watch is a connection, and a whole pool can be tainted at once.
+  private static final int MAX_WAITING = 64;
+
+  /// Holds a node until it is known whether it is in service.
+  @Override
+  public Admission check(NodeContext node) {
+    return PolicyExemption.unknown(node) && concerns(node)
+        ? new Held(
+            Effect.DELAY,
+            Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+            "waiting for the node's pods to be listed",
+            "")
+        : Admission.OPEN;
+  }
+
+  private static boolean concerns(NodeContext node) {
+    return PolicyExemption.candidate(node)
+        && DisruptiveWork.upcoming(node)
+        && !PolicyExemption.policies(node).isEmpty();
+  }
+
+  /// Requests pod watches for the batch members that appear to be new, then for a limited number of
+  /// the other nodes. A node that was in service comes last, and is watched only to notice that its
+  /// pods have finished.
+  @Override
+  public void request(Batches batches, Requests requests) {
+    List<NodeContext> waiting = new ArrayList<>();
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      NodeContext node = scope.nodes().value(i);
+      if (concerns(node) && batches.holds(i).all().stream().allMatch(NewNodePodsCheck::dependsOnPods)) {
+        if (node.member() && !node.rollout().drain().serving()) {
+          requests.pods().add(node.name());
+        } else {
+          waiting.add(node);
+        }
+      }
+    }
+    waiting.sort(Comparator.comparing(node -> node.rollout().drain().serving()));
+    waiting.stream().limit(MAX_WAITING).map(NodeContext::name).forEach(requests.pods()::add);
+  }
+
+  private static boolean dependsOnPods(Held held) {
+    return held.reason() == Reason.WAITS_FOR_PODS_TO_BE_SEEN
+        || held.reason().category() == Verdict.Category.MAINTENANCE;
+  }
+}

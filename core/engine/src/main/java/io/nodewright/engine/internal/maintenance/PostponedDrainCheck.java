@@ -1,0 +1,87 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.Admission.Effect;
+import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.maintenance.ControlPlane;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Postpones a node whose drain outlasted a maintenance window until the other nodes have had their
+/// turn, so that a node that cannot be drained does not take every window.
+public final class PostponedDrainCheck implements AdmissionCheck {
+  private final SortedMap<String, Admission> holds = new TreeMap<>();
+
+  /// Nodes that wait for the same slots.
+  private record Queue(String compartment, List<String> policies, boolean controlPlane) {}
+
+  /// @param earlier the checks that take precedence
+  public PostponedDrainCheck(NodeScope scope, List<AdmissionCheck> earlier) {
+    if (scope.representatives().values().stream()
+        .noneMatch(node -> node.rollout().drain().wasSuspended())) {
+      return;
+    }
+    ByName<String> compartments = Batches.compartmentOfEachNode(scope);
+    Map<Queue, List<NodeContext>> queues = new TreeMap<>(Comparator.comparing(Queue::toString));
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      NodeContext node = scope.nodes().value(i);
+      if (DisruptiveWork.governed(node, scope.representatives().value(i))
+          && MaintenanceCheck.readyToStart(node, earlier)) {
+        Queue queue =
+            new Queue(
+                compartments.value(i),
+                PolicyExemption.policies(node),
+                ControlPlane.isMember(node.node().labels()));
+        queues.computeIfAbsent(queue, _ -> new ArrayList<>()).add(node);
+      }
+    }
+    queues.forEach(
+        (queue, nodes) -> {
+          if (!queue.policies().isEmpty()) {
+            postpone(nodes);
+          }
+        });
+  }
+
+  private void postpone(List<NodeContext> nodes) {
+    Instant first = Collections.min(nodes.stream().map(PostponedDrainCheck::suspended).toList());
+    for (NodeContext node : nodes) {
+      if (suspended(node).isAfter(first) && !node.health().unhealthy()) {
+        holds.put(
+            node.name(),
+            new Held(
+                    Effect.SKIP,
+                    Reason.DRAIN_POSTPONED,
+                    "its drain did not finish before the maintenance window closed, so other nodes go first",
+                    "",
+                    new Since.At(suspended(node)),
+                    Instant.MAX)
+                .with(Admission.Option.QUEUE));
+      }
+    }
+  }
+
+  private static Instant suspended(NodeContext node) {
+    return node.rollout().drain().suspended();
+  }
+
+  @Override
+  public Admission check(NodeContext node) {
+    return holds.getOrDefault(node.name(), Admission.OPEN);
+  }
+}

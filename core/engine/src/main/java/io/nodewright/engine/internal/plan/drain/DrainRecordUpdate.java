@@ -1,0 +1,78 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.drain.DrainSettings;
+import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.scheduling.Admission;
+import io.nodewright.engine.internal.scheduling.NodeAdmission;
+import io.nodewright.engine.snapshot.DrainRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Computes the [DrainRecord] to store on a node.
+public final class DrainRecordUpdate {
+  private DrainRecordUpdate() {}
+
+  /// @param settled whether nothing is left to run after this reconcile
+  /// @param begun whether disruptive work has begun
+  public static DrainRecord next(
+      NodeContext node, NodeWork work, NodeAdmission admission, boolean settled, boolean begun) {
+    if (settled) {
+      return DrainRecord.NONE;
+    }
+    DrainRecord drain = work.rollout().drain().withServing(serving(node, work, admission, begun));
+    if (begun) {
+      return drain.withSuspension(Instant.EPOCH, Duration.ZERO);
+    }
+    Optional<Instant> started = DrainStart.read(node.record().drainStartText());
+    boolean suspends =
+        admission.holds().has(Admission.Option.SUSPEND_DRAIN)
+            && (work.releasesCordon() || started.isPresent());
+    return suspends ? suspended(node, drain, started) : drain;
+  }
+
+  /// Records that a closing window suspended the drain. A drain that has timed out starts over, or
+  /// it could never evict a pod again.
+  private static DrainRecord suspended(
+      NodeContext node, DrainRecord drain, Optional<Instant> started) {
+    Instant now = DrainStart.of(node.context().now());
+    Duration elapsed =
+        started
+            .filter(now::isAfter)
+            .map(start -> Duration.between(start, now))
+            .orElse(drain.elapsed());
+    DrainSettings settings = node.context().view().spec().drain();
+    return drain.withSuspension(
+        now, elapsed.compareTo(settings.timeout()) < 0 ? elapsed : Duration.ZERO);
+  }
+
+  /// Whether the node was in service before its drain. This must be stored, because a drained node
+  /// looks as empty as a new one.
+  private static boolean serving(
+      NodeContext node, NodeWork work, NodeAdmission admission, boolean begun) {
+    boolean stored = node.rollout().drain().serving();
+    if (node.context().snapshot().maintenancePolicies().isEmpty() || node.ignored()) {
+      return stored;
+    }
+    boolean disturbed =
+        begun || work.holdsCordon() || (node.drain().needed() && admission.holds().isOpen());
+    if (stored && (disturbed || node.node().unschedulable())) {
+      return true;
+    }
+    if (PolicyExemption.candidate(node)) {
+      return !PolicyExemption.empty(node)
+          && (stored || (DisruptiveWork.upcoming(node) && governed(node)));
+    }
+    return disturbed && governed(node);
+  }
+
+  private static boolean governed(NodeContext node) {
+    return !PolicyExemption.applies(node)
+        && !PolicyExemption.unknown(node)
+        && !PolicyExemption.policies(node).isEmpty();
+  }
+}

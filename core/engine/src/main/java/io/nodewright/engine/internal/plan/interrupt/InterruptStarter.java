@@ -1,0 +1,308 @@
+package io.nodewright.engine.internal.plan.interrupt;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.InterruptJob;
+import io.nodewright.engine.action.InterruptJobBuilder;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.drain.VolumeWait;
+import io.nodewright.engine.internal.plan.job.NodeOrders;
+import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
+import io.nodewright.engine.internal.plan.node.RebootReset;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.interrupt.InterruptGroup;
+import io.nodewright.engine.interrupt.InterruptId;
+import io.nodewright.engine.interrupt.InterruptMembers;
+import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.ResourceId;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Starts a node's merged interrupt once its packages are ready, the node is drained and no other
+/// Job runs there.
+public final class InterruptStarter {
+
+  private final NodeContext node;
+  private final NodeWork work;
+  private final ConfigDelivery configDelivery;
+  private final PackageWaits waits;
+  private final Optional<Verdict> hold;
+  private final NodeOrders orders;
+  private final SortedSet<PackageRef> reported = new TreeSet<>();
+  private boolean nodeClaimed;
+
+  /// @param hold why nothing may start on this node; empty if work may start
+  public InterruptStarter(
+      NodeContext node,
+      NodeWork work,
+      SharedPlanState shared,
+      PackageWaits waits,
+      Optional<Verdict> hold) {
+    this.node = node;
+    this.work = work;
+    this.configDelivery = shared.configDelivery();
+    this.waits = waits;
+    this.hold = hold;
+    this.orders = shared.orders();
+  }
+
+  /// Starts at most one interrupt. An uninstall's interrupt takes precedence.
+  public void run() {
+    if (!node.context().mayInterrupt()) {
+      return;
+    }
+    planInterrupt(Stage.UNINSTALL_INTERRUPT);
+    planInterrupt(Stage.INTERRUPT);
+  }
+
+  private void planInterrupt(Stage stage) {
+    InterruptMembers members =
+        new InterruptMembers(
+            node.packages(),
+            work.entries(),
+            node.changedKeys(),
+            node.context().view().deleting(),
+            entry -> FailedStages.hasFailed(node, entry),
+            node.ownJobs());
+    switch (InterruptGroup.of(members.of(stage))) {
+      case InterruptGroup.Nobody _ -> {}
+      case InterruptGroup.Waits(var ready, var stragglers) ->
+          report(
+              ready,
+              Reason.WAITS_FOR_INTERRUPT,
+              "ready for its interrupt, waiting for " + PackageWaits.shown(stragglers));
+      case InterruptGroup.Ready group -> consider(stage, group);
+    }
+  }
+
+  /// Whether the node is reserved for an interrupt that is ready or starting, so that no other
+  /// stage may start.
+  public boolean nodeClaimed() {
+    return nodeClaimed;
+  }
+
+  /// Whether the package's wait reason has already been recorded.
+  public boolean reported(PackageRef ref) {
+    return reported.contains(ref);
+  }
+
+  private void consider(Stage stage, InterruptGroup.Ready group) {
+    if (hold.isPresent()) {
+      report(group.covers(), hold.get());
+      return;
+    }
+    if (group.covers().stream().anyMatch(work::hasUnstoredResult)) {
+      nodeClaimed = true;
+      report(group.covers(), Reason.WAITS_FOR_WRITE, "recording the last stage's result");
+      return;
+    }
+    if (group.covers().stream().map(this::specOf).anyMatch(configDelivery::aboutToChange)) {
+      report(group.covers(), Reason.CONFIG_CHANGE_OPENING, "applying a configMap change");
+      return;
+    }
+    if (!node.drain().ready()) {
+      group.covers().forEach(this::reportNotDrained);
+      return;
+    }
+    InterruptJob job = job(stage, group, 0);
+    if (waitsForEarlier(job) || refused(job)) {
+      return; // this may take a long time, so other stages are not held back
+    }
+    boolean another = nodeClaimed;
+    nodeClaimed = true;
+    if (!waitsForJobs(job) && !another && !skipsReboot(job) && !waitsForVolumes(job)) {
+      orders
+          .assign(node, work, job.host(), stage, wait -> report(group.covers(), wait))
+          .ifPresent(order -> start(job(stage, group, order)));
+    }
+  }
+
+  private void reportNotDrained(PackageRef ref) {
+    reported.add(ref);
+    waits.notDrained(specOf(ref));
+  }
+
+  /// Waits while any NodeWright has an unfinished Job on the node. Suspended Jobs of other
+  /// NodeWrights have no pods and do not count.
+  private boolean waitsForJobs(InterruptJob job) {
+    Optional<JobFacts> active = node.activeJobs().stream().findFirst();
+    if (active.isPresent()) {
+      return report(
+          job.covers(),
+          new BlockingJob(active.get())
+              .waitReason(
+                  "",
+                  Reason.WAITS_FOR_INTERRUPT,
+                  "ready for its interrupt, waiting until %s has ended"));
+    }
+    return false;
+  }
+
+  /// Deletes the Job of an earlier interrupt first, so that it cannot be mistaken for this one.
+  private boolean waitsForEarlier(InterruptJob job) {
+    Optional<EarlierInterrupt> found = EarlierInterrupt.before(job, node, work.entries());
+    if (found.isEmpty()) {
+      return false;
+    }
+    EarlierInterrupt earlier = found.get();
+    if (earlier.deletable()) {
+      work.then(new Action.DeleteJob(earlier.job(), "it is being replaced by a new interrupt Job"));
+    }
+    return report(job.covers(), earlier.waitReason());
+  }
+
+  private boolean waitsForVolumes(InterruptJob job) {
+    return job.interrupt().type() == Interrupt.Type.REBOOT
+        && VolumeWait.of(node, work).map(wait -> report(job.covers(), wait)).orElse(false);
+  }
+
+  private boolean refused(InterruptJob job) {
+    Refusal refusal = node.context().snapshot().refusals().get(job.key());
+    return refusal != null
+        && refusal.retryAt().isAfter(node.context().now())
+        && report(job.covers(), waits.rejected(refusal));
+  }
+
+  private void start(InterruptJob job) {
+    work.disrupt();
+    InterruptChecks.run(node, work, job.interrupt().type());
+    if (job.interrupt().type() == Interrupt.Type.REBOOT) {
+      VolumeWait.end(node, work);
+      // A retry keeps the recorded boot ID, because the node may already have rebooted.
+      if (!recordOf(job.key().ref()).pending().interruptId().equals(job.resourceId())) {
+        work.startReboot();
+      }
+    }
+    Stage stage = job.key().stage();
+    for (PackageRef ref : job.covers()) {
+      boolean host = ref.equals(job.key().ref());
+      boolean skips = stage == Stage.INTERRUPT && !host;
+      move(ref, stage, skips ? StageState.SKIPPED : StageState.IN_PROGRESS);
+      work.put(
+          recordOf(ref).withPending(recordOf(ref).pending().withInterruptId(job.resourceId())));
+    }
+    work.then(new Action.CreateInterruptJob(job));
+    report(
+        job.covers(),
+        waits.starting(
+            job.key(),
+            "interrupt %s for %s".formatted(job.interrupt().shown(), names(job.covers()))));
+  }
+
+  private InterruptJob job(Stage stage, InterruptGroup.Ready group, int nodeOrder) {
+    ReconcileContext context = node.context();
+    PackageSpec host = specOf(group.host());
+    boolean reboots = group.interrupt().type() == Interrupt.Type.REBOOT;
+    return InterruptJobBuilder.builder()
+        .key(new JobKey(context.name(), group.host(), stage, node.name()))
+        .interrupt(group.interrupt())
+        .covers(group.covers())
+        .nodeWrightUid(context.view().uid())
+        .generation(context.view().generation())
+        .host(host)
+        .nodeOrder(nodeOrder)
+        .allowance(reboots ? -1 : context.settings().backoffLimit())
+        .deadline(host.stageTimeout().or(context.settings().stageTimeout()))
+        .additionalTolerations(context.view().spec().additionalTolerations())
+        .resourceId(id(stage, group))
+        .build();
+  }
+
+  private String id(Stage stage, InterruptGroup.Ready group) {
+    NodeWrightView view = node.context().view();
+    // Each resourceVersion of the Node starts at most one interrupt. The time keeps the ID unique
+    // after an etcd restore.
+    String occasion = node.node().resourceVersion() + " " + node.context().now();
+    return InterruptId.ofRetry(
+            group.covers().stream().map(this::recordOf).toList(), stage, group.interrupt())
+        .orElseGet(
+            () ->
+                InterruptId.create(
+                    ResourceId.of(view.name(), view.uid(), view.generation()),
+                    occasion,
+                    group.interrupt(),
+                    group.host()));
+  }
+
+  /// Completes the interrupt of packages that are being reapplied after the reboot that they need.
+  private boolean skipsReboot(InterruptJob job) {
+    List<PackageRef> rebooted =
+        job.covers().stream()
+            .filter(ref -> RebootReset.alreadyRebooted(node, recordOf(ref)))
+            .toList();
+    if (job.interrupt().type() != Interrupt.Type.REBOOT || rebooted.isEmpty()) {
+      return false;
+    }
+    for (PackageRef ref : rebooted) {
+      move(ref, job.key().stage(), StageState.IN_PROGRESS);
+      work.put(InterruptResult.completed(recordOf(ref), 0));
+      work.resultApplied(ref);
+    }
+    String note =
+        "[%s] node already rebooted for %s".formatted(node.context().name(), names(rebooted));
+    work.emit(EventType.REBOOT_SKIPPED, note);
+    report(job.covers(), Reason.WAITS_FOR_WRITE, "recording a completed reboot");
+    return true;
+  }
+
+  private PackageRecord recordOf(PackageRef ref) {
+    PackageRecord entry = work.entries().get(ref);
+    if (entry == null) {
+      throw new IllegalStateException("no record of " + ref + " on " + node.name());
+    }
+    return entry;
+  }
+
+  private void move(PackageRef ref, Stage stage, StageState state) {
+    PackageRecord entry = recordOf(ref);
+    PackageRecord moved =
+        entry.stage() == stage
+            ? entry.at(stage, state) ? entry : entry.with(state, 0)
+            : entry.movedTo(stage, specOf(ref)).with(state, 0);
+    work.put(moved);
+  }
+
+  private PackageSpec specOf(PackageRef ref) {
+    PackageSpec spec = node.packages().get(ref.name());
+    if (spec == null) {
+      throw new IllegalStateException("no package " + ref.name());
+    }
+    return spec;
+  }
+
+  private static String names(Collection<PackageRef> refs) {
+    return refs.stream().map(PackageRef::name).collect(Collectors.joining(", "));
+  }
+
+  private void report(Collection<PackageRef> refs, Reason reason, String message) {
+    report(refs, new Verdict(node.name(), "", reason, message, new Since.Unknown(), ""));
+  }
+
+  private boolean report(Collection<PackageRef> refs, Verdict wait) {
+    reported.addAll(refs);
+    refs.forEach(ref -> waits.report(specOf(ref), wait));
+    return true;
+  }
+}

@@ -1,0 +1,41 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.util.Optional;
+
+/// Decides when a suspended Job may resume. Its step restarts, and the cordon may have been lifted
+/// during the pause, so it has the same preconditions as a new Job.
+public final class JobResumption {
+
+  private final NodeContext node;
+
+  public JobResumption(NodeContext node) {
+    this.node = node;
+  }
+
+  boolean mayResume(JobFacts job) {
+    return conflictingJob(job).isEmpty() && !waitsForDrain(job);
+  }
+
+  /// An active Job that `job` must wait for. An interrupt never runs at the same time as another
+  /// Job on its node.
+  Optional<JobFacts> conflictingJob(JobFacts job) {
+    boolean interrupts = job.key().stage().isInterrupt();
+    return node.jobs().stream()
+        .filter(JobFacts::active)
+        .filter(other -> interrupts || other.key().stage().isInterrupt())
+        .findFirst();
+  }
+
+  /// Whether the Job needs a drained node, and the node is not drained yet.
+  public boolean waitsForDrain(JobFacts job) {
+    for (PackageSpec spec : node.drain().waitingPackages()) {
+      if (spec.ref().equals(job.key().ref()) || job.covers().contains(spec.ref())) {
+        return !node.drain().ready();
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,308 @@
+package io.nodewright.engine.internal.plan.stage;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.action.StageJobBuilder;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
+import io.nodewright.engine.internal.plan.job.NodeOrders;
+import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.job.SharedPlanState;
+import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.NextStage;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Starts the stages that may run on a node, and records a wait reason for every other package.
+public final class StageStarter {
+
+  private final NodeContext node;
+  private final NodeWork work;
+  private final PackageWaits waits;
+  private final InterruptStarter interrupts;
+  private final StageHolds holds;
+  private final NodeOrders orders;
+  private final List<StageJob> started = new ArrayList<>();
+
+  private StageStarter(NodeContext node, NodeWork work, SharedPlanState shared, Optional<Verdict> hold) {
+    this.node = node;
+    this.work = work;
+    this.waits = new PackageWaits(node, work, shared.configDelivery());
+    this.interrupts = new InterruptStarter(node, work, shared, waits, hold);
+    this.holds = new StageHolds(node, work, shared.configDelivery(), waits, hold, interrupts);
+    this.orders = shared.orders();
+  }
+
+  /// Plans the node's next interrupt and stages.
+  ///
+  /// @param hold why no stage may start on this node; empty if stages may start
+  /// @return the stage Jobs to create
+  public static List<StageJob> run(
+      NodeContext node, NodeWork work, SharedPlanState shared, Optional<Verdict> hold) {
+    StageStarter starts = new StageStarter(node, work, shared, hold);
+    starts.interrupts.run();
+    for (PackageSpec spec : starts.orderedPackages()) {
+      if (!starts.interrupts.reported(spec.ref())) {
+        starts.consider(spec);
+      }
+    }
+    if (!starts.started.isEmpty()) {
+      ReconcileContext context = node.context();
+      work.metadata();
+      for (StageJob job : starts.started) {
+        work.then(new Action.CreateStageJob(job));
+        work.emit(
+            EventType.STAGE_STARTED,
+            job.key().stage(),
+            "Applying package [%s] from [nodewright:%s] stage [%s]"
+                .formatted(job.key().ref().shown(), context.name(), job.key().stage().word()));
+      }
+    }
+    return starts.started;
+  }
+
+  /// The packages in name order. With `serial`, uninstalls come first, then packages that have
+  /// begun, then the rest.
+  private List<PackageSpec> orderedPackages() {
+    List<PackageSpec> packages = new ArrayList<>(node.packages().values());
+    if (node.context().view().spec().serial()) {
+      packages.sort(Comparator.comparingInt(this::serialRank));
+    }
+    return packages;
+  }
+
+  private int serialRank(PackageSpec spec) {
+    PackageRecord entry = work.entries().get(spec.ref());
+    if (node.context().uninstalls(spec) && entry != null) {
+      return 0;
+    }
+    return entry != null ? 1 : 2;
+  }
+
+  private void consider(PackageSpec spec) {
+    if (changedVersion(spec)) {
+      waits.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
+      return;
+    }
+    Optional<PackageRecord> entry = Optional.ofNullable(work.entries().get(spec.ref()));
+    Optional<JobFacts> failed = entry.flatMap(record -> FailedStages.failedJob(node, record));
+    NextStage next =
+        NextStage.of(
+            spec,
+            work.entries(),
+            failed.isPresent(),
+            node.context().uninstalls(spec),
+            node.changedKeys(spec));
+    switch (next) {
+      case NextStage.Nothing _ -> waits.done(spec);
+      case NextStage.Continue(PackageRecord record) -> {
+        if (record.stage().isInterrupt()) {
+          atInterrupt(spec, record);
+        } else {
+          continueWith(spec, record);
+        }
+      }
+      case NextStage.Begin(PackageRecord record) -> begin(spec, record, failed);
+      case NextStage.TimedOut(PackageRecord record) -> waits.timedOut(spec, record, failed);
+      case NextStage.OwesInterrupt(PackageRecord record) -> {
+        if (!holds.nodeHeld(spec) && !holds.heldByPackages(spec, record)) {
+          waits.atInterrupt(spec, record);
+        }
+      }
+      case NextStage.Remove(PackageRecord record) -> remove(spec, record);
+      case NextStage.Cancel(PackageRecord record) -> cancel(spec, record);
+    }
+  }
+
+  /// Whether an uninstall has just moved on to another version, which `spec` does not describe.
+  private boolean changedVersion(PackageSpec spec) {
+    return node.entries().containsKey(spec.ref())
+        && CurrentRecords.named(work.entries(), spec.name())
+            .filter(now -> !now.ref().equals(spec.ref()))
+            .isPresent();
+  }
+
+  private void continueWith(PackageSpec spec, PackageRecord record) {
+    Optional<JobFacts> running = unfinishedJob(spec, record);
+    if (running.isPresent()) {
+      waits.running(spec, record, running.get());
+      return;
+    }
+    // Without a Job, the stage starts again with all of its retries, whatever its recorded state.
+    begin(
+        spec,
+        record.state() == StageState.IN_PROGRESS ? record : record.with(StageState.IN_PROGRESS, 0),
+        Optional.empty());
+  }
+
+  /// Handles a package at its interrupt stage for which no new Job is planned. Either a Job already
+  /// covers it, or its interrupt was removed from the spec.
+  private void atInterrupt(PackageSpec spec, PackageRecord record) {
+    boolean covered =
+        node.ownJobs().stream()
+            .anyMatch(
+                job -> job.key().stage() == record.stage() && job.covers().contains(record.ref()));
+    boolean owes = OwedInterrupt.of(spec, record, node.changedKeys(spec)) instanceof Interrupt.Of;
+    if (covered || owes) {
+      waits.atInterrupt(spec, record);
+    } else if (record.stage() == Stage.UNINSTALL_INTERRUPT) {
+      if (remove(spec, record)) {
+
+        String note =
+            "Package [%s] on node [%s]: its interrupt was removed from the spec before it ran"
+                .formatted(spec.ref().shown(), node.name());
+        work.emit(EventType.UNINSTALL_INTERRUPT_DROPPED, note);
+      }
+    } else {
+      begin(spec, record.movedTo(Stage.POST_INTERRUPT, spec), Optional.empty());
+    }
+  }
+
+  /// Removes the record of a package whose uninstall has finished. Returns false if that has to
+  /// wait.
+  private boolean remove(PackageSpec spec, PackageRecord record) {
+    if (holds.nodeHeld(spec) || work.hasUnstoredResult(record.ref())) {
+      return false;
+    }
+    work.remove(record.ref());
+    waits.report(spec, Reason.WAITS_FOR_WRITE, "its uninstall is complete");
+    return true;
+  }
+
+  private void begin(PackageSpec spec, PackageRecord next, Optional<JobFacts> failed) {
+    PackageRecord record = withHostState(spec, next);
+    if (holds.held(spec, record)) {
+      enterUninstall(spec, record, failed);
+      return;
+    }
+    Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record));
+    if (earlier.isPresent()) {
+      // Delete a successful Job before the record changes, or it could be mistaken for this run.
+      // Delete a failed one afterwards, or its stage would be retried.
+      if (failed.isPresent()) {
+        work.put(record);
+      }
+      work.then(new Action.DeleteJob(earlier.get(), "its stage must run again"));
+      waits.report(spec, Reason.WAITS_FOR_JOB_TO_GO, "an earlier Job is being deleted");
+      return;
+    }
+    holds.started();
+    orders
+        .assign(node, work, spec, record.stage(), wait -> waits.report(spec, wait))
+        .ifPresent(order -> start(spec, record, order));
+  }
+
+  /// Adds the config that the stage will run with to the record, and the installed version if a
+  /// reset had cleared it.
+  private PackageRecord withHostState(PackageSpec spec, PackageRecord record) {
+    if (record.stage().isUninstall() || record.stage().after(Stage.CONFIG)) {
+      return record;
+    }
+    PackageRecord configured = record.withConfigOf(spec, node.changedKeys(spec));
+    PackageRecord cleared = node.cleared().get(spec.name());
+    return cleared == null
+        ? configured
+        : configured.withPending(configured.pending().replacing(cleared.installed()));
+  }
+
+  private void start(PackageSpec spec, PackageRecord record, int nodeOrder) {
+    ReconcileContext context = node.context();
+    work.put(record); // the record is stored before the Job is created
+    if (OwedInterrupt.needsDrain(spec, record, List.of())) {
+      work.disrupt();
+    }
+    PackageSpec wanted = context.packages().getOrDefault(spec.name(), spec);
+    started.add(
+        StageJobBuilder.builder()
+            .key(new JobKey(context.name(), spec.ref(), record.stage(), node.name()))
+            .nodeWrightUid(context.view().uid())
+            .generation(context.view().generation())
+            .spec(spec)
+            .nodeOrder(nodeOrder)
+            .timeout(spec.stageTimeout().or(context.settings().stageTimeout()))
+            .backoffLimit(context.settings().backoffLimit())
+            .additionalTolerations(context.view().spec().additionalTolerations())
+            .configKeys(context.deliveredKeys(spec))
+            .heldConfig(!spec.checksum().equals(wanted.checksum()))
+            .ignoreMarkers(ignoresMarkers(spec, record))
+            .build());
+    waits.report(
+        spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
+  }
+
+  /// Whether the agent must rerun steps that it has marked as done. Older agents keep a version's
+  /// markers even after another version or an uninstall has run.
+  private static boolean ignoresMarkers(PackageSpec spec, PackageRecord record) {
+    return !spec.agentImageOverride().isEmpty()
+        && record.sequence() > 0
+        && (record.stage() == Stage.APPLY || record.stage() == Stage.POST_INTERRUPT);
+  }
+
+  /// Moves the record to `uninstall` before the drain. Only the Job waits for the node to be
+  /// drained.
+  private void enterUninstall(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
+    boolean enters =
+        record.stage() == Stage.UNINSTALL && !record.equals(node.entries().get(spec.ref()));
+    if (enters && holds.onlyByDrain(spec, record)) {
+      failed.ifPresent(
+          job -> work.then(new Action.DeleteJob(job, "its package is being uninstalled")));
+      work.put(record);
+    }
+  }
+
+  /// Cancels an uninstall. Its Job is deleted before the record changes.
+  private void cancel(PackageSpec spec, PackageRecord record) {
+    if (holds.nodeHeld(spec)) {
+      return;
+    }
+    Optional<JobFacts> job =
+        node.ownJobs().stream()
+            .filter(j -> j.key().ref().equals(spec.ref()) && j.key().stage().isUninstall())
+            .filter(j -> j.unfinished() || FailedStages.failedJob(node, recordOf(spec)).isPresent())
+            .findFirst();
+    if (job.isPresent()) {
+      if (!job.get().deleting()) {
+        work.then(new Action.DeleteJob(job.get(), "its uninstall was cancelled"));
+      }
+      waits.report(spec, Reason.WAITS_FOR_JOB_TO_GO, "stopping the cancelled uninstall");
+      return;
+    }
+    begin(spec, record, Optional.empty());
+  }
+
+  private PackageRecord recordOf(PackageSpec spec) {
+    PackageRecord record = work.entries().get(spec.ref());
+    if (record == null) {
+      throw new IllegalStateException("no record of " + spec.ref() + " on " + node.name());
+    }
+    return record;
+  }
+
+  private Optional<JobFacts> unfinishedJob(PackageSpec spec, PackageRecord record) {
+    for (JobFacts job : node.ownJobs()) {
+      if (job.unfinished()
+          && !job.deleting()
+          && job.key().stage() == record.stage()
+          && job.key().ref().equals(spec.ref())) {
+        return Optional.of(job);
+      }
+    }
+    return Optional.empty();
+  }
+}

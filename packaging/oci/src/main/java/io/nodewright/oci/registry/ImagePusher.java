@@ -1,0 +1,158 @@
+package io.nodewright.oci.registry;
+
+import io.nodewright.oci.image.Descriptor;
+import io.nodewright.oci.image.ImageLayout;
+import io.nodewright.oci.image.MediaTypes;
+import io.nodewright.oci.layer.LayerPacker;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Pushes a single-architecture or multi-architecture image to a registry.
+public final class ImagePusher {
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
+
+  private final RepositoryClient client;
+  private int uploads;
+
+  /// @param name the image name, which is appended to the registry's path
+  public ImagePusher(Registry registry, String name, Credentials credentials) {
+    this.client = new RepositoryClient(registry, name, credentials, System.getenv());
+  }
+
+  /// The number of blobs uploaded, not counting those that the registry already had.
+  public int uploads() {
+    return uploads;
+  }
+
+  /// The digest that `tag` has in the registry; empty if the tag does not exist.
+  public Optional<String> published(String tag) throws IOException {
+    return client.manifest(tag, RepositoryClient.IMAGES).map(StoredManifest::digest);
+  }
+
+  /// The digest that the tag will have after [#images] has pushed these images.
+  public static String digest(List<ImageLayout> images) throws IOException {
+    return images.size() == 1
+        ? images.getFirst().manifest().digest()
+        : LayerPacker.digest(index(images));
+  }
+
+  /// Pushes the images under one tag, as an index if there are several.
+  ///
+  /// @param images one per architecture
+  /// @return the digest that the tag points to
+  public String images(List<ImageLayout> images, String tag) throws IOException {
+    for (ImageLayout image : images) {
+      blobs(image);
+      Descriptor manifest = image.manifest();
+      client.putManifest(manifest.digest(), manifest.mediaType(), content(image));
+    }
+    if (images.size() == 1) {
+      ImageLayout only = images.getFirst();
+      client.putManifest(tag, only.manifest().mediaType(), content(only));
+      return only.manifest().digest();
+    }
+    byte[] index = index(images);
+    client.putManifest(tag, MediaTypes.INDEX, index);
+    return LayerPacker.digest(index);
+  }
+
+  /// Pushes an SBOM as an OCI artifact that refers to the image.
+  ///
+  /// @param components the CycloneDX file
+  public void attachSbom(ImageLayout image, Path components) throws IOException {
+    byte[] list = Files.readAllBytes(components);
+    blob(LayerPacker.digest(list), list);
+    blob(LayerPacker.digest(NOTHING), NOTHING);
+    SequencedMap<String, Object> manifest = new LinkedHashMap<>();
+    manifest.put("schemaVersion", 2);
+    manifest.put("mediaType", MediaTypes.MANIFEST);
+    manifest.put("artifactType", MediaTypes.SBOM);
+    manifest.put(
+        "config",
+        new Descriptor(MediaTypes.EMPTY, LayerPacker.digest(NOTHING), NOTHING.length).document());
+    manifest.put(
+        "layers",
+        List.of(new Descriptor(MediaTypes.SBOM, LayerPacker.digest(list), list.length).document()));
+    manifest.put("subject", image.manifest().document());
+    byte[] content = JSON.writeValueAsBytes(manifest);
+    String digest = LayerPacker.digest(content);
+    if (!client.putManifest(digest, MediaTypes.MANIFEST, content)) {
+      Map<String, Object> entry =
+          new Descriptor(MediaTypes.MANIFEST, digest, content.length).document();
+      entry.put("artifactType", MediaTypes.SBOM);
+      addToReferrersTag(image.manifest().digest(), entry, digest);
+    }
+  }
+
+  /// The fallback for registries without the referrers API: lists the artifact in an index that is
+  /// tagged with the subject's digest.
+  private void addToReferrersTag(String subject, Map<String, Object> entry, String digest)
+      throws IOException {
+    String tag = subject.replace(':', '-');
+    List<Object> entries = new ArrayList<>();
+    Optional<StoredManifest> before = client.manifest(tag, List.of(MediaTypes.INDEX));
+    if (before.isPresent()) {
+      for (JsonNode one : JSON.readTree(before.get().content()).path("manifests")) {
+        if (!one.path("digest").asString("").equals(digest)) {
+          entries.add(one);
+        }
+      }
+    }
+    entries.add(entry);
+    client.putManifest(tag, MediaTypes.INDEX, JSON.writeValueAsBytes(indexOf(entries)));
+  }
+
+  private void blobs(ImageLayout image) throws IOException {
+    List<Descriptor> all = new ArrayList<>(image.layers());
+    all.add(image.config());
+    for (Descriptor one : all) {
+      if (!client.has(one.digest())) {
+        client.upload(one.digest(), image.blob(one.digest()));
+        uploads++;
+      }
+    }
+  }
+
+  private void blob(String digest, byte[] content) throws IOException {
+    if (!client.has(digest)) {
+      client.upload(digest, content);
+      uploads++;
+    }
+  }
+
+  private static byte[] content(ImageLayout image) throws IOException {
+    return Files.readAllBytes(image.blob(image.manifest().digest()));
+  }
+
+  private static byte[] index(List<ImageLayout> images) throws IOException {
+    List<Object> entries = new ArrayList<>();
+    for (ImageLayout image : images) {
+      SequencedMap<String, Object> platform = new LinkedHashMap<>();
+      platform.put("architecture", image.architecture());
+      platform.put("os", "linux");
+      Map<String, Object> entry = image.manifest().document();
+      entry.put("platform", platform);
+      entries.add(entry);
+    }
+    return JSON.writeValueAsBytes(indexOf(entries));
+  }
+
+  private static Map<String, Object> indexOf(List<Object> entries) {
+    SequencedMap<String, Object> index = new LinkedHashMap<>();
+    index.put("schemaVersion", 2);
+    index.put("mediaType", MediaTypes.INDEX);
+    index.put("manifests", entries);
+    return index;
+  }
+}

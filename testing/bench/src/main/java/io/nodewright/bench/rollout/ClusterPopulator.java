@@ -1,0 +1,86 @@
+package io.nodewright.bench.rollout;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.nodewright.sandbox.request.ApiRequests;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/// Gives hollow nodes the labels and images of cloud nodes, about 6 KB of JSON each, and pods to
+/// evict.
+record ClusterPopulator(KubernetesClient client) {
+
+  private static final int CONCURRENCY = 8;
+  private static final int IMAGES = 14;
+  private static final int FEATURE_LABELS = 10;
+
+  static String node(int number) {
+    return "hollow-" + number;
+  }
+
+  void create(Scenario scenario) {
+    IntStream.range(0, scenario.nodes)
+        .boxed()
+        .gather(Gatherers.mapConcurrent(CONCURRENCY, this::describe))
+        .forEach(
+            node -> {
+              if (scenario.drain) {
+                createPod(node + "-a", node);
+                createPod(node + "-b", node);
+              }
+            });
+  }
+
+  private String describe(int number) {
+    Map<String, String> labels = new TreeMap<>();
+    labels.put("node.kubernetes.io/instance-type", "gpu.48xlarge");
+    labels.put("topology.kubernetes.io/region", "region-1");
+    labels.put("topology.kubernetes.io/zone", "zone-" + number % 3);
+    for (int i = 0; i < FEATURE_LABELS; i++) {
+      labels.put("feature.node.kubernetes.io/feature-" + i, "true");
+    }
+    List<?> images = IntStream.range(0, IMAGES).mapToObj(ClusterPopulator::image).toList();
+    ApiRequests.Response answer =
+        new ApiRequests(client)
+            .patch(
+                "/api/v1/nodes/%s/status".formatted(node(number)),
+                ApiRequests.JSON_MERGE,
+                Map.of(
+                    "metadata",
+                    Map.of(
+                        "labels",
+                        labels,
+                        "annotations",
+                        Map.of("node.alpha.kubernetes.io/ttl", "0")),
+                    "status",
+                    Map.of("images", images)));
+    if (!answer.successful()) {
+      throw new IllegalStateException("cannot update " + node(number) + ": " + answer.problem());
+    }
+    return node(number);
+  }
+
+  private static Map<String, Object> image(int number) {
+    String name = "registry.example/platform/component-" + number;
+    return Map.of(
+        "names",
+        List.of("%s@sha256:%064x".formatted(name, number), name + ":v1.2.3"),
+        "sizeBytes",
+        250_000_000);
+  }
+
+  private void createPod(String name, String node) {
+    client
+        .resource(
+            """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: %s, namespace: default}
+        spec: {nodeName: %s, containers: [{name: app, image: nodewright.local/workload}]}
+        """
+                .formatted(name, node))
+        .create();
+  }
+}

@@ -1,0 +1,134 @@
+package io.nodewright.e2e.story;
+
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.nodewright.e2e.cluster.RealCluster;
+import io.nodewright.sandbox.process.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/// Checks that the metrics endpoint requires a ServiceAccount with the metrics reader role.
+public record MetricsScenario(RealCluster cluster, HelmRelease install) {
+  private static final int PORT = 8443;
+
+  /// How long a new role binding may take to become effective.
+  private static final Duration GRANTED = Duration.ofSeconds(30);
+
+  /// Runs the scenario and returns a one-line summary.
+  public String read() throws IOException, InterruptedException, GeneralSecurityException {
+    cluster.apply(
+        """
+        apiVersion: v1
+        kind: ServiceAccount
+        metadata: {name: scraper, namespace: default}
+        """);
+    List<URI> all =
+        install.pods().stream()
+            .map(pod -> "https://%s:%d/metrics".formatted(pod.getStatus().getPodIP(), PORT))
+            .map(URI::create)
+            .toList();
+    URI uri = all.getFirst();
+    SSLContext any = SSLContext.getInstance("TLS");
+    any.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
+    try (HttpClient http = HttpClient.newBuilder().sslContext(any).build()) {
+      int before = ask(http, uri, token()).statusCode();
+      CheckFailedException.unless(before == 403, uri + ": status " + before + " for an account without the role");
+      cluster.apply(
+          """
+          apiVersion: rbac.authorization.k8s.io/v1
+          kind: ClusterRoleBinding
+          metadata: {name: scraper}
+          roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: nodewright-metrics-reader}
+          subjects: [{kind: ServiceAccount, name: scraper, namespace: default}]
+          """);
+      AtomicReference<String> read = new AtomicReference<>("");
+      // Only the leader exports NodeWright series. Each attempt uses a new token, because the
+      // operator caches authorization results per token.
+      Await.until(
+          "one of " + all + " shows series of ours to the scraper",
+          GRANTED,
+          () ->
+              all.stream()
+                  .anyMatch(
+                      one -> {
+                        read.set(granted(http, one));
+                        return read.get().contains("nodewright_");
+                      }));
+      String metrics = read.get();
+      long series =
+          metrics.lines().filter(line -> !line.startsWith("#") && !line.isBlank()).count();
+      return "%d series; refused without the role".formatted(series);
+    }
+  }
+
+  /// The metrics; empty while access is denied.
+  private String granted(HttpClient http, URI uri) {
+    try {
+      HttpResponse<String> answer = ask(http, uri, token());
+      return answer.statusCode() == 200 ? answer.body() : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while reading metrics", e);
+    }
+  }
+
+  /// A new token for the scraper's ServiceAccount.
+  public String token() {
+    return cluster
+        .client()
+        .serviceAccounts()
+        .inNamespace("default")
+        .withName("scraper")
+        .tokenRequest(new TokenRequestBuilder().withNewSpec().endSpec().build())
+        .getStatus()
+        .getToken();
+  }
+
+  private static HttpResponse<String> ask(HttpClient http, URI uri, String token)
+      throws IOException, InterruptedException {
+    return http.send(
+        HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + token).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  /// Trusts any certificate, because the operator generates a new one for metrics at each start.
+  private static final class TrustAllCertificates extends X509ExtendedTrustManager {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

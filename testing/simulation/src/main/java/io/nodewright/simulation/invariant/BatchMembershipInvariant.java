@@ -1,0 +1,35 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+
+/// V-budget: a package starts only on a node whose batch membership is already stored. Otherwise
+/// the next leader would not count that node.
+final class BatchMembershipInvariant implements Invariant {
+
+  @Override
+  public String id() {
+    return "V-budget";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
+      NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
+      // The uninstall of a package that was reset is recorded at once, and then waits for its
+      // batch.
+      if (!entry.created()
+          || entry.after().getFirst().inUninstallCycle()
+          || nodeWright == null
+          || !context.knewLatest("NodeWright", entry.nodeWright())
+          || !context.knewLatest("Node", entry.nodeName())) {
+        continue;
+      }
+      findings.checked(id());
+      if (!nodeWright.status().nodePriority().containsKey(entry.nodeName())) {
+        findings.violated(
+            id(), context.at(), entry + " begins, though the node is no stored member");
+      }
+    }
+  }
+}

@@ -1,0 +1,272 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.Keys;
+import io.nodewright.api.Names;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.node.NodeViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.NodeWrightStatus;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.drain.DrainSettings;
+import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// V-budget: no batch admits more nodes than its compartment's current batch size.
+///
+/// Checked whenever a stored status has new batch members. The previous batch must have finished,
+/// unless all nodes may run at once. After a failed batch, the size shrinks while progress is below
+/// the safety limit.
+final class BatchSizeInvariant implements Invariant {
+
+  /// The longest interval at which the operator rechecks a conflicting Job name.
+  private static final Duration NAME_RECHECK_INTERVAL = Duration.ofSeconds(30);
+
+  private final Duration clockOff;
+
+  /// @param clockOff the largest skew of the operator's clock in this run
+  BatchSizeInvariant(Duration clockOff) {
+    this.clockOff = clockOff;
+  }
+
+  @Override
+  public String id() {
+    return "V-budget";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (change.kind() != Kind.NODEWRIGHT
+        || !CheckContext.byOperator(change)
+        || !(change.before() instanceof NodeWright before)
+        || !(change.after() instanceof NodeWright after)
+        || Objects.equals(before.getStatus(), after.getStatus())) {
+      return;
+    }
+    Map<String, String> members = NullDefaults.map(status(after).nodePriority());
+    Map<String, String> old =
+        before.getStatus() == null ? Map.of() : NullDefaults.map(before.getStatus().nodePriority());
+    NodeWrightView view = context.state().nodeWrights().get(change.name());
+    if (view == null || old.keySet().containsAll(members.keySet())) {
+      return;
+    }
+    ExpectedCompartments compartments = new ExpectedCompartments(context.state(), after, before);
+    for (String compartment : compartments.names()) {
+      check(context, view, after, compartments, compartment, old, members, findings);
+    }
+  }
+
+  private void check(
+      CheckContext context,
+      NodeWrightView view,
+      NodeWright after,
+      ExpectedCompartments compartments,
+      String compartment,
+      Map<String, String> old,
+      Map<String, String> members,
+      Findings findings) {
+    ClusterState state = context.state();
+    SortedSet<String> admitted = new TreeSet<>();
+    SortedSet<String> running = new TreeSet<>();
+    int population = 0;
+    int unprocessed = 0;
+    for (Node node : state.selected(view)) {
+      String name = node.getMetadata().getName();
+      if (!compartment.equals(compartments.of(name))) {
+        continue;
+      }
+      population++;
+      unprocessed += isUnprocessed(context, view, node) ? 1 : 0;
+      if (members.containsKey(name) && !old.containsKey(name) && !inProgress(context, view, node)) {
+        admitted.add(name);
+      } else if (old.containsKey(name) && runs(context, view, node)) {
+        running.add(name);
+      }
+    }
+    if (admitted.isEmpty()) {
+      return;
+    }
+    // The operator may not yet have seen a user's recent change.
+    if (!context.knewLatest(
+            "DeploymentPolicy", NullDefaults.text(after.getSpec().deploymentPolicy()))
+        || anyNodeTouched(context)
+        || compartments.unknown()) {
+      return;
+    }
+    findings.checked(id());
+    int size = compartments.size(compartment, population, unprocessed);
+    boolean early = !running.isEmpty() && !compartments.allAtOnce(population);
+    if (early || admitted.size() > size) {
+      findings.violated(
+          id(),
+          context.at(),
+          "%s admits %s in compartment %s of %d nodes, size %d, while %s run"
+              .formatted(view.name(), admitted, compartment, population, size, running));
+    }
+  }
+
+  /// Whether the decision must have seen the node as neither complete nor failed.
+  private boolean isUnprocessed(CheckContext context, NodeWrightView view, Node node) {
+    return context.known(Fact.incomplete(view.name(), node.getMetadata().getName()))
+        && !drainTimedOut(context, view, node)
+        && context.state().entries(node, view.name()).values().stream()
+            .noneMatch(entry -> entry.state() == StageState.ERRORING);
+  }
+
+  /// The decision may still have counted a node that was just deleted.
+  private static boolean anyNodeTouched(CheckContext context) {
+    return context.mayBeUnknown(context.state().lastTouched("Node"));
+  }
+
+  /// A node with the NodeWright's cordon, an unfinished Job, an open stage or a pending health
+  /// check is only rejoining its batch, which is not an admission.
+  private static boolean inProgress(CheckContext context, NodeWrightView view, Node node) {
+    ClusterState state = context.state();
+    String name = node.getMetadata().getName();
+    return context.mayHaveWorked(view.name(), name)
+        || new NodeViews()
+            .of(node).verifications().values().stream()
+                .anyMatch(each -> each.awaitedBy(view.name()))
+        || NullDefaults.map(node.getMetadata().getAnnotations())
+            .containsKey(Keys.cordon(view.name()))
+        || state.jobs().stream()
+            .anyMatch(
+                job ->
+                    job.unfinished()
+                        && job.key().node().equals(name)
+                        && job.key().nodeWright().equals(view.name()))
+        || state.entries(node, view.name()).values().stream()
+            .anyMatch(entry -> entry.state().open());
+  }
+
+  /// Whether a batch member is still eligible, and has neither completed nor failed.
+  private boolean runs(CheckContext context, NodeWrightView view, Node node) {
+    ClusterState state = context.state();
+    String name = node.getMetadata().getName();
+    boolean out =
+        context.possible(Fact.ignored(name))
+            || context.possible(Fact.tainted(name))
+            || (context.possible(Fact.lost(name)) && !begun(state, view, node))
+            || context.possible(Fact.unreadable(view.name(), name))
+            || nameTaken(context, view, node)
+            || mayAwaitMaintenance(state, view, node);
+    boolean failedPermanently =
+        state.entries(node, view.name()).values().stream()
+            .anyMatch(
+                entry ->
+                    entry.state() == StageState.ERRORING
+                        && state.jobs().stream()
+                            .noneMatch(
+                                job ->
+                                    job.unfinished()
+                                        && !(job.phase() instanceof JobPhase.Failing)
+                                        && job.key().node().equals(name)
+                                        && job.key().nodeWright().equals(view.name())
+                                        && job.key().ref().equals(entry.ref())));
+    return !out
+        && !failedPermanently
+        && !drainTimedOut(context, view, node)
+        && !deletionFinished(state, view, node)
+        && !PriorityOrderInvariant.mayBeBlocked(context, view, node)
+        && context.known(Fact.incomplete(view.name(), name));
+  }
+
+  /// Batches skip a node that waits for a MaintenancePolicy's slot, which is possible until a stage
+  /// has started.
+  private static boolean mayAwaitMaintenance(ClusterState state, NodeWrightView view, Node node) {
+    return state.server().list(Kind.MAINTENANCE_POLICY).stream()
+        .map(MaintenancePolicies::view)
+        .filter(
+            policy ->
+                policy
+                    .spec()
+                    .nodeSelector()
+                    .matches(NullDefaults.map(node.getMetadata().getLabels())))
+        .map(policy -> policy.status().slots().get(node.getMetadata().getName()))
+        .anyMatch(
+            slot ->
+                slot == null
+                    || slot.phase() != MaintenanceSlot.Phase.WORKING
+                    || !slot.nodeWright().equals(view.name()));
+  }
+
+  /// A node is blocked while an unrelated object has the name of a Job that it needs, and until the
+  /// operator has rechecked that name.
+  private static boolean nameTaken(CheckContext context, NodeWrightView view, Node node) {
+    String name = node.getMetadata().getName();
+    return context.state().entries(node, view.name()).keySet().stream()
+        .flatMap(
+            ref ->
+                Arrays.stream(Stage.values())
+                    .map(stage -> new JobKey(view.name(), ref, stage, name)))
+        .map(key -> Fact.taken(Names.packageJob(key)))
+        .anyMatch(taken -> context.possible(taken) || recheckMayBePending(context, taken));
+  }
+
+  private static boolean recheckMayBePending(CheckContext context, Fact taken) {
+    return !context
+        .state()
+        .ceased(taken)
+        .plus(NAME_RECHECK_INTERVAL)
+        .isBefore(context.decidedAt().minus(context.liveReadLag()));
+  }
+
+  /// A drain timeout counts as a failure as soon as it expires, before the node's status shows it.
+  /// The operator measures it on its own clock, which may be ahead.
+  private boolean drainTimedOut(CheckContext context, NodeWrightView view, Node node) {
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
+    String began = annotations.get(Keys.drainStart(view.name()));
+    if (began == null) {
+      return false;
+    }
+    DrainSettings drain = view.spec().drain();
+    boolean over =
+        drain.bounded()
+            && DrainStart.read(began)
+                .map(then -> then.plus(drain.timeout()).minus(clockOff))
+                .filter(end -> !end.isAfter(context.decidedAt()))
+                .isPresent();
+    return over || "erroring".equals(annotations.get(Keys.status(view.name())));
+  }
+
+  /// An unreachable or NotReady node stays in its batch only while it has an unfinished stage.
+  private static boolean begun(ClusterState state, NodeWrightView view, Node node) {
+    return state.entries(node, view.name()).values().stream()
+        .anyMatch(
+            entry ->
+                entry.state() == StageState.IN_PROGRESS || entry.state() == StageState.ERRORING);
+  }
+
+  /// A NodeWright that is being deleted has finished with a node once no Job runs there and nothing
+  /// is left to uninstall.
+  private static boolean deletionFinished(ClusterState state, NodeWrightView view, Node node) {
+    return view.deleting()
+        && view.spec().packages().values().stream()
+            .filter(PackageSpec::uninstallEnabled)
+            .noneMatch(spec -> ClusterState.recorded(spec, state.entries(node, view.name())))
+        && state.jobs().stream()
+            .noneMatch(
+                job ->
+                    job.unfinished()
+                        && job.key().node().equals(node.getMetadata().getName())
+                        && job.key().nodeWright().equals(view.name()));
+  }
+
+  private static NodeWrightStatus status(NodeWright of) {
+    return java.util.Objects.requireNonNull(of.getStatus());
+  }
+}

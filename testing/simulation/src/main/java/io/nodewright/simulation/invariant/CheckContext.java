@@ -1,0 +1,64 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.simulation.operator.ClientNames;
+import io.nodewright.simulation.server.Change;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// The context in which an invariant is checked, including what the operator could have known.
+///
+/// @param at the current virtual time
+/// @param state the stored objects, without the change being checked
+/// @param decidedAt when the operator decided on the write being checked
+/// @param lag the longest watch delay in this run
+record CheckContext(Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
+
+  /// Whether the fact has been true for so long that the decision must have seen it.
+  boolean known(Fact fact) {
+    return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
+  }
+
+  /// Whether the decision may have seen the fact as true.
+  boolean possible(Fact fact) {
+    return state.since(fact).isPresent() || mayBeUnknown(state.ceased(fact));
+  }
+
+  /// Whether something that happened at that time may have been unknown to the decision.
+  boolean mayBeUnknown(Instant then) {
+    return !then.isBefore(decidedAt.minus(lag));
+  }
+
+  /// Whether the decision may have seen an unfinished Job of the NodeWright on the node. The
+  /// operator caches a deleted Job until a live read confirms that it is gone.
+  boolean mayHaveWorked(String nodeWright, String node) {
+    return !state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(liveReadLag));
+  }
+
+  /// Whether the decision must have seen the object's latest change by another client.
+  boolean knewLatest(String kind, String name) {
+    return !mayBeUnknown(state.lastTouched(kind, name));
+  }
+
+  static boolean byOperator(Change<?> change) {
+    return ClientNames.isOperator(change.who());
+  }
+
+  /// The operator's Job that the change creates; empty for any other change.
+  Optional<JobFacts> createdJob(Change<?> change) {
+    return change.before() == null && change.after() instanceof Job created
+        ? state.views().job(created)
+        : Optional.empty();
+  }
+
+  /// The operator's Job that the change creates or resumes.
+  Optional<JobFacts> releasedJob(Change<?> change) {
+    if (change.before() instanceof Job before && change.after() instanceof Job after) {
+      boolean was = state.views().job(before).filter(JobFacts::suspended).isPresent();
+      return state.views().job(after).filter(job -> was && job.active());
+    }
+    return createdJob(change);
+  }
+}

@@ -1,0 +1,180 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.Keys;
+import io.nodewright.api.Names;
+import io.nodewright.api.node.ScaleDownGuards;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Status;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.user.RuntimeRequiredTaints;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/// The goal state for V-live: the nodes, statuses and hosts match the specs, and nothing is left
+/// over.
+public final class ConvergenceCheck {
+
+  private final ClusterState state;
+  private final Function<String, Optional<Host>> hosts;
+
+  /// @param hosts looks up a host by node name
+  public ConvergenceCheck(ClusterState state, Function<String, Optional<Host>> hosts) {
+    this.state = state;
+    this.hosts = hosts;
+  }
+
+  /// Describes the first difference from the goal state; empty if the cluster has converged.
+  public Optional<String> missing() {
+    for (NodeWrightView nodeWright : state.nodeWrights().values()) {
+      Optional<String> missing = missing(nodeWright);
+      if (missing.isPresent()) {
+        return missing;
+      }
+    }
+    for (Node node : state.nodes().values()) {
+      Optional<String> missing = missing(node);
+      if (missing.isPresent()) {
+        return missing;
+      }
+    }
+    for (JobFacts job : state.jobs()) {
+      if (job.unfinished()) {
+        return Optional.of("Job " + job.name() + " is unfinished");
+      }
+      if (!job.processed()) {
+        return Optional.of("Job " + job.name() + " is not recorded");
+      }
+      if (!state.nodes().containsKey(job.key().node())) {
+        return Optional.of("Job " + job.name() + " is left of a node that is gone");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Checks that the node has no leftover cordon, annotation, label or runtime-required taint.
+  private Optional<String> missing(Node node) {
+    String name = node.getMetadata().getName();
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
+    if (annotations.keySet().stream().anyMatch(key -> key.startsWith(Keys.cordon("")))) {
+      return Optional.of(name + " is still cordoned by us");
+    }
+    if (ScaleDownGuards.KEYS.stream().anyMatch(annotations::containsKey)) {
+      return Optional.of(name + " is still protected from scale-down");
+    }
+    Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
+    boolean selected =
+        state.nodeWrights().values().stream()
+            .anyMatch(each -> !each.disabled() && state.selects(each, node));
+    if (!labels.getOrDefault(Keys.NODE_STATUS, "").equals(selected ? "complete" : "")
+        || (selected && !labels.containsKey(Keys.BOOTSTRAPPED))
+        || labels.containsKey(Keys.OPERATOR_FALLBACK)) {
+      return Optional.of(name + " has outdated labels: " + labels);
+    }
+    boolean asked =
+        state.nodeWrights().values().stream()
+            .anyMatch(each -> each.spec().runtimeRequired() && state.selects(each, node));
+    if (asked // only a runtime-required NodeWright removes this annotation
+        && annotations.containsKey(Keys.RUNTIME_REQUIRED_CORDON)
+        && !UncordonInvariant.cordoned(node)) {
+      return Optional.of(name + " is marked as cordoned, and is not");
+    }
+    if (state.awaitsAutoTaint(node)) {
+      return Optional.of(name + " is new and not gated");
+    }
+    boolean gated =
+        NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
+            .anyMatch(RuntimeRequiredTaints::matches);
+    return gated
+            && (asked
+                || annotations.containsKey(
+                    Keys.OWN_TAINT)) // every NodeWright is known to be complete
+        ? Optional.of(name + " keeps its gate, with everybody through")
+        : Optional.empty();
+  }
+
+  private Optional<String> missing(NodeWrightView nodeWright) {
+    String name = nodeWright.name();
+    if (nodeWright.deleting()) {
+      return Optional.of(name + " is still being deleted");
+    }
+    for (Node node : state.selected(nodeWright)) {
+      if (!state.complete(nodeWright, node)) {
+        return Optional.of(
+            "%s is not complete on %s: %s"
+                .formatted(name, node.getMetadata().getName(), state.record(node, name)));
+      }
+      Optional<String> host = missingOnHost(nodeWright, node);
+      if (host.isPresent()) {
+        return host;
+      }
+    }
+    if (nodeWright.status().status() != Status.COMPLETE
+        || nodeWright.status().observedGeneration() != nodeWright.generation()) {
+      return Optional.of(
+          "status of %s is %s at generation %d of %d"
+              .formatted(
+                  name,
+                  nodeWright.status().status().word(),
+                  nodeWright.status().observedGeneration(),
+                  nodeWright.generation()));
+    }
+    int selected = state.selected(nodeWright).size();
+    if (!nodeWright.status().completeNodes().equals(selected + "/" + selected)) {
+      return Optional.of(
+          "%s says %s of %d nodes".formatted(name, nodeWright.status().completeNodes(), selected));
+    }
+    if (!nodeWright.status().configUpdates().isEmpty()) {
+      return Optional.of(name + " still rolls config out: " + nodeWright.status().configUpdates());
+    }
+    return missingConfig(nodeWright);
+  }
+
+  private Optional<String> missingConfig(NodeWrightView nodeWright) {
+    for (PackageSpec spec : nodeWright.spec().packages().values()) {
+      Optional<ConfigMap> map =
+          state
+              .server()
+              .get(Kind.CONFIG_MAP, Names.packageConfigMap(nodeWright.name(), spec.ref()));
+      if (map.isEmpty() || !NullDefaults.map(map.get().getData()).equals(spec.configMap())) {
+        return Optional.of("config of %s is not delivered".formatted(spec.ref()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// A package that is recorded as done must be on the host, with the spec's version and config.
+  private Optional<String> missingOnHost(NodeWrightView nodeWright, Node node) {
+    String nodeName = node.getMetadata().getName();
+    Optional<Host> host = hosts.apply(nodeName);
+    if (host.isEmpty()) {
+      return Optional.empty();
+    }
+    SortedMap<Host.Installation, Host.Installed> installed = host.get().installed();
+    for (PackageSpec spec : nodeWright.spec().packages().values()) {
+      if (!ClusterState.done(spec, state.entries(node, nodeWright.name()))) {
+        continue;
+      }
+      Host.Installed found = installed.get(new Host.Installation(nodeWright.name(), spec.name()));
+      boolean right =
+          found != null
+              && found.version().equals(spec.ref().version())
+              && found.configured().equals(spec.ref().version())
+              && (found.config().equals(spec.configMap())
+                  || ReadyConditionInvariant.configUnknown(state, nodeWright, spec, node));
+      if (!right) {
+        return Optional.of(
+            "%s of %s is recorded as done on %s, where the host has %s and the spec %s"
+                .formatted(spec.ref(), nodeWright.name(), nodeName, found, spec.configMap()));
+      }
+    }
+    return Optional.empty();
+  }
+}

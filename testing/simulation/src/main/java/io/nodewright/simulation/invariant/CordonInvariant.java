@@ -1,0 +1,125 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.nodewright.api.Keys;
+import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.operator.ClientNames;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// V-cordon: no Pod is evicted before the operator has seen the cordon, or with the wrong grace
+/// period, and protected, DaemonSet and mirror Pods are never evicted. The operator never leaves
+/// its cordon without an owner, and never claims someone else's.
+final class CordonInvariant implements Invariant {
+
+  private final Map<String, Instant> cordonedSince = new HashMap<>();
+
+  @Override
+  public String id() {
+    return "V-cordon";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (change.kind() == Kind.NODE) {
+      node(context, change, findings);
+    } else if (change.kind() == Kind.POD
+        && CheckContext.byOperator(change)
+        && change.before() instanceof Pod before
+        && WorkloadPods.isWorkload(before)
+        && before.getMetadata().getDeletionTimestamp() == null) {
+      pod(context, change, before, (Pod) change.after(), findings);
+    }
+  }
+
+  private void node(CheckContext context, Change<?> change, Findings findings) {
+    boolean was = cordoned(change.before());
+    boolean is = cordoned(change.after());
+    if (is && !was) {
+      cordonedSince.put(change.name(), change.at());
+    } else if (!is) {
+      cordonedSince.remove(change.name());
+    }
+    if (!CheckContext.byOperator(change) || change.before() == null || change.after() == null) {
+      return;
+    }
+    Map<String, String> old = annotations(change.before());
+    boolean takes =
+        annotations(change.after()).keySet().stream()
+            .anyMatch(key -> key.startsWith(Keys.cordon("")) && !old.containsKey(key));
+    Map<String, String> now = annotations(change.after());
+    boolean orphans =
+        is
+            && !now.keySet().containsAll(old.keySet())
+            && UncordonInvariant.held(old)
+            && !UncordonInvariant.held(now);
+    if (orphans) {
+      findings.violated(
+          id(),
+          context.at(),
+          "%s leaves %s cordoned, and nobody holds it".formatted(change.who(), change.name()));
+    }
+    if (takes) {
+      findings.checked(id());
+      if (was && !UncordonInvariant.held(old)) {
+        findings.violated(
+            id(),
+            context.at(),
+            "%s takes the cordon of %s, which somebody else placed"
+                .formatted(change.who(), change.name()));
+      }
+    }
+  }
+
+  private void pod(
+      CheckContext context, Change<?> change, Pod before, @Nullable Pod after, Findings findings) {
+    String node = before.getSpec().getNodeName();
+    NodeWrightView nodeWright =
+        ClientNames.nodeWright(change.who()).map(context.state().nodeWrights()::get).orElse(null);
+    if (nodeWright == null || !context.knewLatest("NodeWright", nodeWright.name())) {
+      return;
+    }
+    findings.checked(id());
+    String description = "%s makes %s go from %s".formatted(change.who(), change.name(), node);
+    Instant since = cordonedSince.get(node);
+    if ((since == null || since.isAfter(context.decidedAt())) && context.knewLatest("Node", node)) {
+      findings.violated(id(), context.at(), description + ", whose cordon was not seen");
+    }
+    if (WorkloadPods.skippedByDrain(before) || WorkloadPods.isProtected(before, nodeWright)) {
+      findings.violated(id(), context.at(), description + ", though it is to stay");
+    }
+    Duration grace = nodeWright.spec().drain().gracePeriod();
+    long wanted =
+        grace.isNegative()
+            ? before.getSpec().getTerminationGracePeriodSeconds()
+            : Durations.wholeSeconds(grace);
+    Long given =
+        after == null ? Long.valueOf(0) : after.getMetadata().getDeletionGracePeriodSeconds();
+    if (WorkloadPods.alive(before) && (given == null || given != wanted)) {
+      findings.violated(
+          id(), context.at(), description + " with a grace of %s s, not %d s".formatted(given, wanted));
+    }
+  }
+
+  private static boolean cordoned(@Nullable HasMetadata node) {
+    return node instanceof Node each
+        && each.getSpec() != null
+        && Boolean.TRUE.equals(each.getSpec().getUnschedulable());
+  }
+
+  private static Map<String, String> annotations(@Nullable HasMetadata node) {
+    return Optional.ofNullable(node)
+        .map(each -> NullDefaults.map(each.getMetadata().getAnnotations()))
+        .orElse(Map.of());
+  }
+}

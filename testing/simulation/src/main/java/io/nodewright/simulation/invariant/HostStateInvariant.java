@@ -1,0 +1,62 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+
+/// V-running: when a NodeWright becomes Ready, and when a run has converged, every selected host
+/// has the spec's files and has had each interrupt that their changes declare. When a NodeWright's
+/// deletion finishes, its packages that can be uninstalled are gone from the hosts (V-delete).
+final class HostStateInvariant implements Invariant {
+
+  private final HostAudit audit;
+
+  HostStateInvariant(HostAudit audit) {
+    this.audit = audit;
+  }
+
+  @Override
+  public String id() {
+    return "V-running";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (!CheckContext.byOperator(change) || !(change.before() instanceof NodeWright before)) {
+      return;
+    }
+    NodeWrightView old = context.state().views().nodeWright(before);
+    if (change.after() instanceof NodeWright after) {
+      NodeWrightView view = context.state().views().nodeWright(after);
+      if (ReadyConditionInvariant.ready(view) && !ReadyConditionInvariant.ready(old)) {
+        check(id(), "is Ready", context, view, findings);
+      }
+    } else {
+      check("V-delete", "is deleted", context, old, findings);
+    }
+  }
+
+  @Override
+  public void settled(CheckContext context, Findings findings) {
+    for (NodeWrightView view : context.state().nodeWrights().values()) {
+      check(id(), "has settled", context, view, findings);
+    }
+  }
+
+  private void check(
+      String id, String claim, CheckContext context, NodeWrightView view, Findings findings) {
+    for (Node node : context.state().nodes().values()) {
+      boolean selected =
+          view.spec().nodeSelector().matches(NullDefaults.map(node.getMetadata().getLabels()));
+      if (selected && context.knewLatest("Node", node.getMetadata().getName())) {
+        findings.checked(id);
+        for (String difference : audit.differences(view, node)) {
+          findings.violated(
+              id, context.at(), "%s %s, but %s".formatted(view.name(), claim, difference));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.time.Duration;
+
+/// Upper bounds on how stale the operator's view can be, derived from a scenario's disturbances.
+final class LagBounds {
+
+  private static final Duration MINIMUM = Duration.ofMillis(500);
+
+  /// The time for the retry that succeeds after a fault has ended.
+  private static final Duration ONE_REQUEST = Duration.ofSeconds(5);
+
+  private LagBounds() {}
+
+  static Duration of(Scenario scenario) {
+    return scenario.disturbances().stream()
+        .map(LagBounds::of)
+        .reduce(MINIMUM, (one, other) -> one.compareTo(other) > 0 ? one : other);
+  }
+
+  /// How late the operator may learn that an unfinished Job is gone. It confirms that with a live
+  /// read, so request faults add to the watch delay.
+  static Duration liveRead(Scenario scenario) {
+    Duration latest = of(scenario);
+    for (Disturbance disturbance : scenario.disturbances()) {
+      if (disturbance instanceof Disturbance.FaultWindow window && holdsRequests(window.fault())) {
+        latest = latest.plus(window.to().minus(window.from())).plus(ONE_REQUEST);
+      }
+    }
+    return latest;
+  }
+
+  /// Whether a run with that lag has no fault that delays or reorders watch events.
+  static boolean healthy(Duration lag) {
+    return lag.equals(MINIMUM);
+  }
+
+  /// The largest skew of the operator's clock.
+  static Duration clock(Scenario scenario) {
+    Duration most = Duration.ZERO;
+    for (Disturbance disturbance : scenario.disturbances()) {
+      if (disturbance instanceof Disturbance.TimedAction act
+          && act.action() instanceof UserAction.ShiftClock(Duration by)
+          && by.abs().compareTo(most) > 0) {
+        most = by.abs();
+      }
+    }
+    return most;
+  }
+
+  private static boolean holdsRequests(Fault fault) {
+    return fault instanceof Fault.Outage
+        || fault instanceof Fault.ApiErrors
+        || fault instanceof Fault.SlowApi
+        || fault instanceof Fault.LostRequests;
+  }
+
+  private static Duration of(Disturbance disturbance) {
+    return switch (disturbance) {
+      case Disturbance.FaultWindow window -> of(window.fault());
+      case Disturbance.TimedAction act -> of(act.action());
+    };
+  }
+
+  private static Duration of(Fault fault) {
+    return switch (fault) {
+      case Fault.LateWatches late -> MINIMUM.plus(late.most());
+      case Fault.MergedWatches merged -> MINIMUM.plus(merged.lag().multipliedBy(2));
+      case Fault.RedeliveredWatches again -> MINIMUM.plus(again.again().multipliedBy(2));
+      case Fault.BrokenWatches broken -> MINIMUM.plus(broken.until().multipliedBy(4));
+      default -> MINIMUM;
+    };
+  }
+
+  private static Duration of(UserAction action) {
+    return switch (action) {
+      case UserAction.BreakWatches broken -> MINIMUM.plus(broken.until().multipliedBy(3));
+      case UserAction.TakeOver over -> MINIMUM.plus(over.overlap()).plus(over.standstill());
+      default -> MINIMUM;
+    };
+  }
+}

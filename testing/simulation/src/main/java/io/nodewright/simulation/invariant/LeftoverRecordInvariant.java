@@ -1,0 +1,93 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+
+/// V-leftover: the record of a package or version that is no longer in the spec is unchanged until
+/// another version supersedes it or it is uninstalled. The result of its last Job may still be
+/// recorded.
+final class LeftoverRecordInvariant implements Invariant {
+
+  private final boolean reapplyOnReboot;
+
+  LeftoverRecordInvariant(boolean reapplyOnReboot) {
+    this.reapplyOnReboot = reapplyOnReboot;
+  }
+
+  @Override
+  public String id() {
+    return "V-leftover";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
+      NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
+      if (nodeWright == null
+          || entry.created()
+          || !leftover(nodeWright, entry)
+          || !context.knewLatest("NodeWright", entry.nodeWright())) {
+        continue;
+      }
+      findings.checked(id());
+      if (!removedByUninstall(context.state(), entry)
+          && !superseded(context.state(), change, entry)
+          && !recordsItsJob(entry)
+          && !(reapplyOnReboot && removedByReboot(nodeWright, entry))) {
+        findings.violated(id(), context.at(), entry + ": it is a leftover");
+      }
+    }
+  }
+
+  /// Under `REAPPLY_ON_REBOOT`, a reboot clears all of the node's records.
+  private static boolean removedByReboot(NodeWrightView nodeWright, PackageRecordChange entry) {
+    return entry.removed() && ClusterState.rebootUnhandled(nodeWright, entry.node());
+  }
+
+  private static boolean leftover(NodeWrightView nodeWright, PackageRecordChange entry) {
+    var spec = nodeWright.spec().packages().get(entry.ref().name());
+    return spec == null || !(spec.ref().equals(entry.ref()) || uninstalls(nodeWright, spec, entry));
+  }
+
+  /// An uninstall removes whichever version is installed.
+  private static boolean uninstalls(
+      NodeWrightView nodeWright, PackageSpec spec, PackageRecordChange entry) {
+    return ClusterState.uninstallRequested(nodeWright, spec)
+        || entry.before().getFirst().inUninstallCycle();
+  }
+
+  private static boolean superseded(ClusterState state, Change<?> change, PackageRecordChange entry) {
+    return entry.removed()
+        && change.after() instanceof Node after
+        && state.entries(after, entry.nodeWright()).values().stream()
+            .anyMatch(
+                other ->
+                    other.ref().name().equals(entry.ref().name())
+                        && (other.sequence() > entry.before().getFirst().sequence()
+                            || other.at(Stage.UPGRADE, StageState.COMPLETE)));
+  }
+
+  private static boolean removedByUninstall(ClusterState state, PackageRecordChange entry) {
+    return entry.removed()
+        && state.jobs().stream()
+            .anyMatch(
+                job ->
+                    job.key().stage() == Stage.UNINSTALL
+                        && job.key().ref().equals(entry.ref())
+                        && job.key().nodeWright().equals(entry.nodeWright())
+                        && job.key().node().equals(entry.nodeName())
+                        && job.phase() instanceof JobPhase.Complete);
+  }
+
+  private static boolean recordsItsJob(PackageRecordChange entry) {
+    return !entry.removed()
+        && entry.after().getFirst().stage() == entry.before().getFirst().stage()
+        && entry.before().getFirst().state() != StageState.COMPLETE
+        && entry.after().getFirst().state() != StageState.IN_PROGRESS;
+  }
+}

@@ -1,0 +1,204 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.maintenance.MaintenancePolicies;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Each new cordon respects the budget (V-unavailable), topology (V-topology), windows (V-window)
+/// and control-plane limit (V-quorum) of the node's MaintenancePolicies. This reads the nodes, not
+/// the operator's slots. A node that is soaking, unhealthy, departing or deleted in mid-work counts
+/// as unavailable.
+final class MaintenancePolicyInvariant implements Invariant {
+  /// How long a deleted node's slot is certainly kept, allowing for the operator's clock skew.
+  private static final Duration KEPT = Duration.ofMinutes(5);
+
+  private final MaintenanceSetup maintenance;
+  private final WindowSchedule windows;
+  private final RecoveringNodes returned;
+  private final SlotExemptNodes exempt;
+
+  /// Nodes that were deleted while they had a `Working` slot, by policy and node.
+  private final Map<List<String>, DeletedNode> vanished = new HashMap<>();
+
+  private record DeletedNode(String zone, Instant at) {}
+
+  /// When a client other than the operator last changed each node's availability.
+  private final Map<String, Instant> foreignChanges = new HashMap<>();
+
+  MaintenancePolicyInvariant(Scenario scenario, WindowSchedule windows, SlotExemptNodes exempt) {
+    this.exempt = exempt;
+    maintenance = scenario.maintenance();
+    this.windows = windows;
+    returned = new RecoveringNodes(LagBounds.clock(scenario));
+  }
+
+  @Override
+  public String id() {
+    return "V-unavailable";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (maintenance.limits().isEmpty()) {
+      return;
+    }
+    context
+        .createdJob(change)
+        .map(JobFacts::key)
+        .filter(job -> job.stage().isInterrupt() && !exempt.contains(job.node()))
+        .ifPresent(job -> returned.interrupted(job.node()));
+    if (change.before() instanceof Node gone && change.after() == null) {
+      returned.release(change.name());
+      vanish(context, gone);
+    }
+    if (change.kind() == Kind.MAINTENANCE_POLICY && !CheckContext.byOperator(change)) {
+      // The slot of a deleted Node is recorded only in the status, which a user may have erased.
+      vanished.clear();
+    }
+    if (!(change.after() instanceof Node stored)) {
+      return;
+    }
+    vanished.keySet().removeIf(key -> key.getLast().equals(change.name()));
+    NodeAvailability after = NodeAvailability.of(stored);
+    NodeAvailability before = change.before() instanceof Node old ? NodeAvailability.of(old) : after;
+    track(stored, before, after, context.at());
+    if (!CheckContext.byOperator(change)) {
+      if (!before.equals(after)) {
+        foreignChanges.put(change.name(), context.at());
+      }
+    } else if (after.cordonedByUs()
+        && !before.cordonedByUs()
+        && !before.unavailable()
+        && !exempt.contains(change.name())
+        && known(context, change.name())) {
+      maintenance.limits().stream()
+          .filter(after::under)
+          .forEach(limit -> check(limit, change.name(), after.zone(), context, findings));
+      if (after.controlPlane() && maintenance.limits().stream().anyMatch(after::under)) {
+        checkQuorum(change.name(), context, findings);
+      }
+    }
+  }
+
+  private void track(Node node, NodeAvailability before, NodeAvailability after, Instant at) {
+    String name = node.getMetadata().getName();
+    returned.observeHealth(node, at);
+
+    if (after.ignored() || exempt.contains(name) || !before.zone().equals(after.zone())) {
+      returned.release(name);
+    } else if (before.cordonedByUs() && !after.cordonedByUs()) {
+      returned.uncordoned(name, at);
+    }
+  }
+
+  private void vanish(CheckContext context, Node node) {
+    String name = node.getMetadata().getName();
+    NodeAvailability facts = NodeAvailability.of(node);
+    for (MaintenancePolicy policy : context.state().server().list(Kind.MAINTENANCE_POLICY)) {
+      MaintenanceSlot slot = MaintenancePolicies.view(policy).status().slots().get(name);
+      if (slot != null
+          && slot.phase() == MaintenanceSlot.Phase.WORKING
+          && facts.cordonedByUs()
+          && !facts.ignored()
+          && known(context, name)
+          && context.state().jobs().stream()
+              .anyMatch(
+                  job ->
+                      job.unfinished()
+                          && job.key().node().equals(name)
+                          && job.key().stage().isInterrupt())) {
+        vanished.put(
+            List.of(policy.getMetadata().getName(), name), new DeletedNode(facts.zone(), context.at()));
+      }
+    }
+  }
+
+  private void checkQuorum(String cordoned, CheckContext context, Findings findings) {
+    findings.checked("V-quorum");
+    context
+        .state()
+        .nodes()
+        .forEach(
+            (name, node) -> {
+              NodeAvailability other = NodeAvailability.of(node);
+              boolean down =
+                  !other.ready()
+                      || other.departing()
+                      || (other.cordoned()
+                          && other.cordonedByUs()
+                          && !other.ignored()
+                          && !returned.mayBeUnhealthy(cordoned, context));
+              if (!name.equals(cordoned)
+                  && other.controlPlane()
+                  && down
+                  && known(context, name)
+                  && !exempt.contains(name)) {
+                findings.violated(
+                    "V-quorum",
+                    context.at(),
+                    "control-plane node %s is cordoned while %s is out of service"
+                        .formatted(cordoned, name));
+              }
+            });
+  }
+
+  private boolean known(CheckContext context, String node) {
+    return !context.mayBeUnknown(foreignChanges.getOrDefault(node, Instant.MIN));
+  }
+
+  private void check(
+      MaintenanceSetup.Limit limit, String cordoned, String zone, CheckContext context, Findings findings) {
+    SortedSet<String> unavailable = new TreeSet<>(List.of(cordoned));
+    SortedSet<String> zones = new TreeSet<>(List.of(zone));
+    context
+        .state()
+        .nodes()
+        .forEach(
+            (name, node) -> {
+              NodeAvailability facts = NodeAvailability.of(node);
+              if (!facts.under(limit) || !known(context, name) || exempt.contains(name)) {
+                return;
+              }
+              boolean recovering = returned.holdsSlot(name, limit, context);
+              if (facts.unavailable() || recovering) {
+                unavailable.add(name);
+              }
+              if (recovering || (facts.unavailable() && facts.cordonedByUs() && !facts.ignored())) {
+                zones.add(facts.zone());
+              }
+            });
+    vanished.forEach(
+        (key, gone) -> {
+          if (key.getFirst().equals(limit.name()) && context.at().isBefore(gone.at().plus(KEPT))) {
+            unavailable.add(key.getLast());
+            zones.add(gone.zone());
+          }
+        });
+    String prefix = "%s is cordoned under %s: ".formatted(cordoned, limit);
+    List.of(id(), "V-topology", "V-window").forEach(findings::checked);
+    boolean limited = !returned.mayBeUnhealthy(cordoned, context);
+    if (limited && unavailable.size() > limit.maxUnavailable()) {
+      findings.violated(
+          id(), context.at(), prefix + unavailable + " are unavailable, soaking or unhealthy");
+    }
+    if (limited && zones.size() > limit.maxZones()) {
+      findings.violated("V-topology", context.at(), prefix + zones + " are disrupted");
+    }
+    if (!windows.mayBeOpen(context.decidedAt(), context.decidedAt())) {
+      findings.violated("V-window", context.at(), prefix + "no window is open");
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.operator.ClientNames;
+import io.nodewright.simulation.server.Change;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/// node-order: a node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, no other node has the
+/// same, and its Jobs get that number. [FirstNodeInvariant] checks which node gets 0.
+final class NodeOrderInvariant implements Invariant {
+
+  /// One order number in one rollout of a package.
+  private record Place(Installation installation, NodeOrder order) {}
+
+  /// The write that assigned an order number to a node.
+  private record Assignment(String node, String process, Instant at) {}
+
+  private final Map<Place, Assignment> holders = new HashMap<>();
+
+  @Override
+  public String id() {
+    return "node-order";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (change.after() instanceof Job created) {
+      context.createdJob(change).ifPresent(job -> checkJob(context, job.key(), created, findings));
+    }
+    Optional<String> nodeWright = ClientNames.nodeWright(change.who());
+    if (nodeWright.isEmpty()
+        || !(change.before() instanceof Node before)
+        || !(change.after() instanceof Node after)) {
+      return;
+    }
+    SortedMap<String, NodeOrder> old = ClusterState.rollout(before, nodeWright.get()).orders();
+    ClusterState.rollout(after, nodeWright.get())
+        .orders()
+        .forEach(
+            (name, order) -> {
+              if (!order.equals(old.get(name))) {
+                Place place = new Place(new Installation(nodeWright.get(), name), order);
+                Assignment holder =
+                    new Assignment(change.name(), ClientNames.process(change.who()), context.at());
+                checkAssignment(context, place, holder, old.get(name), findings);
+              }
+            });
+  }
+
+  private void checkAssignment(
+      CheckContext context, Place place, Assignment holder, @Nullable NodeOrder old, Findings findings) {
+    findings.checked(id());
+    if (old != null
+        && old.assigned()
+        && old.rollout() == place.order().rollout()
+        && old.version().equals(place.order().version())) {
+      findings.violated(
+          id(), context.at(), "%s gets %s, though it had %s".formatted(holder.node(), place, old));
+    }
+    Assignment other = holders.put(place, holder);
+    // A new leader's cache may lack the last writes of the leader before it.
+    if (other != null
+        && !other.node().equals(holder.node())
+        && place.order().equals(stored(context, other.node(), place.installation()))
+        && (other.process().equals(holder.process()) || !context.mayBeUnknown(other.at()))) {
+      findings.violated(
+          id(),
+          context.at(),
+          "%s gets %s, which %s has".formatted(holder.node(), place, other.node()));
+    }
+  }
+
+  private void checkJob(CheckContext context, JobKey key, Job job, Findings findings) {
+    if (key.stage().isUninstall()
+        || key.stage().isInterrupt()
+        || !context.knewLatest("Node", key.node())
+        || !context.state().nodes().containsKey(key.node())) {
+      return;
+    }
+    findings.checked(id());
+    NodeOrder order =
+        stored(context, key.node(), new Installation(key.nodeWright(), key.ref().name()));
+    if (order == null || order.number() != FirstNodeInvariant.order(job)) {
+      findings.violated(
+          id(),
+          context.at(),
+          "%s gets order %d, but its node records %s".formatted(key, FirstNodeInvariant.order(job), order));
+    }
+  }
+
+  private static @Nullable NodeOrder stored(CheckContext context, String name, Installation of) {
+    Node node = context.state().nodes().get(name);
+    return node == null
+        ? null
+        : ClusterState.rollout(node, of.nodeWright()).orders().get(of.packageName());
+  }
+}

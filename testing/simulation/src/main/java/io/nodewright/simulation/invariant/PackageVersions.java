@@ -1,0 +1,34 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.value.NullDefaults;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// A snapshot of a NodeWright's package versions.
+record PackageVersions(SortedMap<String, String> byPackage) {
+
+  PackageVersions {
+    byPackage = new TreeMap<>(byPackage);
+  }
+
+  static PackageVersions of(NodeWright nodeWright) {
+    SortedMap<String, String> versions = new TreeMap<>();
+    NullDefaults.map(nodeWright.getSpec().packages())
+        .forEach(
+            (String name, PackageDefinition of) ->
+                versions.put(name, NullDefaults.text(of.version())));
+    return new PackageVersions(versions);
+  }
+
+  /// Whether any of these packages has a different version in the later snapshot.
+  boolean changedIn(PackageVersions later) {
+    return byPackage.entrySet().stream()
+        .anyMatch(
+            each -> {
+              String now = later.byPackage.get(each.getKey());
+              return now != null && !now.equals(each.getValue());
+            });
+  }
+}

@@ -1,0 +1,103 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/// A config edit that is not in effect on a host keeps its NodeWright incomplete there. Later
+/// NodeWrights begin no installation (V-order), and the runtime-required taint stays (V-taint).
+final class PendingConfigInvariant implements Invariant {
+
+  /// A user's last write to a NodeWright, with the versions that it replaced.
+  private record Edit(long number, Instant at, PackageVersions replaced) {}
+
+  private final HostAudit audit;
+  private final Map<String, Edit> edits = new HashMap<>();
+
+  PendingConfigInvariant(HostAudit audit) {
+    this.audit = audit;
+  }
+
+  @Override
+  public String id() {
+    return "V-order";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (!CheckContext.byOperator(change)) {
+      if (change.kind() == Kind.NODEWRIGHT) {
+        NodeWright before =
+            (NodeWright) (change.before() == null ? change.object() : change.before());
+        edits.put(change.name(), new Edit(change.number(), change.at(), PackageVersions.of(before)));
+      }
+      return;
+    }
+    for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
+      if (entry.created() && entry.after().getFirst().stage().before(Stage.CONFIG)) {
+        begins(context, entry, findings);
+      }
+    }
+    if (change.before() instanceof Node before
+        && change.after() instanceof Node after
+        && RuntimeRequiredTaintInvariant.hasTaint(before)
+        && !RuntimeRequiredTaintInvariant.hasTaint(after)) {
+      untainted(context, before, findings);
+    }
+  }
+
+  private void begins(CheckContext context, PackageRecordChange entry, Findings findings) {
+    NodeWrightView subject = context.state().nodeWrights().get(entry.nodeWright());
+    // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
+    if (subject == null || PriorityOrderInvariant.passesBarriers(context, subject, entry.node())) {
+      return;
+    }
+    for (NodeWrightView other : context.state().nodeWrights().values()) {
+      if (PriorityOrderInvariant.earlier(other, subject) && !other.disabled() && sawBoth(context, other, entry)) {
+        findings.checked(id());
+        PriorityOrderInvariant.waitsFor(context, other, subject, entry.node())
+            .map(context.state().nodes()::get)
+            .flatMap(node -> audit.pendingConfig(other, node).stream())
+            .findFirst()
+            .ifPresent(
+                why -> findings.violated(id(), context.at(), entry + " begins, though " + why));
+      }
+    }
+  }
+
+  /// A healthy watch delivers edits in order. An operator that starts the version of the latest
+  /// edit has therefore seen all earlier ones, however recent they are.
+  private boolean sawBoth(CheckContext context, NodeWrightView other, PackageRecordChange entry) {
+    Edit own = edits.get(entry.nodeWright());
+    Edit earlier = edits.get(other.name());
+    if (own == null || earlier == null) {
+      return false;
+    }
+    boolean actsOnLatest =
+        !entry.ref().version().equals(own.replaced().byPackage().get(entry.ref().name()));
+    return (!context.mayBeUnknown(own.at()) && !context.mayBeUnknown(earlier.at()))
+        || (LagBounds.healthy(context.lag()) && actsOnLatest && earlier.number() < own.number());
+  }
+
+  private void untainted(CheckContext context, Node node, Findings findings) {
+    String name = node.getMetadata().getName();
+    for (NodeWrightView each : context.state().nodeWrights().values()) {
+      if (each.spec().runtimeRequired()
+          && !each.disabled()
+          && context.state().selects(each, node)
+          && context.knewLatest("NodeWright", each.name())
+          && context.knewLatest("Node", name)) {
+        for (String why : audit.pendingConfig(each, node)) {
+          findings.violated(
+              "V-taint", context.at(), "%s loses its taint, though %s".formatted(name, why));
+        }
+      }
+    }
+  }
+}

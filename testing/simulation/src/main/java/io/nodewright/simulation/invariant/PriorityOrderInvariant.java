@@ -1,0 +1,151 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// V-order: no stage starts on a node while an earlier NodeWright is paused there, or is neither
+/// complete nor disabled. With `sequencing: all`, the earlier one must be complete on all its
+/// nodes. A NodeWright that is being deleted blocks others only where it has something to
+/// uninstall, since it never completes elsewhere.
+final class PriorityOrderInvariant implements Invariant {
+
+  @Override
+  public String id() {
+    return "V-order";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
+      if (entry.starts() && !entry.sentBack()) {
+        begins(context, entry.nodeWright(), entry.node(), entry, findings);
+      }
+    }
+    if (change.before() == null
+        && CheckContext.byOperator(change)
+        && change.after() instanceof Job created) {
+      interrupt(context, created, findings);
+    }
+  }
+
+  /// An uninstall's interrupt starts with its Job. The record before that only marks the end of the
+  /// uninstall.
+  private void interrupt(CheckContext context, Job created, Findings findings) {
+    context
+        .state()
+        .views()
+        .job(created)
+        .map(JobFacts::key)
+        .filter(key -> key.stage() == Stage.UNINSTALL_INTERRUPT)
+        .ifPresent(
+            key -> {
+              Node node = context.state().nodes().get(key.node());
+              if (node != null) {
+                begins(context, key.nodeWright(), node, key, findings);
+              }
+            });
+  }
+
+  private void begins(CheckContext context, String nodeWright, Node node, Object what, Findings findings) {
+    NodeWrightView subject = context.state().nodeWrights().get(nodeWright);
+    if (subject == null) {
+      return;
+    }
+    findings.checked(id());
+    context.state().nodeWrights().values().stream()
+        .filter(other -> earlier(other, subject))
+        .flatMap(other -> holds(context, other, subject, node).stream())
+        .forEach(why -> findings.violated(id(), context.at(), what + " begins, though " + why));
+  }
+
+  /// Whether the decision may have seen `subject` as blocked on the node by an earlier NodeWright,
+  /// including one that has just finished, changed or been deleted.
+  static boolean mayBeBlocked(CheckContext context, NodeWrightView subject, Node node) {
+    ClusterState state = context.state();
+    return context.mayBeUnknown(state.lastNodeWrightRemoval())
+        || state.nodeWrights().values().stream()
+            .filter(other -> earlier(other, subject))
+            .anyMatch(other -> mayHold(context, other, subject, node));
+  }
+
+  private static boolean mayHold(
+      CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
+    if (!context.knewLatest("NodeWright", other.name())) {
+      return true;
+    }
+    if (other.paused()) {
+      return context.state().selects(other, node);
+    }
+    return !other.disabled()
+        && held(context, other, subject, node)
+            .anyMatch(
+                name ->
+                    context.possible(Fact.holdsBack(other.name(), name))
+                        || ClusterState.rebootUnhandled(
+                            other, Objects.requireNonNull(context.state().nodes().get(name))));
+  }
+
+  static boolean earlier(NodeWrightView other, NodeWrightView subject) {
+    int byPriority = Integer.compare(other.spec().priority(), subject.spec().priority());
+    return byPriority != 0 ? byPriority < 0 : other.name().compareTo(subject.name()) < 0;
+  }
+
+  private static Optional<String> holds(
+      CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
+    ClusterState state = context.state();
+    boolean selects = state.selects(other, node);
+    if (!context.knewLatest("NodeWright", other.name())
+        || !context.knewLatest("NodeWright", subject.name())) {
+      return Optional.empty();
+    }
+    if (context.known(Fact.paused(other.name()))) {
+      return selects ? Optional.of(other.name() + " is paused") : Optional.empty();
+    }
+    if (other.disabled()) {
+      return Optional.empty();
+    }
+    // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
+    boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
+    return waitsFor(context, other, subject, node)
+        .filter(name -> context.known(Fact.holdsBack(other.name(), name)))
+        .filter(name -> !passesEdits || context.known(Fact.incomplete(other.name(), name)))
+        .findFirst()
+        .map(name -> other.name() + " is not complete on " + name);
+  }
+
+  /// The nodes on which the decision must have required `other` to be complete.
+  static Stream<String> waitsFor(
+      CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
+    boolean passes = passesBarriers(context, subject, node);
+    return held(context, other, subject, node)
+        .filter(name -> !passes || name.equals(node.getMetadata().getName()))
+        .filter(name -> context.knewLatest("Node", name));
+  }
+
+  /// Under a MaintenancePolicy, work that has started on a node does not wait for other nodes,
+  /// because they may need its slot.
+  static boolean passesBarriers(CheckContext context, NodeWrightView subject, Node node) {
+    return !context.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
+        && context.state().begun().on(subject.name(), node);
+  }
+
+  /// The nodes on which `other` must be complete before `subject` may start on this node.
+  private static Stream<String> held(
+      CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
+    boolean barrier =
+        other.spec().sequencing() == Sequencing.ALL
+            && other.spec().priority() < subject.spec().priority();
+    return context.state().selected(other).stream()
+        .map(each -> each.getMetadata().getName())
+        .filter(name -> barrier || name.equals(node.getMetadata().getName()));
+  }
+}

@@ -1,0 +1,77 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.simulation.node.HealthLabel;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// The nodes that were interrupted and uncordoned, and still use a slot of a MaintenancePolicy
+/// because they are soaking or unhealthy. When in doubt, it treats a slot as free.
+final class RecoveringNodes {
+
+  /// A slot records its start in whole seconds.
+  private static final Duration ROUNDING = Duration.ofSeconds(1);
+
+  /// Longer than the operator caches the result of a health check.
+  private static final Duration RECHECK = Duration.ofSeconds(60);
+
+  private final Duration skew;
+  private final Set<String> interrupted = new HashSet<>();
+  private final Map<String, Instant> returned = new HashMap<>();
+  private final Map<String, Instant> unhealthySince = new HashMap<>();
+  private final Map<String, Instant> recovered = new HashMap<>();
+
+  RecoveringNodes(Duration skew) {
+    this.skew = skew;
+  }
+
+  void interrupted(String node) {
+    interrupted.add(node);
+  }
+
+  void uncordoned(String node, Instant at) {
+    if (interrupted.remove(node)) {
+      returned.put(node, at);
+    }
+  }
+
+  /// Stops tracking a node that was deleted, ignored or exempt, or that may have left its policies.
+  void release(String node) {
+    interrupted.remove(node);
+    returned.remove(node);
+  }
+
+  void observeHealth(Node node, Instant at) {
+    String name = node.getMetadata().getName();
+    if (HealthLabel.fails(node)) {
+      unhealthySince.putIfAbsent(name, at);
+    } else if (unhealthySince.remove(name) != null) {
+      recovered.put(name, at);
+    }
+  }
+
+  /// Whether the node certainly had a slot when the write was decided.
+  boolean holdsSlot(String node, MaintenanceSetup.Limit limit, CheckContext context) {
+    Instant since = returned.get(node);
+    if (since == null || since.isAfter(context.decidedAt())) {
+      return false;
+    }
+    Instant soaked =
+        since.plusSeconds(limit.soakSeconds()).minus(ROUNDING).minus(skew.multipliedBy(2));
+    return context.decidedAt().isBefore(soaked)
+        || (limit.healthCheck()
+            && unhealthySince.getOrDefault(node, Instant.MAX).isBefore(since.minus(context.lag())));
+  }
+
+  /// Whether the node is or recently was unhealthy. Work that may fix such a node needs no extra
+  /// budget.
+  boolean mayBeUnhealthy(String node, CheckContext context) {
+    return unhealthySince.containsKey(node)
+        || recovered.getOrDefault(node, Instant.MIN).isAfter(context.decidedAt().minus(RECHECK));
+  }
+}

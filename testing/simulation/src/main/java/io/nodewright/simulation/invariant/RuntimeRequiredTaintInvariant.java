@@ -1,0 +1,171 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.nodewright.api.Keys;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.user.RuntimeRequiredTaints;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// V-taint: the runtime-required taint is removed only when every enabled `runtimeRequired`
+/// NodeWright that selects the node is complete there, and is neither paused nor being deleted. It
+/// is added, with the auto-taint annotation, only to a new node or to a rebooted one whose packages
+/// are reapplied. A new node gets the taint before any other annotation of the operator.
+final class RuntimeRequiredTaintInvariant implements Invariant {
+
+  private final boolean reapplyOnReboot;
+  private final Map<String, Instant> rebooted = new HashMap<>();
+
+  RuntimeRequiredTaintInvariant(boolean reapplyOnReboot) {
+    this.reapplyOnReboot = reapplyOnReboot;
+  }
+
+  @Override
+  public String id() {
+    return "V-taint";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (change.kind() != Kind.NODE || !(change.after() instanceof Node after)) {
+      return;
+    }
+    if (!ClusterState.bootId(change.before()).equals(ClusterState.bootId(after))) {
+      rebooted.put(change.name(), change.at());
+    }
+    if (!CheckContext.byOperator(change) || !(change.before() instanceof Node before)) {
+      return;
+    }
+    List<Taint> old = runtimeRequiredTaints(before);
+    List<Taint> now = runtimeRequiredTaints(after);
+    if (!now.containsAll(old)) {
+      findings.checked(id());
+      whyRemovalIsWrong(context, before)
+          .ifPresent(
+              why ->
+                  findings.violated(
+                      id(),
+                      context.at(),
+                      "%s opens the gate of %s, though %s"
+                          .formatted(change.who(), change.name(), why)));
+    }
+    if (!old.containsAll(now)) {
+      findings.checked(id());
+      whyAdditionIsWrong(context, before, after)
+          .ifPresent(
+              why ->
+                  findings.violated(
+                      id(),
+                      context.at(),
+                      "%s gates %s, though %s".formatted(change.who(), change.name(), why)));
+    } else if (ClusterState.untouched(before) && !ClusterState.untouched(after)) {
+      findings.checked(id());
+      if (context.known(Fact.awaitsAutoTaint(change.name()))) {
+        findings.violated(
+            id(),
+            context.at(),
+            "%s writes on %s, which is new and not gated".formatted(change.who(), change.name()));
+      }
+    }
+  }
+
+  /// Why the taint should have stayed, given what the decision must have seen; empty if it could be
+  /// removed.
+  private Optional<String> whyRemovalIsWrong(CheckContext context, Node node) {
+    String name = node.getMetadata().getName();
+    if (!context.knewLatest("Node", name)) {
+      return Optional.empty();
+    }
+    boolean unsure = context.mayBeUnknown(context.state().lastNodeWrightRemoval());
+    // A taint that the operator added is removed with the last NodeWright that needs it.
+    boolean ours =
+        NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
+    boolean asked = false;
+    for (NodeWrightView each : context.state().nodeWrights().values()) {
+      if (!context.knewLatest("NodeWright", each.name())) {
+        unsure = true;
+        continue;
+      }
+      if (!each.spec().runtimeRequired()
+          || each.disabled()
+          || (ours && each.deleting() && !context.known(Fact.holdsBack(each.name(), name)))
+          || !context.state().selects(each, node)) {
+        continue;
+      }
+      asked = true;
+      Optional<String> why = whyStillRequired(context, each, node);
+      if (why.isPresent()) {
+        return why;
+      }
+    }
+    return asked || unsure || ours ? Optional.empty() : Optional.of("nobody asks for that");
+  }
+
+  private Optional<String> whyStillRequired(CheckContext context, NodeWrightView by, Node node) {
+    String name = node.getMetadata().getName();
+    if (context.known(Fact.incomplete(by.name(), name))) {
+      return Optional.of(by.name() + " is not complete there");
+    }
+    if (context.known(Fact.paused(by.name()))) {
+      return Optional.of(by.name() + " is paused");
+    }
+    if (by.deleting()) {
+      return Optional.of(by.name() + " is being deleted");
+    }
+    return rebootPending(context, by, node) && !mayBeUnseen(context, name)
+        ? Optional.of(by.name() + " has not yet handled its reboot")
+        : Optional.empty();
+  }
+
+  private Optional<String> whyAdditionIsWrong(CheckContext context, Node before, Node after) {
+    if (!runtimeRequiredTaints(after).contains(RuntimeRequiredTaints.CONFIGURED)) {
+      return Optional.of("the taint is not the one that is configured");
+    }
+    if (!NullDefaults.map(after.getMetadata().getAnnotations())
+        .containsKey(Keys.autoTaint(RuntimeRequiredTaints.CONFIGURED.getKey()))) {
+      return Optional.of("there is no mark of that");
+    }
+    boolean unsure =
+        context.mayBeUnknown(context.state().lastNodeWrightRemoval())
+            || context.state().nodeWrights().keySet().stream()
+                .anyMatch(name -> !context.knewLatest("NodeWright", name));
+    boolean isNew = ClusterState.untouched(before);
+    boolean asked =
+        context.state().nodeWrights().values().stream()
+            .anyMatch(
+                each ->
+                    ClusterState.autoTaints(each)
+                        && context.state().selects(each, before)
+                        && (isNew || rebootPending(context, each, before)));
+    return asked || unsure || !context.knewLatest("Node", before.getMetadata().getName())
+        ? Optional.empty()
+        : Optional.of("it is not new, and nobody works on it anew");
+  }
+
+  /// Whether the node has rebooted under `REAPPLY_ON_REBOOT` since the NodeWright last handled it.
+  private boolean rebootPending(CheckContext context, NodeWrightView by, Node node) {
+    return reapplyOnReboot && ClusterState.rebootUnhandled(by, node);
+  }
+
+  private boolean mayBeUnseen(CheckContext context, String node) {
+    return context.mayBeUnknown(rebooted.getOrDefault(node, Instant.MIN));
+  }
+
+  /// Whether the node has the runtime-required taint.
+  static boolean hasTaint(Node node) {
+    return !runtimeRequiredTaints(node).isEmpty();
+  }
+
+  private static List<Taint> runtimeRequiredTaints(Node node) {
+    return NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
+        .filter(RuntimeRequiredTaints::matches)
+        .toList();
+  }
+}

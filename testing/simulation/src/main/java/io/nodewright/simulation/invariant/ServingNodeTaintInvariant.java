@@ -1,0 +1,70 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// V-taint: once an existing NodeWright has worked on a host, its node is never auto-tainted as
+/// new, even after a reset. Only a reboot under `REAPPLY_ON_REBOOT` may bring the taint back.
+final class ServingNodeTaintInvariant implements Invariant {
+
+  private final boolean reapplyOnReboot;
+
+  /// The UIDs of the NodeWrights that have worked on each node.
+  private final Map<String, Set<String>> workedOn = new HashMap<>();
+
+  private final Set<String> rebooted = new HashSet<>();
+
+  ServingNodeTaintInvariant(boolean reapplyOnReboot) {
+    this.reapplyOnReboot = reapplyOnReboot;
+  }
+
+  @Override
+  public String id() {
+    return "V-taint";
+  }
+
+  @Override
+  public void ran(
+      CheckContext context, String node, Host.Milestone what, Host.StageRun run, Findings findings) {
+    // A Job that was created for an earlier Node of this name may run on a new machine.
+    Node stored = context.state().nodes().get(node);
+    if (stored != null && !ClusterState.untouched(stored)) {
+      workedOn.computeIfAbsent(node, _ -> new HashSet<>()).add(run.nodeWrightUid());
+    }
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (change.kind() != Kind.NODE) {
+      return;
+    }
+    String name = change.name();
+    if (!(change.before() instanceof Node before) || !(change.after() instanceof Node after)) {
+      workedOn.remove(name);
+      rebooted.remove(name);
+    } else if (!ClusterState.bootId(before).equals(ClusterState.bootId(after))) {
+      rebooted.add(name);
+    } else if (CheckContext.byOperator(change)
+        && !RuntimeRequiredTaintInvariant.hasTaint(before)
+        && RuntimeRequiredTaintInvariant.hasTaint(after)
+        && !(reapplyOnReboot && rebooted.contains(name))) {
+      findings.checked(id());
+      context.state().nodeWrights().values().stream()
+          .filter(each -> !each.deleting())
+          .filter(each -> workedOn.getOrDefault(name, Set.of()).contains(each.uid()))
+          .forEach(
+              each ->
+                  findings.violated(
+                      id(),
+                      context.at(),
+                      "%s is tainted as a new node, though %s has worked on its host"
+                          .formatted(name, each.name())));
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.simulation.server.Change;
+
+/// V-uninstall-start: `uninstall` never starts while another stage of the package is in progress.
+final class UninstallStartInvariant implements Invariant {
+
+  @Override
+  public String id() {
+    return "V-uninstall-start";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
+      if (entry.created()
+          || entry.removed()
+          || entry.after().getFirst().stage() != Stage.UNINSTALL
+          || entry.before().getFirst().stage() == Stage.UNINSTALL) {
+        continue;
+      }
+      findings.checked(id());
+      if (entry.before().getFirst().state() == StageState.IN_PROGRESS) {
+        findings.violated(id(), context.at(), entry + ": its stage was in progress");
+      }
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.MaintenanceCalendar;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// When the windows of a scenario's MaintenancePolicies are open: by schedule, unless a user has
+/// closed them.
+final class WindowSchedule {
+
+  private final MaintenanceCalendar night;
+  private final Duration skew;
+  private final Duration lag;
+
+  /// The periods in which a user keeps the windows closed, as a map from start to end.
+  private final NavigableMap<Instant, Instant> closed = new TreeMap<>();
+
+  WindowSchedule(Scenario scenario) {
+    night = scenario.maintenance().night();
+    skew = LagBounds.clock(scenario);
+    lag = LagBounds.of(scenario);
+    Instant faultsEnd = scenario.begin().plus(scenario.faultsEnd());
+    for (Disturbance each :
+        scenario.disturbances().stream().sorted(Comparator.comparing(Disturbance::from)).toList()) {
+      if (each instanceof Disturbance.TimedAction(int _, var from, UserAction.CloseWindows(boolean on))) {
+        Instant at = scenario.begin().plus(from);
+        boolean open = closed.isEmpty() || !closed.lastEntry().getValue().isAfter(at);
+        if (on && open) {
+          closed.put(at, faultsEnd);
+        } else if (!on && !open) {
+          closed.put(closed.lastKey(), at);
+        }
+      }
+    }
+  }
+
+  /// Whether the operator may have seen an open window at any time in that period.
+  boolean mayBeOpen(Instant from, Instant to) {
+    var closure = closed.lowerEntry(from.minus(lag));
+    return night.openDuring(from.minus(skew), to.plus(skew))
+        && (closure == null || !closure.getValue().isAfter(to));
+  }
+}

@@ -1,0 +1,171 @@
+package io.nodewright.simulation.run;
+
+import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.invariant.Findings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// How often each fault, user action and invariant was exercised. A zero in a long run is a
+/// coverage gap.
+public final class CoverageReport {
+
+  /// The invariants that a long run must check at least once.
+  private static final List<String> INVARIANTS =
+      List.of(
+          "V-budget",
+          "V-running",
+          "V-status",
+          "V-first",
+          "V-revert",
+          "V-order",
+          "V-taint",
+          "V-stop",
+          "V-spec",
+          "node-order",
+          "V-toleration",
+          "V-once",
+          "V-dag",
+          "V-hold",
+          "V-delete",
+          "V-isolation",
+          "V-crash",
+          "V-quiet",
+          "V-live",
+          "V-size",
+          "V-new-record",
+          "V-complete",
+          "V-one-job",
+          "V-uninstall-start",
+          "V-hold-stage",
+          "V-leftover",
+          "V-configmap",
+          "V-erroring",
+          "V-own-keys",
+          "V-uninstalled",
+          "V-generation");
+
+  /// The faults that a long run must inject at least once.
+  private static final List<String> FAULTS =
+      List.of(
+          "slow request",
+          "request refused with 429",
+          "request refused with 500",
+          "request refused with 503",
+          "request never arrived",
+          "answer lost",
+          "conflict on a chosen object",
+          "watch late",
+          "watch merged",
+          "watch redelivered",
+          "watch broken",
+          "watch broken, empty list",
+          "operator died, its request arrived",
+          "operator died, its request was lost",
+          "pod creation forbidden",
+          "slow step",
+          "edit refused by admission",
+          "node fails by luck",
+          "step skipped",
+          "action AddConfigKey",
+          "action CloseWindows",
+          "action FailHealthCheck",
+          "action ResetPackage",
+          "action RevertConfig",
+          "action WipePolicyStatus",
+          "action WipeStatus",
+          "action AddGatedNode",
+          "action AddNode",
+          "action AddPackage",
+          "action AskUninstall",
+          "action BreakWatches",
+          "action ChangeAgentImage",
+          "action ChangeConfig",
+          "action ChangeEnv",
+          "action ChangeImage",
+          "action ChangeVersion",
+          "action Cordon",
+          "action CreateNodeWright",
+          "action CreatePolicy",
+          "action DeleteConfigMap",
+          "action DeleteJob",
+          "action DeleteNodeWright",
+          "action DeletePod",
+          "action DeletePolicy",
+          "action Disable",
+          "action EditConfigMap",
+          "action EvictPod",
+          "action FollowPolicy",
+          "action Gate",
+          "action SetGate",
+          "action SetOrder",
+          "action SetPolicy",
+          "action GiveNamesBack",
+          "action Ignore",
+          "action KillOperator",
+          "action Pause",
+          "action PowerOff",
+          "action PowerOn",
+          "action Reboot",
+          "action RecreateNode",
+          "action Relabel",
+          "action RemoveMarker",
+          "action RemoveNode",
+          "action RemovePackage",
+          "action RepairRecord",
+          "action Rerun",
+          "action Reset",
+          "action ResetBatches",
+          "action RestartKubelet",
+          "action ShiftClock",
+          "action SpoilRecord",
+          "action SuspendJob",
+          "action TakeJobName",
+          "action TakeOver",
+          "action Taint");
+
+  private final FaultCounts faults = new FaultCounts();
+  private final SortedMap<String, Long> checked = new TreeMap<>();
+
+  void add(FaultCounts of) {
+    faults.add(of);
+  }
+
+  void add(Findings of) {
+    of.checked().forEach((id, count) -> checked.merge(id, count, Long::sum));
+  }
+
+  void add(CoverageReport of) {
+    faults.add(of.faults);
+    of.checked.forEach((id, count) -> checked.merge(id, count, Long::sum));
+  }
+
+  /// All counts, one per line.
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add("faults and user actions:");
+    faults.byName().forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
+    lines.add("invariant checks:");
+    checked.forEach((name, count) -> lines.add("  %-44s %d".formatted(name, count)));
+    return lines;
+  }
+
+  /// The invariants that were never checked and the faults that were never injected.
+  List<String> gaps() {
+    List<String> zeros = new ArrayList<>();
+    for (String id : INVARIANTS) {
+      if (!checked.containsKey(id)) {
+        zeros.add("invariant " + id + " was never checked");
+      }
+    }
+    Map<String, Long> fired = faults.byName();
+    for (String fault : FAULTS) {
+      if (!fired.containsKey(fault)) {
+        zeros.add("fault \"" + fault + "\" never fired");
+      }
+    }
+    return zeros;
+  }
+}

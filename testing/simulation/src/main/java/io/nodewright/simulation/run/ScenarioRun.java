@@ -1,0 +1,294 @@
+package io.nodewright.simulation.run;
+
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.Decision;
+import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.invariant.ConvergenceCheck;
+import io.nodewright.simulation.invariant.Findings;
+import io.nodewright.simulation.invariant.Invariants;
+import io.nodewright.simulation.mutant.Safeguards;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.node.Machine;
+import io.nodewright.simulation.operator.WriteFaultPlan;
+import io.nodewright.simulation.operator.ClientNames;
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.time.EventQueue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// One run of a scenario. It injects the disturbances, repairs everything, and then requires the
+/// cluster to converge in time (V-live) and the operator to stop writing (V-quiet). It ends at the
+/// first violation.
+public final class ScenarioRun {
+
+  /// The time allowed for convergence after the faults end. Failed Jobs are kept for up to ten
+  /// minutes, and an attempt takes up to two.
+  private static final Duration CONVERGENCE_TIMEOUT = Duration.ofMinutes(90);
+
+  /// Extra time for each node and NodeWright, since they may have to run one after another.
+  private static final Duration TIMEOUT_PER_NODE = Duration.ofMinutes(3);
+
+  /// The time for earlier actions to finish after the faults end, such as reboots and back-offs.
+  private static final Duration PENDING = Duration.ofSeconds(100);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration REPAIR = Duration.ofMinutes(5);
+
+  /// The time allowed for final writes after the cluster has converged.
+  private static final Duration STRAGGLERS = Duration.ofSeconds(15);
+
+  private static final Duration QUIET = Duration.ofMinutes(25);
+
+  private final Scenario scenario;
+  private final SimulatedSystem system;
+  private final WriteFaultPlan plan;
+  private final RunObserver observer;
+  private final Findings findings = new Findings();
+  private final Invariants invariants;
+  private final ConvergenceCheck convergence;
+  private final HotLoopDetector hotLoop;
+  private long operatorChanges;
+  private @Nullable Change<?> lastOperatorChange;
+
+  private ScenarioRun(Scenario scenario, Safeguards safeguards, WriteFaultPlan plan, RunObserver observer) {
+    this.scenario = scenario;
+    this.plan = plan;
+    this.observer = observer;
+    this.system = new SimulatedSystem(scenario, safeguards, plan, this::decided, this::ran);
+    Function<String, Optional<Host>> hosts =
+        node -> Optional.ofNullable(system.cluster().machines().get(node)).map(Machine::host);
+    this.invariants =
+        new Invariants(
+            scenario, system.queue(), system.cluster().server(), system.origin(), hosts, findings);
+    this.convergence = new ConvergenceCheck(invariants.state(), hosts);
+    this.hotLoop = new HotLoopDetector(scenario.nodes().size(), scenario.nodeWrights().size());
+    system.cluster().server().observe(this::changed);
+  }
+
+  /// Runs a scenario.
+  ///
+  /// @param plan a crash or lost response at one chosen write
+  public static Outcome of(
+      Scenario scenario, Safeguards safeguards, WriteFaultPlan plan, RunObserver observer) {
+    // Between virtual threads, switching to a coroutine needs no kernel context switch.
+    return CompletableFuture.supplyAsync(
+            () -> new ScenarioRun(scenario, safeguards, plan, observer).run(), Thread::startVirtualThread)
+        .join();
+  }
+
+  private Outcome run() {
+    try {
+      observer.began(scenario.begin());
+      system.begin();
+      for (Disturbance each : scenario.disturbances()) {
+        schedule(each);
+      }
+      Instant faultsEnd = scenario.begin().plus(scenario.faultsEnd());
+      system.queue().at(faultsEnd.plusMillis(1), "calm", this::endFaults);
+      if (runUntil(faultsEnd.plusMillis(2))
+          && settles(
+              Collections.max(List.of(faultsEnd, scenario.maintenance().night().lastOpening())))) {
+        staysQuiet();
+        if (!findings.broken()) {
+          invariants.settled();
+        }
+      }
+    } catch (RuntimeException bug) {
+      findings.violated("no-bug", system.queue().now(), ExceptionSummary.shown(bug));
+    } finally {
+      system.operators().stop();
+    }
+    observer.ended(system.queue().now());
+    return new Outcome(
+        scenario,
+        findings,
+        system.counts(),
+        FinalState.of(invariants.state(), system.cluster()),
+        invariants.hosts(),
+        plan.writes(),
+        observer.fingerprint());
+  }
+
+  private void schedule(Disturbance disturbance) {
+    if (disturbance instanceof Disturbance.TimedAction act) {
+      system
+          .queue()
+          .at(
+              scenario.begin().plus(act.from()),
+              "user action",
+              () -> {
+                boolean done = system.users().perform(act.action());
+                observer.action(system.queue().now(), act, done);
+                if (done) {
+                  invariants.acted(act.action());
+                }
+              });
+    }
+  }
+
+  private void endFaults() {
+    observer.faultsEnded(system.queue().now());
+    system.recover();
+  }
+
+  /// Runs all events up to that time, and returns false if an invariant was violated.
+  private boolean runUntil(Instant when) {
+    EventQueue queue = system.queue();
+    while (queue.isDueBy(when)) {
+      if (hotLoop.tooManyWith(queue)) {
+        findings.violated(
+            HotLoopDetector.ID,
+            queue.now(),
+            "%s; the last write: %s".formatted(hotLoop.summary(), shown(lastOperatorChange)));
+      } else {
+        queue.step();
+      }
+      if (findings.broken()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean settles(Instant faultsEnd) {
+    Duration bound =
+        CONVERGENCE_TIMEOUT.plus(
+            TIMEOUT_PER_NODE.multipliedBy((long) scenario.nodes().size() * scenario.nodeWrights().size()));
+    Instant end = faultsEnd.plus(bound);
+    Instant nextPoll = faultsEnd.plus(PENDING);
+    Instant repair = faultsEnd.plus(REPAIR);
+    findings.checked("V-live");
+    while (true) {
+      nextPoll = nextPoll.plus(POLL_INTERVAL);
+      if (!runUntil(nextPoll)) {
+        return false;
+      }
+      Optional<String> missing = convergence.missing().or(this::slotInUse);
+      if (missing.isEmpty()) {
+        return true;
+      }
+      if (nextPoll.isAfter(end)) {
+        findings.violated(
+            "V-live",
+            system.queue().now(),
+            "not settled %d minutes after the calm: %s"
+                .formatted(bound.toMinutes(), missing.get()));
+        return false;
+      }
+      if (nextPoll.isAfter(repair)) {
+        repair = nextPoll.plus(REPAIR);
+        system.recoverAgain();
+      }
+    }
+  }
+
+  private Optional<String> slotInUse() {
+    return system.cluster().server().list(Kind.MAINTENANCE_POLICY).stream()
+        .filter(
+            policy ->
+                policy.getStatus() != null
+                    && !NullDefaults.map(policy.getStatus().slots()).isEmpty())
+        .map(policy -> "slots are still in use: " + policy.getStatus().slotSummary())
+        .findFirst();
+  }
+
+  private void staysQuiet() {
+    if (!runUntil(system.queue().now().plus(STRAGGLERS))) {
+      return;
+    }
+    findings.checked("V-quiet");
+    long changesBefore = operatorChanges;
+    long writesBefore = plan.writes();
+    long events =
+        system.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
+    Instant nextPoll = system.queue().now();
+    Instant end = nextPoll.plus(QUIET);
+    while (nextPoll.isBefore(end) && plan.writes() == writesBefore) {
+      nextPoll = nextPoll.plus(POLL_INTERVAL);
+      if (!runUntil(nextPoll)) {
+        return;
+      }
+    }
+    if (operatorChanges > changesBefore || plan.writes() > writesBefore) {
+      findings.violated(
+          "V-quiet",
+          system.queue().now(),
+          "%d writes in a settled world, %d of them changes, the last one: %s"
+              .formatted(
+                  plan.writes() - writesBefore,
+                  operatorChanges - changesBefore,
+                  shown(lastOperatorChange)));
+    }
+    long after =
+        system.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
+    if (after > events) {
+      findings.violated(
+          "V-quiet", system.queue().now(), "%d events in a settled world".formatted(after - events));
+    }
+    convergence
+        .missing()
+        .ifPresent(
+            missing ->
+                findings.violated(
+                    "V-quiet", system.queue().now(), "not settled any more: " + missing));
+  }
+
+  private static String shown(@Nullable Change<?> change) {
+    return change == null
+        ? "none"
+        : "%s of %s %s".formatted(change.who(), change.kind().name(), change.name());
+  }
+
+  private void changed(Change<?> change) {
+    if (ClientNames.isOperator(change.who())) {
+      operatorChanges++;
+      lastOperatorChange = change;
+    }
+    observer.changed(change);
+    invariants.changed(change);
+  }
+
+  private void ran(
+      String node,
+      io.nodewright.simulation.node.Host.Milestone milestone,
+      io.nodewright.simulation.node.Host.StageRun run) {
+    observer.ran(system.queue().now(), node, milestone, run);
+    invariants.ran(node, milestone, run);
+  }
+
+  private void decided(Instant at, Decision decision) {
+    observer.decided(at, decision);
+    invariants.decided(at, decision);
+  }
+
+  /// The result of a run.
+  ///
+  /// @param end the final state, for comparing runs
+  /// @param hosts the final state of each package on each host
+  /// @param writes how many writes the operator attempted
+  /// @param fingerprint a hash of all stored changes, which is equal for identical runs
+  public record Outcome(
+      Scenario scenario,
+      Findings findings,
+      FaultCounts faults,
+      FinalState end,
+      SortedMap<String, String> hosts,
+      long writes,
+      long fingerprint) {
+
+    /// Whether every invariant held.
+    public boolean passed() {
+      return findings.violations().isEmpty();
+    }
+  }
+}

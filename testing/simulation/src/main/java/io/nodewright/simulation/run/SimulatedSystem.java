@@ -1,0 +1,215 @@
+package io.nodewright.simulation.run;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.nodewright.api.job.JobSettings;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.EngineSettings;
+import io.nodewright.simulation.cluster.VirtualCluster;
+import io.nodewright.simulation.controller.WorkloadController;
+import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.mutant.Safeguard;
+import io.nodewright.simulation.mutant.Safeguards;
+import io.nodewright.simulation.node.HealthLabel;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.node.Machine;
+import io.nodewright.simulation.operator.DecisionListener;
+import io.nodewright.simulation.operator.Environment;
+import io.nodewright.simulation.operator.OperatorSettings;
+import io.nodewright.simulation.operator.OperatorProcesses;
+import io.nodewright.simulation.operator.WriteDecisionTime;
+import io.nodewright.simulation.operator.WriteFaultPlan;
+import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.ScenarioFaults;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.time.EventQueue;
+import io.nodewright.simulation.user.AdmissionRules;
+import io.nodewright.simulation.user.Users;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/// Wires together the cluster, operator and users of one run.
+public final class SimulatedSystem {
+
+  private static final String AGENT_IMAGE = "example/agent:7.0.0";
+  private static final Taint RUNTIME_REQUIRED =
+      new Taint("nodewright.nvidia.com", "runtime-required", "NoSchedule");
+
+  private final Scenario scenario;
+  private final EventQueue queue;
+  private final Safeguards safeguards;
+  private final FaultCounts counts = new FaultCounts();
+  private final WriteDecisionTime origin = new WriteDecisionTime();
+  private final VirtualCluster cluster;
+  private final OperatorProcesses operators;
+  private final Users users;
+  private final WorkloadController workloads;
+  private final HostListener hosts;
+
+  SimulatedSystem(
+      Scenario scenario,
+      Safeguards safeguards,
+      WriteFaultPlan plan,
+      DecisionListener decisions,
+      HostListener hosts) {
+    this.scenario = scenario;
+    this.hosts = hosts;
+    this.safeguards = safeguards;
+    queue = new EventQueue(scenario.begin());
+    ScenarioFaults faults =
+        new ScenarioFaults(scenario, queue, counts) {
+          @Override
+          public boolean keepsStaleMarkers() {
+            return !safeguards.on(Safeguard.STALE_MARKERS);
+          }
+        };
+    AdmissionRules admission = new AdmissionRules();
+    cluster = new VirtualCluster(queue, faults, counts, admission);
+    admission.connect(cluster.server());
+    operators =
+        new OperatorProcesses(
+            new Environment(queue, cluster.server(), cluster.podBudgets(), faults, counts, origin),
+            settings(scenario.settings(), safeguards),
+            new SeededRandom(scenario.seed()).part("operators"),
+            plan,
+            decisions);
+    scenario.workloads().stream()
+        .filter(each -> each.minAvailable() > 0)
+        .forEach(each -> cluster.podBudgets().put(each.app(), each.minAvailable()));
+    workloads =
+        new WorkloadController(
+            queue,
+            cluster.server(),
+            new SeededRandom(scenario.seed()).part("workloads"),
+            scenario.workloads());
+    users = new Users(scenario, cluster, this::addMachine, operators, queue, counts);
+  }
+
+  /// Creates the scenario's initial objects, and starts the workloads and the operator.
+  void begin() {
+    scenario
+        .nodes()
+        .forEach(node -> addMachine(node.name(), Map.of("zone", node.zone()), List.of()));
+    scenario
+        .maintenance()
+        .limits()
+        .forEach(
+            limit -> cluster.server().as("admin").create(Kind.MAINTENANCE_POLICY, policy(limit)));
+    users.begin();
+    workloads.start();
+    operators.start();
+  }
+
+  Scenario scenario() {
+    return scenario;
+  }
+
+  EventQueue queue() {
+    return queue;
+  }
+
+  WriteDecisionTime origin() {
+    return origin;
+  }
+
+  FaultCounts counts() {
+    return counts;
+  }
+
+  VirtualCluster cluster() {
+    return cluster;
+  }
+
+  OperatorProcesses operators() {
+    return operators;
+  }
+
+  Users users() {
+    return users;
+  }
+
+  /// Repairs everything once the faults have ended.
+  void recover() {
+    users.recover();
+    workloads.removeDrainBlockers();
+    cluster.podBudgets().deleteAll();
+    if (!scenario.workloads().isEmpty()) {
+      users.uncordon();
+    }
+  }
+
+  /// Repeats the repairs that may be needed again while the cluster is converging.
+  void recoverAgain() {
+    users.recoverAgain();
+    workloads.removeStrandedReplicas();
+  }
+
+  /// Omits the rule that a mutant disables, so that the operator ignores it while the invariants
+  /// still expect it.
+  private MaintenancePolicy policy(MaintenanceSetup.Limit limit) {
+    MaintenancePolicy policy = new MaintenancePolicy();
+    policy.getMetadata().setName(limit.name());
+    policy.setSpec(
+        new MaintenancePolicySpec(
+            limit.zone().isEmpty()
+                ? null
+                : new LabelSelectorBuilder().addToMatchLabels("zone", limit.zone()).build(),
+            safeguards.on(Safeguard.SHARED_BUDGET) ? new IntOrString(limit.maxUnavailable()) : null,
+            safeguards.on(Safeguard.TOPOLOGY)
+                ? new MaintenancePolicySpec.Topology("zone", limit.maxZones())
+                : null,
+            safeguards.on(Safeguard.WINDOWS) ? scenario.maintenance().night().windows() : null,
+            limit.soakSeconds() + "s",
+            limit.healthCheck() && safeguards.on(Safeguard.HEALTH_CHECKS)
+                ? List.of(
+                    new MaintenancePolicySpec.HealthCheck("label", HealthLabel.EXPRESSION, null))
+                : null,
+            limit.healthTimeoutSeconds() + "s",
+            limit.afterHealthy() && safeguards.on(Safeguard.CORDON_UNTIL_HEALTHY)
+                ? "AfterHealthy"
+                : null));
+    return policy;
+  }
+
+  private void addMachine(
+      String name, Map<String, String> labels, List<io.fabric8.kubernetes.api.model.Taint> taints) {
+    Machine machine = cluster.addMachine(name, labels, taints);
+    machine.host().listen((milestone, run) -> hosts.happened(machine.name(), milestone, run));
+  }
+
+  private static OperatorSettings settings(Scenario.Settings of, Safeguards safeguards) {
+    return new OperatorSettings(
+        new EngineSettings(
+            AGENT_IMAGE,
+            EngineSettings.API_LEVEL,
+            RUNTIME_REQUIRED,
+            true,
+            of.reapplyOnReboot(),
+            of.stageTimeout(),
+            of.backoffLimit(),
+            of.ttlSucceeded(),
+            of.ttlFailed(),
+            Duration.ofMinutes(10)),
+        new JobSettings(
+            "nodewright",
+            AGENT_IMAGE,
+            "/var/lib/skyhook",
+            "/var/log/skyhook",
+            "",
+            "256Mi",
+            RUNTIME_REQUIRED,
+            true),
+        safeguards);
+  }
+
+  /// Observes the stage runs on all hosts.
+  @FunctionalInterface
+  interface HostListener {
+    void happened(String node, Host.Milestone milestone, Host.StageRun run);
+  }
+}

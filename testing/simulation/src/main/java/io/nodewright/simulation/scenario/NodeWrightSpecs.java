@@ -1,0 +1,109 @@
+package io.nodewright.simulation.scenario;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
+import io.nodewright.api.v1alpha1.DrainConfig;
+import io.nodewright.api.v1alpha1.InterruptionBudget;
+import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Creates and modifies NodeWright specs.
+public final class NodeWrightSpecs {
+
+  private NodeWrightSpecs() {}
+
+  /// A spec with its packages replaced.
+  public static NodeWrightSpec withPackages(
+      NodeWrightSpec from, UnaryOperator<Map<String, PackageDefinition>> change) {
+    Map<String, PackageDefinition> before = from.packages();
+    Map<String, PackageDefinition> packages =
+        change.apply(before == null ? new TreeMap<>() : new TreeMap<>(before));
+    return from.toBuilder().packages(packages).build();
+  }
+
+  /// A copy with other `podNonInterruptLabels` and `drainConfig`.
+  public static NodeWrightSpec withDrain(
+      NodeWrightSpec from, @Nullable LabelSelector spared, DrainConfig drain) {
+    return from.toBuilder().podNonInterruptLabels(spared).drainConfig(drain).build();
+  }
+
+  /// A copy with another interruption budget or DeploymentPolicy.
+  ///
+  /// @param policy empty to use `budget` instead
+  /// @param options used only with a policy; may be null
+  public static NodeWrightSpec withRollout(
+      NodeWrightSpec from,
+      @Nullable InterruptionBudget budget,
+      String policy,
+      @Nullable DeploymentPolicyOptions options) {
+    return from.toBuilder()
+        .interruptionBudget(policy.isEmpty() ? budget : null)
+        .deploymentPolicy(policy.isEmpty() ? null : policy)
+        .deploymentPolicyOptions(policy.isEmpty() ? null : options)
+        .build();
+  }
+
+  /// A copy with another priority and sequencing.
+  public static NodeWrightSpec withOrder(NodeWrightSpec from, int priority, String sequencing) {
+    return from.toBuilder().priority(priority).sequencing(sequencing).build();
+  }
+
+  /// A copy with other tolerations and runtime-required settings.
+  public static NodeWrightSpec withRuntimeRequired(
+      NodeWrightSpec from,
+      @Nullable List<Toleration> tolerations,
+      boolean required,
+      boolean autoTaint,
+      boolean cordonAfter) {
+    return from.toBuilder()
+        .additionalTolerations(tolerations)
+        .runtimeRequired(required)
+        .autoTaintNewNodes(required && autoTaint)
+        .runtimeRequiredCordonAfter(required && cordonAfter)
+        .build();
+  }
+
+  /// Creates a spec.
+  ///
+  /// @param zone the zone to select; empty for all nodes
+  /// @param budget 0 for none, positive for a count, negative for a percentage; ignored with a
+  ///   policy
+  /// @param policy the DeploymentPolicy's name; empty for none
+  /// @param resets the value of `resetBatchStateOnCompletion`
+  public static NodeWrightSpec of(
+      String zone,
+      int budget,
+      String policy,
+      boolean resets,
+      int priority,
+      String sequencing,
+      boolean serial,
+      Map<String, PackageDefinition> packages) {
+    return new NodeWrightSpec(
+        zone.isEmpty() ? null : new LabelSelectorBuilder().addToMatchLabels("zone", zone).build(),
+        budget == 0 || !policy.isEmpty()
+            ? null
+            : budget > 0
+                ? new InterruptionBudget(null, budget)
+                : new InterruptionBudget(-budget, null),
+        policy.isEmpty() ? null : policy,
+        policy.isEmpty() ? null : new DeploymentPolicyOptions(resets),
+        priority,
+        sequencing,
+        serial,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        packages);
+  }
+}

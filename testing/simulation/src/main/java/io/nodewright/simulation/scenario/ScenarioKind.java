@@ -1,0 +1,76 @@
+package io.nodewright.simulation.scenario;
+
+import io.nodewright.simulation.random.SeededRandom;
+import java.util.Arrays;
+
+/// The kinds of scenario that `--only` selects.
+public enum ScenarioKind {
+  /// A mixture of all kinds.
+  ALL("all"),
+  /// Packages with interrupts, and workloads to drain. Scenarios are at most [ScenarioSize#MEDIUM].
+  INTERRUPTS("interrupts"),
+  /// DeploymentPolicies, priorities and the runtime-required taint.
+  ROLLOUTS("rollouts"),
+  /// More nodes to interrupt than the budget allows at once, while another controller taints them.
+  BUDGETS("budgets"),
+  /// Interrupts under MaintenancePolicies, with an operator crash and two overlapping leaders.
+  MAINTENANCE("maintenance"),
+  /// A sequence of edits, rollbacks, uninstalls and resets in a small cluster.
+  CHANGES("changes"),
+  /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
+  BOTH("both");
+
+  private final String cliName;
+
+  ScenarioKind(String cliName) {
+    this.cliName = cliName;
+  }
+
+  /// The name on the command line.
+  public String cliName() {
+    return cliName;
+  }
+
+  /// Parses a command-line name.
+  ///
+  /// @throws IllegalArgumentException if it is unknown
+  public static ScenarioKind of(String word) {
+    for (ScenarioKind each : values()) {
+      if (each.cliName.equals(word)) {
+        return each;
+      }
+    }
+    throw new IllegalArgumentException(
+        "--only: no kind \"%s\"; use one of %s"
+            .formatted(word, Arrays.stream(values()).map(ScenarioKind::cliName).toList()));
+  }
+
+  /// Whether this mix can exercise every fault and invariant.
+  public boolean hasEverything() {
+    return this == ALL;
+  }
+
+  public Scenario scenario(long seed) {
+    return switch (this) {
+      case ALL -> ScenarioGenerator.of(seed);
+      case INTERRUPTS -> ScenarioGenerator.interrupting(seed, size(seed));
+      case ROLLOUTS -> ScenarioGenerator.rollingOut(seed, size(seed));
+      case BUDGETS -> ScenarioGenerator.underBudget(seed, size(seed));
+      case MAINTENANCE ->
+          MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
+      case CHANGES -> ChangeGenerator.of(seed, size(seed));
+      case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
+    };
+  }
+
+  /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
+  public ScenarioSize size(long seed) {
+    ScenarioSize size = ScenarioSize.of(new SeededRandom(seed));
+    if (this == CHANGES && size != ScenarioSize.TINY) {
+      return ScenarioSize.SMALL;
+    }
+    return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE) && size == ScenarioSize.LARGE
+        ? ScenarioSize.MEDIUM
+        : size;
+  }
+}

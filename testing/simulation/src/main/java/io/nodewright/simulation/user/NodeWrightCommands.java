@@ -1,0 +1,152 @@
+package io.nodewright.simulation.user;
+
+import io.fabric8.kubernetes.client.CustomResource;
+import io.nodewright.api.Keys;
+import io.nodewright.api.v1alpha1.BatchStatus;
+import io.nodewright.api.v1alpha1.CompartmentStatus;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.NodeWrightStatus;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.simulation.server.ApiClient;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.server.ObjectPart;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// The kubectl plugin's commands that edit NodeWrights, with the same writes as the plugin.
+final class NodeWrightCommands {
+
+  private final ApiClient client;
+  private final NodeStateCommands records;
+
+  NodeWrightCommands(ApiClient client, NodeStateCommands records) {
+    this.client = client;
+    this.records = records;
+  }
+
+  void pause(String nodeWright, boolean on) {
+    annotate(nodeWright, Keys.PAUSE, on);
+  }
+
+  void disable(String nodeWright, boolean on) {
+    annotate(nodeWright, Keys.DISABLE, on);
+  }
+
+  /// `node reset`, or `reset` if no node is named. Returns false if the plugin would refuse.
+  boolean reset(String nodeWright, String onNode) {
+    if (!records.reset(nodeWright, onNode)) {
+      return false;
+    }
+    if (onNode.isEmpty() && client.get(Kind.NODEWRIGHT, nodeWright).isPresent()) {
+      status(nodeWright, ResetScope.BATCHES_AND_ORDER);
+    }
+    return true;
+  }
+
+  /// Erases a status, like `kubectl patch --subresource=status` or a restore from a backup without
+  /// statuses.
+  <T extends CustomResource<?, ?>> void wipeStatus(Kind<T> kind, String name) {
+    client.edit(
+        kind,
+        name,
+        ObjectPart.STATUS,
+        stored -> {
+          stored.setStatus(null);
+          return stored;
+        });
+  }
+
+  void resetBatches(String nodeWright) {
+    status(nodeWright, ResetScope.BATCHES);
+  }
+
+  /// Resumes paused and disabled NodeWrights, and resets stopped rollouts.
+  void recover() {
+    for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
+      String name = each.getMetadata().getName();
+      Map<String, String> annotations = NullDefaults.map(each.getMetadata().getAnnotations());
+      if (annotations.containsKey(Keys.PAUSE)) {
+        pause(name, false);
+      }
+      if (annotations.containsKey(Keys.DISABLE)) {
+        disable(name, false);
+      }
+      if (stopped(each)) {
+        resetBatches(name);
+      }
+    }
+  }
+
+  private static boolean stopped(NodeWright nodeWright) {
+    NodeWrightStatus status = nodeWright.getStatus();
+    return status != null
+        && NullDefaults.map(status.compartmentStatuses()).values().stream()
+            .map(CompartmentStatus::batchState)
+            .anyMatch(batch -> batch != null && NullDefaults.flag(batch.shouldStop(), false));
+  }
+
+  private void annotate(String nodeWright, String key, boolean on) {
+    client.edit(
+        Kind.NODEWRIGHT,
+        nodeWright,
+        ObjectPart.OBJECT,
+        stored -> {
+          Map<String, String> annotations =
+              new HashMap<>(NullDefaults.map(stored.getMetadata().getAnnotations()));
+          if (on) {
+            annotations.put(key, Keys.TRUE);
+          } else {
+            annotations.remove(key);
+          }
+          stored.getMetadata().setAnnotations(annotations);
+          return stored;
+        });
+  }
+
+  private void status(String nodeWright, ResetScope what) {
+    client.edit(
+        Kind.NODEWRIGHT,
+        nodeWright,
+        ObjectPart.STATUS,
+        stored -> {
+          NodeWrightStatus before = stored.getStatus();
+          if (before != null) {
+            stored.setStatus(reset(before, what));
+          }
+          return stored;
+        });
+  }
+
+  private static NodeWrightStatus reset(NodeWrightStatus from, ResetScope what) {
+    boolean order = what == ResetScope.BATCHES_AND_ORDER;
+    Map<String, CompartmentStatus> compartments = new LinkedHashMap<>();
+    NullDefaults.map(from.compartmentStatuses())
+        .forEach(
+            (name, each) ->
+                compartments.put(
+                    name,
+                    new CompartmentStatus(
+                        each.matched(),
+                        each.ceiling(),
+                        each.inProgress(),
+                        each.completed(),
+                        each.progressPercent(),
+                        each.batchState() == null ? null : first())));
+    return from.toBuilder()
+        .nodePriority(order ? null : from.nodePriority())
+        .nodeOrderOffset(order ? Integer.valueOf(0) : from.nodeOrderOffset())
+        .nodeOrder(order ? null : from.nodeOrder())
+        .compartmentStatuses(compartments.isEmpty() ? null : compartments)
+        .build();
+  }
+
+  private static BatchStatus first() {
+    return new BatchStatus(1, 0, 0, 0, false, 0, false, null);
+  }
+
+  private enum ResetScope {
+    BATCHES,
+    BATCHES_AND_ORDER
+  }
+}

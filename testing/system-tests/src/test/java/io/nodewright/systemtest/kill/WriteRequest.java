@@ -1,0 +1,68 @@
+package io.nodewright.systemtest.kill;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// A mutating API request from the operator.
+///
+/// @param path the URL path, without the query
+record WriteRequest(String method, String path, String body) {
+
+  private static final JsonMapper JSON = JsonMapper.shared();
+
+  /// Whether the write is incidental to the rollout: a lease update, an event or an access review.
+  boolean incidental() {
+    return path.contains("/leases")
+        || path.contains("/events")
+        || path.endsWith("/selfsubjectaccessreviews");
+  }
+
+  /// A key that is equal when a restarted operator sends the same write again. Omits timestamps,
+  /// UIDs, resourceVersions and transient status fields.
+  String identity() {
+    if (method.equals("DELETE")) {
+      return method + " " + path;
+    }
+    JsonNode sent = JSON.readTree(body);
+    if (method.equals("POST")) {
+      return method + " " + path + "/" + sent.at("/metadata/name").asString();
+    }
+    return method + " " + path + " " + maskVolatileValues(sent.isArray() ? changes(sent) : sent.toString());
+  }
+
+  /// The operations of a JSON Patch, without its `test` preconditions.
+  private String changes(JsonNode operations) {
+    List<String> changes = new ArrayList<>();
+    for (JsonNode operation : operations) {
+      if (!operation.at("/op").asString().equals("test")) {
+        changes.add(
+            operation.at("/path").asString().equals("/status")
+                ? stableStatusFields(operation.at("/value"))
+                : operation.toString());
+      }
+    }
+    return String.join(", ", changes);
+  }
+
+  /// The overall status, and the status fields that the operator reads back later.
+  private static String stableStatusFields(JsonNode status) {
+    Map<String, String> fields = new TreeMap<>();
+    fields.put("status", status.at("/status").asString(""));
+    fields.put("complete", status.at("/completeNodes").asString(""));
+    fields.put("members", new TreeSet<>(status.at("/nodePriority").propertyNames()).toString());
+    fields.put("config", status.at("/configUpdates").toString());
+    fields.put("generation", status.at("/observedGeneration").toString());
+    return fields.toString();
+  }
+
+  private static String maskVolatileValues(String text) {
+    return text.replaceAll("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UID")
+        .replaceAll("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z", "TIME")
+        .replaceAll("resourceVersion\":\"\\d+", "resourceVersion\":\"V");
+  }
+}
