@@ -15,7 +15,7 @@
     <cli.commit>unknown</cli.commit>
     <!-- The build script sets the commit date here, so that builds are reproducible. -->
     <cli.date>${project.build.outputTimestamp}</cli.date>
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
@@ -106,4 +106,23 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- A quick build has no test jars. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.nodewright</groupId>
+          <artifactId>nodewright-sandbox</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

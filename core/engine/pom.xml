@@ -11,4 +11,45 @@
   <name>NodeWright engine</name>
   <description>Decides what to do from a cluster snapshot. Has no side effects.</description>
 
+
+  <profiles>
+    <profile>
+      <!-- Mutation testing; see docs/development/testing.md. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetTests>io.nodewright.engine.*</targetTests>
+              <excludedClasses>*Builder,*Builder$*</excludedClasses>
+              <!-- These take seconds each, and test only caching and size. -->
+              <excludedTestClasses>*.DecisionCacheTest,*.NodeClassTest,*.LargeStatusTest</excludedTestClasses>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+              <threads>2</threads>
+              <outputFormats>HTML,CSV</outputFormats>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -21,6 +21,7 @@ test_suite() {
   rm -rf "$ROOT"/*/*/target/surefire-reports
   checked_build -Dexcluded.test.groups="$excluded" "$@"
   if (($# == 0)); then mark_built apps/cli packaging/images testing/{bench,e2e,sandbox,simulation}; fi
+  "$ROOT/tools/slowest-tests" "$ROOT"
   "$ROOT/tools/skipped-tests" "$ROOT"
 }
 

@@ -6,9 +6,9 @@ import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.process.Capabilities;
 import io.nodewright.agent.process.StopSignal;
 import io.nodewright.agent.report.AgentFailure;
+import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.LogField;
-import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.AgentSettings;
 import io.nodewright.agent.settings.RootMode;
 import io.nodewright.agent.validate.FindingsFormatter;
@@ -99,7 +99,9 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
   private static int validate(Invocation.Validate validate, OutputStream stdout)
       throws AgentFailure {
     List<Finding> findings = PackageValidation.of(Path.of(validate.path()));
-    print(stdout, validate.json() ? FindingsFormatter.json(findings) : FindingsFormatter.lines(findings));
+    print(
+        stdout,
+        validate.json() ? FindingsFormatter.json(findings) : FindingsFormatter.lines(findings));
     boolean bad =
         validate.strict()
             ? !findings.isEmpty()

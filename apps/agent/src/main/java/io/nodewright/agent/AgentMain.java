@@ -25,7 +25,8 @@ public final class AgentMain {
     StopSignal stop = new StopSignal();
     CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     OutputStream err = new FileOutputStream(FileDescriptor.err);
-    AgentLog stderr = new AgentLog(err, InstantSource.system(), ContainerPaths.production().terminationLog());
+    AgentLog stderr =
+        new AgentLog(err, InstantSource.system(), ContainerPaths.production().terminationLog());
     // On SIGTERM or SIGINT, this shutdown hook keeps the JVM alive until the current step ends.
     Thread onShutdown =
         Thread.ofPlatform()

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 /// @param resolvConf copied to the host when `COPY_RESOLV` is true
 /// @param nodeFiles extra files to add when the agent populates the package directory
 /// @param terminationLog receives the cause of a failure
-public record ContainerPaths(String hostMount, Path resolvConf, Path nodeFiles, Path terminationLog) {
+public record ContainerPaths(
+    String hostMount, Path resolvConf, Path nodeFiles, Path terminationLog) {
 
   /// The paths used in production.
   public static ContainerPaths production() {

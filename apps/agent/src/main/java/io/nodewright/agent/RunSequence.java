@@ -5,22 +5,22 @@ import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.host.BoundedRead;
-import io.nodewright.agent.host.PackageDirectory;
-import io.nodewright.agent.host.TempFiles;
-import io.nodewright.agent.host.SymlinkSafeTree;
 import io.nodewright.agent.host.HostRoot;
+import io.nodewright.agent.host.PackageDirectory;
 import io.nodewright.agent.host.ResolvConf;
+import io.nodewright.agent.host.SymlinkSafeTree;
+import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.interrupt.InterruptRequest;
 import io.nodewright.agent.interrupt.InterruptRun;
-import io.nodewright.agent.record.VersionHistory;
-import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.FlagFiles;
+import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.StepLogs;
+import io.nodewright.agent.record.VersionHistory;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.settings.AgentSettings;
 import io.nodewright.agent.settings.ContainerEnvironment;
 import io.nodewright.agent.settings.ResourceId;
@@ -66,7 +66,10 @@ record RunSequence(
     new InterruptRun(
             request,
             new InterruptMarkers(
-                tree(settings.rootDir(), FailurePhase.MARKER), id.text(), request.type(), agent.clock()),
+                tree(settings.rootDir(), FailurePhase.MARKER),
+                id.text(),
+                request.type(),
+                agent.clock()),
             stepContext(),
             logs(id.packageKey(), id.version()),
             messages,

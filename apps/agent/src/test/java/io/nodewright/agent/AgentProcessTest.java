@@ -40,7 +40,8 @@ class AgentProcessTest {
   void version() throws IOException, InterruptedException {
     List<String> commit = List.of("-Dnodewright.commit=0a1b2c3");
     try (AgentProcess withCommit = AgentProcess.start(List.of(), commit, Map.of(), "--version");
-        AgentProcess withoutCommit = AgentProcess.start(List.of(), List.of(), Map.of(), "--version")) {
+        AgentProcess withoutCommit =
+            AgentProcess.start(List.of(), List.of(), Map.of(), "--version")) {
       assertEquals(new RunResult(0, "0a1b2c3\n", ""), withCommit.awaitExit());
       assertEquals(new RunResult(0, "unknown\n", ""), withoutCommit.awaitExit());
     }
@@ -144,7 +145,8 @@ class AgentProcessTest {
       assertEquals(1, result.exit(), result.stderr());
       assertTrue(result.output().endsWith("ran\n"), result.output());
       assertTrue(
-          result.errors()
+          result
+              .errors()
               .getFirst()
               .contains("marker: step \"a.sh\" is done but could not be recorded: "),
           result.stderr());
@@ -198,7 +200,8 @@ class AgentProcessTest {
 
       assertEquals(1, result.exit());
       assertTrue(
-          result.errors()
+          result
+              .errors()
               .getFirst()
               .contains(
                   "changing root into \""
@@ -249,7 +252,8 @@ class AgentProcessTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains("step \"a.sh\": setting permissions on \"a.sh\": Read-only file system"),
         result.stderr());

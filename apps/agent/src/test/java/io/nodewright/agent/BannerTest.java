@@ -137,6 +137,7 @@ class BannerTest {
 
     RunResult result = host.run("upgrade");
 
-    assertEquals("upgrade a.sh ['1.0.0', '2.0.0'] [0] Idempotence.Auto True\nran\n", result.output());
+    assertEquals(
+        "upgrade a.sh ['1.0.0', '2.0.0'] [0] Idempotence.Auto True\nran\n", result.output());
   }
 }

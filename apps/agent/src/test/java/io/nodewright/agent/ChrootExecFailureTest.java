@@ -36,7 +36,8 @@ class ChrootExecFailureTest {
 
       assertEquals(1, result.exit());
       assertTrue(
-          result.errors()
+          result
+              .errors()
               .getFirst()
               .contains("cannot execute \"a\": no \"#!\" line and not a program for this machine"),
           result.stderr());

@@ -107,8 +107,14 @@ class ChrootTest {
   static Stream<Arguments> results() {
     return Stream.of(
         arguments("exit code 3 succeeds when 0 and 3 are accepted", "0, 3", "exit 3", 0, ""),
-        arguments("exit code 77 fails when 0 and 1 are accepted", "0, 1", "exit 77", 1, "exit_code=\"77\""),
-        arguments("SIGTERM fails even when 143 is accepted", "143", "kill -TERM $$", 1, "\"SIGTERM\""),
+        arguments(
+            "exit code 77 fails when 0 and 1 are accepted",
+            "0, 1",
+            "exit 77",
+            1,
+            "exit_code=\"77\""),
+        arguments(
+            "SIGTERM fails even when 143 is accepted", "143", "kill -TERM $$", 1, "\"SIGTERM\""),
         arguments("exit code 143 succeeds when it is accepted", "143", "exit 143", 0, ""));
   }
 
@@ -173,7 +179,8 @@ class ChrootTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors().getFirst().contains("\"systemctl\" was not found on the host"), result.stderr());
+        result.errors().getFirst().contains("\"systemctl\" was not found on the host"),
+        result.stderr());
   }
 
   @Test

@@ -24,7 +24,8 @@ class CommandLineTest {
         arguments("one argument", List.of("apply"), "arguments are needed, not 1"),
         arguments("five arguments", List.of("apply", "/a", "/b", "", ""), "are needed, not 5"),
         arguments("--version x", List.of("--version", "x"), "--version takes no arguments"),
-        arguments("an unknown mode without other arguments", List.of("overhaul"), "are needed, not 1"),
+        arguments(
+            "an unknown mode without other arguments", List.of("overhaul"), "are needed, not 1"),
         arguments(
             "relative ROOT",
             List.of("apply", "host", "/pkg"),
@@ -94,7 +95,8 @@ class CommandLineTest {
   @MethodSource("readArguments")
   void areReadAs(
       String rule, List<String> given, String mode, String root, String copy, String data) {
-    Invocation.Run run = (Invocation.Run) Invocation.parse(given, ContainerPaths.production().hostMount());
+    Invocation.Run run =
+        (Invocation.Run) Invocation.parse(given, ContainerPaths.production().hostMount());
 
     assertEquals(
         List.of(mode, root, copy, data),
@@ -104,7 +106,9 @@ class CommandLineTest {
   static Stream<Arguments> unknownModes() {
     return Stream.of(
         arguments("an unknown mode", List.of("prepare", "/host", "/pkg")),
-        arguments("an unknown mode takes precedence over invalid paths", List.of("prepare", "host", "pkg")),
+        arguments(
+            "an unknown mode takes precedence over invalid paths",
+            List.of("prepare", "host", "pkg")),
         arguments("a misspelled mode", List.of("aply", "/host", "/pkg")),
         arguments("a capitalized mode", List.of("Apply", "/host", "/pkg")),
         arguments("a stage that is not a mode", List.of("uninstall-interrupt", "/pkg", "e30=")));
@@ -140,7 +144,8 @@ class CommandLineTest {
     RunResult result = host.runArguments("interrupt", "/root", "/pkg");
 
     assertEquals(1, result.exit());
-    assertTrue(result.stdout().contains("copy_dir: /root\ninterrupt_data: /pkg\n"), result.stdout());
+    assertTrue(
+        result.stdout().contains("copy_dir: /root\ninterrupt_data: /pkg\n"), result.stdout());
     String error = result.errors().getFirst();
     assertTrue(error.contains("not base64 of a JSON object with a text \"type\""), error);
     assertTrue(error.contains("three arguments mean COPY and DATA"), error);

@@ -51,7 +51,12 @@ class HistoryTest {
   private String versionsPassedIn(String mode) {
     RunResult result = host.run(mode);
     assertEquals(0, result.exit(), result.stderr());
-    return result.output().lines().filter(line -> line.startsWith("told")).findFirst().orElseThrow();
+    return result
+        .output()
+        .lines()
+        .filter(line -> line.startsWith("told"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test

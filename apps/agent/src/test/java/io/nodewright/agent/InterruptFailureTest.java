@@ -54,7 +54,8 @@ class InterruptFailureTest {
     assertEquals(1, result.exit());
     assertEquals(1, result.errors().size());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains(
                 "interrupt \"service_restart\": interrupt command \"systemctl\" was not found on"
@@ -70,7 +71,8 @@ class InterruptFailureTest {
         "systemctl", "[[ $2 != ghost ]] || { echo \"Unit $2.service not found.\" >&2; exit 5; }");
     Files.writeString(host.container.terminationLog(), "");
 
-    RunResult result = host.interrupt("{\"type\":\"service_restart\",\"services\":[\"ghost\",\"b\"]}");
+    RunResult result =
+        host.interrupt("{\"type\":\"service_restart\",\"services\":[\"ghost\",\"b\"]}");
 
     assertEquals(1, result.exit());
     assertEquals(List.of("service_restart_0.complete"), host.names(InterruptTest.MARKERS));
@@ -99,7 +101,8 @@ class InterruptFailureTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains(
                 "cannot execute \"systemctl daemon-reload\": no \"#!\" line and not a program"),
@@ -115,7 +118,8 @@ class InterruptFailureTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains("log: cannot be created for interrupt \"service_restart\""),
         result.stderr());
@@ -158,7 +162,8 @@ class InterruptFailureTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains("stopped by a signal before interrupt command \"systemctl restart a\""),
         result.stderr());

@@ -26,7 +26,8 @@ class InterruptTest {
 
   static final String MARKERS = TestHost.STATE + "/interrupts/flags/demo-u-3_tuning_1.1.6";
   static final String LOGS = TestHost.LOGS + "/tuning/1.1.6/interrupts";
-  static final String TWO_SERVICES = "{\"type\":\"service_restart\",\"services\":[\"a\",\"b.service\"]}";
+  static final String TWO_SERVICES =
+      "{\"type\":\"service_restart\",\"services\":[\"a\",\"b.service\"]}";
   private static final String NO_OP = "{\"type\":\"no_op\"}";
 
   @TempDir Path directory;
@@ -100,7 +101,8 @@ class InterruptTest {
 
     RunResult result = host.interrupt("{\"type\":\"service_restart\"}");
 
-    assertEquals(host.path(TestHost.COPY) + "\n0022\n<of the container> <> <> <>\n", result.output());
+    assertEquals(
+        host.path(TestHost.COPY) + "\n0022\n<of the container> <> <> <>\n", result.output());
   }
 
   @Test

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.InvalidJsonException;
+import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,7 +136,8 @@ class KilledAgentTest {
   /// again.
   private static void assertHistory(TestHost host) throws IOException {
     try {
-      Json.Obj ledger = (Json.Obj) JsonReader.read(Files.readAllBytes(host.path(HISTORY_FILE))).value();
+      Json.Obj ledger =
+          (Json.Obj) JsonReader.read(Files.readAllBytes(host.path(HISTORY_FILE))).value();
       assertEquals(new Json.Text("1.1.6"), ledger.fields().get("current-version"));
       Json.Arr entries = assertInstanceOf(Json.Arr.class, ledger.fields().get("history"));
       for (Json entry : entries.items()) {

@@ -155,7 +155,10 @@ class ManifestTest {
         step("no code", aStep("a.sh").codes(""), codes + ": at least one"),
         step("code is a string", aStep("a.sh").codes("\"0\""), codes + "/0: integer expected"),
         step("code is a fraction", aStep("a.sh").codes("0.5"), codes + "/0: integer expected"),
-        step("returncodes is not an array", aStep("a.sh").with("returncodes", "0"), codes + ": array expected"),
+        step(
+            "returncodes is not an array",
+            aStep("a.sh").with("returncodes", "0"),
+            codes + ": array expected"),
         step(
             "arguments is not an array",
             aStep("a.sh").with("arguments", "\"x\""),

@@ -117,7 +117,8 @@ class MarkersTest {
     assertEquals(0, result.exit());
     assertEquals("", result.output());
     assertTrue(result.stderr().contains("level=INFO msg=\"step \"a.sh\" already done\""));
-    assertEquals(List.of(name), host.names(TestHost.FLAGS), "an older agent's marker is left alone");
+    assertEquals(
+        List.of(name), host.names(TestHost.FLAGS), "an older agent's marker is left alone");
   }
 
   @Test
@@ -202,14 +203,32 @@ class MarkersTest {
     return Stream.of(
         row("no marker", false, true, Mode.APPLY, false, StepDecision.RUN),
         row("always run", true, true, Mode.APPLY, false, StepDecision.RUN_AGAIN),
-        row("the always-run override also applies in config", true, true, Mode.CONFIG, true, StepDecision.RUN_AGAIN),
+        row(
+            "the always-run override also applies in config",
+            true,
+            true,
+            Mode.CONFIG,
+            true,
+            StepDecision.RUN_AGAIN),
         row("config", true, false, Mode.CONFIG, false, StepDecision.RUN),
         row("uninstall", true, false, Mode.UNINSTALL, false, StepDecision.RUN),
         row("upgrade", true, false, Mode.UPGRADE, false, StepDecision.RUN),
         row("apply reruns an idempotent step", true, false, Mode.APPLY, true, StepDecision.RUN),
-        row("post-interrupt reruns an idempotent step", true, false, Mode.POST_INTERRUPT, true, StepDecision.RUN),
+        row(
+            "post-interrupt reruns an idempotent step",
+            true,
+            false,
+            Mode.POST_INTERRUPT,
+            true,
+            StepDecision.RUN),
         row("apply skips a completed step", true, false, Mode.APPLY, false, StepDecision.SKIP),
-        row("post-interrupt skips a completed step", true, false, Mode.POST_INTERRUPT, false, StepDecision.SKIP));
+        row(
+            "post-interrupt skips a completed step",
+            true,
+            false,
+            Mode.POST_INTERRUPT,
+            false,
+            StepDecision.SKIP));
   }
 
   private static Arguments row(
@@ -238,8 +257,7 @@ class MarkersTest {
 
     // Check that a real run agrees.
     StepJson json = alwaysRuns ? aStep("a.sh").alwaysRuns() : aStep("a.sh");
-    host.config(
-        aPackage().steps(mode.id(), json).steps(mode.check().orElseThrow().id(), aCheck()));
+    host.config(aPackage().steps(mode.id(), json).steps(mode.check().orElseThrow().id(), aCheck()));
     if (marker) {
       host.write(LEGACY, "step_always_runs: " + alwaysRuns);
     }
@@ -257,7 +275,10 @@ class MarkersTest {
         arguments("flags is a symlink", TestHost.STATE + "/flags", "apply"),
         arguments("a marker is a symlink", LEGACY, "apply"),
         arguments("history is a symlink", TestHost.STATE + "/history", "apply-check"),
-        arguments("the history file is a symlink", TestHost.STATE + "/history/tuning.json", "apply-check"),
+        arguments(
+            "the history file is a symlink",
+            TestHost.STATE + "/history/tuning.json",
+            "apply-check"),
         arguments("a log directory is a symlink", TestHost.LOGS + "/tuning", "apply"));
   }
 
@@ -273,7 +294,8 @@ class MarkersTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors().getFirst().contains("\"" + link + "\" is a symbolic link"), result.stderr());
+        result.errors().getFirst().contains("\"" + link + "\" is a symbolic link"),
+        result.stderr());
     assertEquals(List.of("x"), host.names("/elsewhere"));
     assertEquals("untouched", host.read("/elsewhere/x"));
   }
@@ -320,7 +342,8 @@ class MarkersTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains("marker: step \"a.sh\" is done but could not be recorded: "),
         result.stderr());

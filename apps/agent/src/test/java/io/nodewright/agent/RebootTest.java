@@ -93,7 +93,8 @@ class RebootTest {
     Duration took = Duration.ofNanos(System.nanoTime() - began);
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains(
                 "interrupt \"node_restart\": reboot was accepted, but the host is still up after"
@@ -110,7 +111,8 @@ class RebootTest {
         arguments("exit code 143 is not SIGTERM", "exit 143", "exit_code=\"143\""));
   }
 
-  @ParameterizedTest(name = "{0}: the run fails, keeps the pending marker, and the next run retries")
+  @ParameterizedTest(
+      name = "{0}: the run fails, keeps the pending marker, and the next run retries")
   @MethodSource("failures")
   void refused(String rule, String body, String named) throws IOException {
     host.hostProgram("reboot", body);
@@ -137,7 +139,10 @@ class RebootTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors().getFirst().contains("interrupt command \"reboot\" was not found on the host"),
+        result
+            .errors()
+            .getFirst()
+            .contains("interrupt command \"reboot\" was not found on the host"),
         result.stderr());
     assertEquals("boot-id:A\n", host.read(PENDING));
   }
@@ -195,7 +200,10 @@ class RebootTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors().getFirst().contains("log: cannot be created for interrupt \"node_restart\""),
+        result
+            .errors()
+            .getFirst()
+            .contains("log: cannot be created for interrupt \"node_restart\""),
         result.stderr());
     assertEquals(List.of(), host.calls());
     assertEquals(List.of(), host.names(InterruptTest.MARKERS));

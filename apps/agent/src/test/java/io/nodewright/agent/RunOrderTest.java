@@ -52,7 +52,8 @@ class RunOrderTest {
   }
 
   private static List<String> printed(RunResult result) {
-    return result.output()
+    return result
+        .output()
         .lines()
         .filter(line -> line.startsWith("work") || line.startsWith("check"))
         .toList();
@@ -115,7 +116,9 @@ class RunOrderTest {
     return Stream.of(
         arguments("no interpreter", aStep("b_check.sh"), "#!/no/such\n"),
         arguments(
-            "a missing environment variable", aStep("b_check.sh").arguments("env:NOPE"), "#!/bin/bash\n"));
+            "a missing environment variable",
+            aStep("b_check.sh").arguments("env:NOPE"),
+            "#!/bin/bash\n"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -262,8 +265,11 @@ class RunOrderTest {
     host.run("apply");
 
     byte[] terminationMessage = Files.readAllBytes(host.container.terminationLog());
-    assertTrue(terminationMessage.length == 4096 || terminationMessage.length == 4095, Integer.toString(terminationMessage.length));
-    assertTrue(new String(terminationMessage, java.nio.charset.StandardCharsets.UTF_8).endsWith("é"));
+    assertTrue(
+        terminationMessage.length == 4096 || terminationMessage.length == 4095,
+        Integer.toString(terminationMessage.length));
+    assertTrue(
+        new String(terminationMessage, java.nio.charset.StandardCharsets.UTF_8).endsWith("é"));
   }
 
   @Test

@@ -193,8 +193,7 @@ class SamplesTest {
             Map.of("/usr/local/sbin/nodewright-sample", "#!/bin/sh\n")));
   }
 
-  @ParameterizedTest(
-      name = "{0}: an uninstall restores the host after apply, config and upgrade")
+  @ParameterizedTest(name = "{0}: an uninstall restores the host after apply, config and upgrade")
   @MethodSource("lifecycles")
   void lifecycle(SampleCase sampleCase) throws IOException, InterruptedException {
     for (Map.Entry<String, String> file : sampleCase.existingFiles().entrySet()) {
@@ -219,7 +218,8 @@ class SamplesTest {
       assertNotEquals("", difference(applied, tree()));
     }
     host.write(
-        TestHost.STATE + "/history/" + sampleCase.name() + ".json", "{\"current-version\": \"0.9.0\"}");
+        TestHost.STATE + "/history/" + sampleCase.name() + ".json",
+        "{\"current-version\": \"0.9.0\"}");
     passes("upgrade");
     passes("upgrade-check");
 
@@ -290,6 +290,7 @@ class SamplesTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors().getFirst().contains("expected config files missing: message"), result.stderr());
+        result.errors().getFirst().contains("expected config files missing: message"),
+        result.stderr());
   }
 }

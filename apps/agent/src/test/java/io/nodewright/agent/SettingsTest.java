@@ -38,8 +38,7 @@ class SettingsTest {
         arguments("empty version", "a_p_", form),
         arguments(
             "a package with ..", "a_../x_1", "package \"../x\" is not a single path component"),
-        arguments(
-            "a version of ..", "a_p_..", "version \"..\" is not a single path component"));
+        arguments("a version of ..", "a_p_..", "version \"..\" is not a single path component"));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -96,7 +95,8 @@ class SettingsTest {
     assertEquals(0, result.exit());
     assertTrue(result.stdout().contains("SKYHOOK_AGENT_WRITE_LOGS: False\n"));
     assertTrue(
-        result.stderr()
+        result
+            .stderr()
             .contains(
                 "SKYHOOK_AGENT_WRITE_LOGS is neither true nor false: taken as false\""
                     + " value=\"yes\""),
@@ -106,8 +106,10 @@ class SettingsTest {
 
   static Stream<Arguments> climbing() {
     return Stream.of(
-        arguments("a relative state directory escapes the host root", "SKYHOOK_ROOT_DIR", "../../x"),
-        arguments("an absolute state directory escapes the host root", "SKYHOOK_ROOT_DIR", "/a/../../x"),
+        arguments(
+            "a relative state directory escapes the host root", "SKYHOOK_ROOT_DIR", "../../x"),
+        arguments(
+            "an absolute state directory escapes the host root", "SKYHOOK_ROOT_DIR", "/a/../../x"),
         arguments("the log directory escapes the host root", "SKYHOOK_LOG_DIR", "/../x"));
   }
 
@@ -138,7 +140,8 @@ class SettingsTest {
             "LC_ALL",
             "C.UTF-8");
     return Stream.of(
-        arguments("a JVM variable set by the image is removed", image, Map.of(), "JAVA_TOOL_OPTIONS", ""),
+        arguments(
+            "a JVM variable set by the image is removed", image, Map.of(), "JAVA_TOOL_OPTIONS", ""),
         arguments("any variable that the image lists is removed", image, Map.of(), "LC_ALL", ""),
         arguments(
             "a variable that the package overrides is kept",
@@ -164,7 +167,8 @@ class SettingsTest {
             Map.of(),
             "JDK_AOT_VM_OPTIONS",
             ""),
-        arguments("the image's list itself is removed", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
+        arguments(
+            "the image's list itself is removed", image, Map.of(), "NODEWRIGHT_AGENT_OWN_ENV", ""),
         arguments(
             "the JVM's directories are removed from PATH",
             Map.of("PATH", "/opt/java/bin:/usr/bin:/opt/java"),

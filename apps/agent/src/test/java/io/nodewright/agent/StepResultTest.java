@@ -45,11 +45,27 @@ class StepResultTest {
   static Stream<Arguments> results() {
     return Stream.of(
         arguments("exit code 3 succeeds when 0 and 3 are accepted", "0, 3", "exit 3", 0, ""),
-        arguments("exit code 77 fails when 0 and 1 are accepted", "0, 1", "exit 77", 1, "exit_code=\"77\""),
-        arguments("SIGTERM fails even when 143 is accepted", "143", "kill -TERM $$", 1, "signal=\"SIGTERM\""),
-        arguments("SIGKILL fails even when 137 is accepted", "137", "kill -KILL $$", 1, "signal=\"SIGKILL\""),
+        arguments(
+            "exit code 77 fails when 0 and 1 are accepted",
+            "0, 1",
+            "exit 77",
+            1,
+            "exit_code=\"77\""),
+        arguments(
+            "SIGTERM fails even when 143 is accepted",
+            "143",
+            "kill -TERM $$",
+            1,
+            "signal=\"SIGTERM\""),
+        arguments(
+            "SIGKILL fails even when 137 is accepted",
+            "137",
+            "kill -KILL $$",
+            1,
+            "signal=\"SIGKILL\""),
         arguments("exit code 143 succeeds when it is accepted", "143", "exit 143", 0, ""),
-        arguments("exit code 0 fails when it is not accepted", "3", "exit 0", 1, "exit_code=\"0\""));
+        arguments(
+            "exit code 0 fails when it is not accepted", "3", "exit 0", 1, "exit_code=\"0\""));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -62,7 +78,8 @@ class StepResultTest {
     assertTrue(result.stderr().contains(named), result.stderr());
   }
 
-  @ParameterizedTest(name = "a background process that holds stdout only causes a warning (logs: {0})")
+  @ParameterizedTest(
+      name = "a background process that holds stdout only causes a warning (logs: {0})")
   @ValueSource(strings = {"true", "false"})
   void heldOutput(String writeLogs) throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", writeLogs);

@@ -87,7 +87,8 @@ class StepTest {
 
     String copy = host.root + TestHost.COPY;
     assertTrue(
-        result.output().endsWith(" True\n" + copy + "/skyhook_dir\n" + copy + "\n"), result.output());
+        result.output().endsWith(" True\n" + copy + "/skyhook_dir\n" + copy + "\n"),
+        result.output());
     assertTrue(result.warnings().getFirst().contains("root mode is prefix"), result.stderr());
     assertTrue(host.exists(TestHost.FLAGS + "a.sh_W11fWzBd"));
   }
@@ -101,7 +102,8 @@ class StepTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains("NODEWRIGHT_AGENT_ROOT_MODE \"Prefix\" is neither chroot nor prefix"),
         result.stderr());
@@ -180,7 +182,8 @@ class StepTest {
     assertEquals(1, result.exit());
     assertEquals(1, result.errors().size());
     assertTrue(
-        result.errors()
+        result
+            .errors()
             .getFirst()
             .contains("step \"a.sh\" needs environment variables that are not set: NOPE1, NOPE2\""),
         result.stderr());

@@ -98,7 +98,8 @@ class UpstreamCompatibilityTest {
     }
     String entry = "\"version\": \"1.1.6\",\n      \"time\": \"";
     assertTrue(
-        host.read(HISTORY_FILE).startsWith("{\n  \"current-version\": \"1.1.6\",\n  \"history\": ["));
+        host.read(HISTORY_FILE)
+            .startsWith("{\n  \"current-version\": \"1.1.6\",\n  \"history\": ["));
     assertTrue(host.read(HISTORY_FILE).contains(entry));
 
     // Reformat the history file as the 6.x agent would, then run this agent again.

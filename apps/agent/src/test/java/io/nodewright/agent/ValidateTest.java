@@ -75,7 +75,10 @@ class ValidateTest {
         text.replaceFirst("^config.json does not fit schema v1: ", "")
             .replaceFirst("^config.json: ", "");
     assertTrue(
-        result.stdout().lines().anyMatch(line -> line.startsWith("ERROR /") && line.contains(found)),
+        result
+            .stdout()
+            .lines()
+            .anyMatch(line -> line.startsWith("ERROR /") && line.contains(found)),
         result.stdout());
     assertEquals(before, host.snapshot());
   }
@@ -228,7 +231,8 @@ class ValidateTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.stdout().startsWith("ERROR /modes/apply/0/path: step \"a.sh\" " + text), result.stdout());
+        result.stdout().startsWith("ERROR /modes/apply/0/path: step \"a.sh\" " + text),
+        result.stdout());
   }
 
   @Test
@@ -252,7 +256,8 @@ class ValidateTest {
 
     assertEquals(1, result.exit());
     assertTrue(
-        result.stdout()
+        result
+            .stdout()
             .contains(
                 "ERROR /: step \"a.sh\\udc00\" cannot be resolved: file name cannot be encoded;"
                     + " it must be valid UTF-8, in a UTF-8 locale\n"),

@@ -63,7 +63,8 @@ final class VersionedHost {
   List<String> work(String mode) {
     RunResult result = files.run(mode);
     assertEquals(0, result.exit(), result.stderr());
-    return result.output()
+    return result
+        .output()
         .lines()
         .filter(line -> line.startsWith("ran "))
         .map(line -> line.substring("ran ".length()))

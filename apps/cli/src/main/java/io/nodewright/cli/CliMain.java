@@ -1,8 +1,8 @@
 package io.nodewright.cli;
 
-import io.nodewright.cli.command.VersionFastPath;
 import io.nodewright.cli.command.CommandRunner;
 import io.nodewright.cli.command.Session;
+import io.nodewright.cli.command.VersionFastPath;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;

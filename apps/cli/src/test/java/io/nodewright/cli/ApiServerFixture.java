@@ -193,7 +193,8 @@ final class ApiServerFixture implements AutoCloseable {
       return context
           .getRoot()
           .getStore(Namespace.GLOBAL)
-          .computeIfAbsent(ApiServerFixture.class, _ -> new ApiServerFixture(), ApiServerFixture.class);
+          .computeIfAbsent(
+              ApiServerFixture.class, _ -> new ApiServerFixture(), ApiServerFixture.class);
     }
   }
 }

@@ -57,7 +57,8 @@ class AuthoringTest {
   @DisplayName("init --dry-run lists the files without writing them")
   void initDryRun() {
     Path demo = folder.resolve("demo");
-    CommandResult result = run("package", "init", "demo", "--directory", demo.toString(), "--dry-run");
+    CommandResult result =
+        run("package", "init", "demo", "--directory", demo.toString(), "--dry-run");
     assertEquals(0, result.code());
     assertTrue(result.out().contains(demo + "/config.json\n"), result::out);
     assertTrue(Files.notExists(demo));
@@ -120,7 +121,8 @@ class AuthoringTest {
     assertEquals(
         "Error: cannot reach nowhere.invalid: no such host\n",
         built(demo, "--base", "nowhere.invalid/busybox:1").err());
-    CommandResult tagged = built(demo, "--base", "this-computer", "--tag", "demo:2.0.0", "--dry-run");
+    CommandResult tagged =
+        built(demo, "--base", "this-computer", "--tag", "demo:2.0.0", "--dry-run");
     assertEquals(
         "Warning: the tag is 2.0.0, but the operator pulls tag 1.0.0 for version 1.0.0\n",
         tagged.err());
@@ -140,8 +142,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName(
-      "run rejects --change for an unknown key, and an upgrade from the same version")
+  @DisplayName("run rejects --change for an unknown key, and an upgrade from the same version")
   void runRejectsInvalidFlags() {
     Path demo = initDemo();
     assertEquals(
@@ -164,8 +165,7 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName(
-      "push uploads the built image unchanged, and a second push uploads no blobs")
+  @DisplayName("push uploads the built image unchanged, and a second push uploads no blobs")
   void buildAndPush() throws IOException {
     Path demo = initDemo();
     Path image = folder.resolve("image");
@@ -185,7 +185,8 @@ class AuthoringTest {
               name);
       assertEquals(0, built.code(), built::err);
       String digest = built.out().strip().substring(name.length() + 1);
-      CommandResult pushed = CommandResult.of(environment, "package", "push", image.toString(), name);
+      CommandResult pushed =
+          CommandResult.of(environment, "package", "push", image.toString(), name);
       assertEquals(
           new CommandResult(0, "%s@%s (3 blobs uploaded)\n".formatted(name, digest), ""), pushed);
       assertEquals(
@@ -210,7 +211,8 @@ class AuthoringTest {
       Map<String, String> environment = loggedIn(registry);
       String name = registry.address() + "/bases/shell:1";
       writeBase(base);
-      assertEquals(0, CommandResult.of(environment, "package", "push", base.toString(), name).code());
+      assertEquals(
+          0, CommandResult.of(environment, "package", "push", base.toString(), name).code());
 
       CommandResult stored = build(environment, demo, name, folder.resolve("stored"));
       assertEquals(new CommandResult(0, stored.out(), ""), stored);
@@ -219,7 +221,8 @@ class AuthoringTest {
 
       CommandResult absent = build(environment, demo, name + "2", folder.resolve("absent"));
       assertEquals(
-          new CommandResult(1, "", "Error: " + name + "2: image not found in the registry\n"), absent);
+          new CommandResult(1, "", "Error: " + name + "2: image not found in the registry\n"),
+          absent);
       CommandResult anonymous = build(Map.of(), demo, name, folder.resolve("stranger"));
       assertTrue(anonymous.err().contains("docker login " + registry.address()), anonymous::err);
     }
@@ -261,7 +264,8 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("build rejects a missing or invalid base, an existing output path and a malformed tag")
+  @DisplayName(
+      "build rejects a missing or invalid base, an existing output path and a malformed tag")
   void buildRejectsInvalidFlags() throws IOException {
     Path demo = initDemo();
     Path image = Files.createDirectories(folder.resolve("image"));
@@ -306,7 +310,8 @@ class AuthoringTest {
               "--tag",
               wrong);
       assertEquals(1, result.code());
-      assertTrue(result.err().startsWith("Error: invalid image name \"" + wrong + "\""), result::err);
+      assertTrue(
+          result.err().startsWith("Error: invalid image name \"" + wrong + "\""), result::err);
     }
     assertTrue(Files.notExists(folder.resolve("other")));
   }
@@ -333,7 +338,8 @@ class AuthoringTest {
   }
 
   @Test
-  @DisplayName("init prompts on a terminal for options that are not set, and an empty answer takes the default")
+  @DisplayName(
+      "init prompts on a terminal for options that are not set, and an empty answer takes the default")
   void initPrompts() {
     ByteArrayOutputStream asked = new ByteArrayOutputStream();
     Console console =
@@ -342,7 +348,8 @@ class AuthoringTest {
             new PrintStream(asked, false, StandardCharsets.UTF_8),
             new BufferedReader(new StringReader("config, uninstall\n\n")));
     Path demo = folder.resolve("demo");
-    AuthoringContext context = new AuthoringContext(console, () -> OutputFormat.TABLE, () -> false, () -> true, Map.of());
+    AuthoringContext context =
+        new AuthoringContext(console, () -> OutputFormat.TABLE, () -> false, () -> true, Map.of());
     int code =
         new CommandLine(new InitCommand(context))
             .execute("demo", "--directory", demo.toString(), "--package-version", "2.0.0");

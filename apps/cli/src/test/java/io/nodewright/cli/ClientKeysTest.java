@@ -40,7 +40,8 @@ class ClientKeysTest {
   }
 
   static Stream<String> forms() {
-    return Stream.of("as openssl ecparam writes it", "after its curve parameters", "in PKCS#8", "in a file");
+    return Stream.of(
+        "as openssl ecparam writes it", "after its curve parameters", "in PKCS#8", "in a file");
   }
 
   @ParameterizedTest(name = "an EC key {0}")

@@ -20,7 +20,8 @@ class CommandLineTest {
   private static final Map<String, String> NO_KUBECONFIG = Map.of("HOME", "/nonexistent");
 
   @Test
-  @DisplayName("a pattern matches whole names, an exact name takes precedence, and lookaround is rejected")
+  @DisplayName(
+      "a pattern matches whole names, an exact name takes precedence, and lookaround is rejected")
   void patterns() {
     Set<String> nodes = new TreeSet<>(Set.of("worker-1", "worker-10", "gpu1", "gpu2"));
     assertEquals(Set.of("worker-1"), new NodePatterns(List.of("worker-1")).choose(nodes).names());
@@ -56,7 +57,8 @@ class CommandLineTest {
   @DisplayName("a flag value may be the name of a command")
   void valueLikeACommand() {
     for (String value : List.of("node", "version", "package", "list")) {
-      CommandResult result = CommandResult.of(NO_KUBECONFIG, "-n", value, "version", "--client-only");
+      CommandResult result =
+          CommandResult.of(NO_KUBECONFIG, "-n", value, "version", "--client-only");
       assertEquals(0, result.code(), result::err);
       assertTrue(result.out().startsWith("NodeWright plugin:"), result::out);
     }
@@ -68,7 +70,8 @@ class CommandLineTest {
   @Test
   @DisplayName("short flags can be combined and take an attached value, as in kubectl")
   void shortFlags() {
-    CommandResult apart = CommandResult.of(NO_KUBECONFIG, "version", "--client-only", "-o", "json", "-v");
+    CommandResult apart =
+        CommandResult.of(NO_KUBECONFIG, "version", "--client-only", "-o", "json", "-v");
     assertTrue(apart.out().startsWith("{"), apart::err);
     assertEquals(apart, CommandResult.of(NO_KUBECONFIG, "version", "--client-only", "-vojson"));
     assertEquals(apart, CommandResult.of(NO_KUBECONFIG, "version", "-ojson", "--client-only"));
@@ -85,13 +88,21 @@ class CommandLineTest {
     assertEquals(
         "Error: --add needs --node or --selector\n",
         CommandResult.of(
-                NO_KUBECONFIG, "update-state", "n", "p", "1", "apply", "complete", "--add", "-l", "")
+                NO_KUBECONFIG,
+                "update-state",
+                "n",
+                "p",
+                "1",
+                "apply",
+                "complete",
+                "--add",
+                "-l",
+                "")
             .err());
   }
 
   @Test
-  @DisplayName(
-      "each command's help lists its flags and an example, and help equals --help")
+  @DisplayName("each command's help lists its flags and an example, and help equals --help")
   void help() {
     Map<String, List<String>> flags =
         Map.ofEntries(
@@ -124,7 +135,8 @@ class CommandLineTest {
           String[] words = command.split(" ", -1);
           CommandResult asked = CommandResult.of(NO_KUBECONFIG, concat(words, "--help"));
           assertEquals(0, asked.code());
-          assertEquals(asked.out(), CommandResult.of(NO_KUBECONFIG, concat(List.of("help"), words)).out());
+          assertEquals(
+              asked.out(), CommandResult.of(NO_KUBECONFIG, concat(List.of("help"), words)).out());
           for (String each : wanted) {
             assertTrue(asked.out().contains(each), () -> each + " in " + asked.out());
           }

@@ -73,7 +73,8 @@ class CommandsOnServerTest {
     assertEquals(1, nobody.code());
     assertEquals(
         preview + "\nError: confirmation required: run again with --confirm\n", nobody.err());
-    CommandResult declined = CommandResult.withStdin("sure\n", cluster.environment(), "pause", TUNE);
+    CommandResult declined =
+        CommandResult.withStdin("sure\n", cluster.environment(), "pause", TUNE);
     assertEquals(0, declined.code());
     assertEquals(preview + "Aborted\n", declined.err());
     assertFalse(annotations().containsKey(Keys.PAUSE));
@@ -119,7 +120,8 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("JSON and YAML stay valid despite warnings, and an empty table is reported on stderr")
+  @DisplayName(
+      "JSON and YAML stay valid despite warnings, and an empty table is reported on stderr")
   void documents() {
     assertEquals("[]\n", cluster.run("node", "status", "-o", "json").out());
     assertEquals("No resources found.\n", cluster.run("node", "status").err());
@@ -230,13 +232,15 @@ class CommandsOnServerTest {
   }
 
   @Test
-  @DisplayName("rerun --stage moves the entry back to that stage, and rerun without it removes the entry")
+  @DisplayName(
+      "rerun --stage moves the entry back to that stage, and rerun without it removes the entry")
   void rerun() {
     cluster.node("gpu2", Map.of("nodeState_" + TUNE, STATE));
     String[] rerun = {"package", "rerun", "grub", "--nodewright", TUNE, "--node", "gpu2", "-y"};
     assertEquals(
         1, CommandResult.of(cluster.environment(), concat(rerun, "--stage", "upgrade")).code());
-    CommandResult staged = CommandResult.of(cluster.environment(), concat(rerun, "--stage", "config"));
+    CommandResult staged =
+        CommandResult.of(cluster.environment(), concat(rerun, "--stage", "config"));
     assertEquals(
         "node \"gpu2\": grub@1.4.0 set to config/in_progress\n1 of 1 nodes updated\n",
         staged.out());

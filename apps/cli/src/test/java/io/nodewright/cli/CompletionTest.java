@@ -24,7 +24,8 @@ class CompletionTest {
   private static final String TWO = "{\"items\":[%s,%s]}";
 
   @Test
-  @DisplayName("commands and flag values complete without a cluster, and unknown shells are rejected")
+  @DisplayName(
+      "commands and flag values complete without a cluster, and unknown shells are rejected")
   void withoutCluster() {
     assertEquals("package\npause\n:4\n", complete(NO_KUBECONFIG, "pa"));
     assertEquals("list\n:4\n", complete(NO_KUBECONFIG, "node", "l"));
@@ -33,7 +34,8 @@ class CompletionTest {
     assertEquals("json\n:4\n", complete(NO_KUBECONFIG, "node", "status", "-o", "j"));
     assertEquals("--nodewright\n:4\n", complete(NO_KUBECONFIG, "node", "list", "--node"));
     assertTrue(
-        complete(NO_KUBECONFIG, "package", "rerun", "x", "--stage", "").contains("\npost-interrupt\n"));
+        complete(NO_KUBECONFIG, "package", "rerun", "x", "--stage", "")
+            .contains("\npost-interrupt\n"));
     assertEquals(
         "erroring\n:4\n", complete(NO_KUBECONFIG, "update-state", "a", "b", "1", "config", "err"));
     for (String shell : List.of("bash", "zsh", "fish")) {
@@ -98,7 +100,8 @@ class CompletionTest {
         esac
         """);
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Files.writeString(folder.resolve("script"), CommandResult.of(NO_KUBECONFIG, "completion", "bash").out());
+    Files.writeString(
+        folder.resolve("script"), CommandResult.of(NO_KUBECONFIG, "completion", "bash").out());
     Process bash =
         new ProcessBuilder(
                 "bash",

@@ -38,7 +38,10 @@ class CredentialsTest {
 
   static Stream<Arguments> users() {
     return Stream.of(
-        arguments("a relative token file is resolved against the kubeconfig", "\"tokenFile\":\"token\"", "written"),
+        arguments(
+            "a relative token file is resolved against the kubeconfig",
+            "\"tokenFile\":\"token\"",
+            "written"),
         arguments(
             "a token file takes precedence over a token",
             "\"token\":\"t\",\"tokenFile\":\"token\"",
@@ -83,7 +86,8 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("a credential plugin receives its request, arguments and environment, and may write to stderr")
+  @DisplayName(
+      "a credential plugin receives its request, arguments and environment, and may write to stderr")
   void plugin() throws IOException {
     script(
         """
@@ -98,7 +102,8 @@ class CredentialsTest {
   }
 
   @Test
-  @DisplayName("a failing or missing credential plugin produces a one-line error before any request")
+  @DisplayName(
+      "a failing or missing credential plugin produces a one-line error before any request")
   void noPlugin() throws IOException {
     String named = "Error: user \"u\": credential plugin \"./plugin\" ";
     String hint = ",\"installHint\":\"get it from\\nexample.org\\n\"";

@@ -61,7 +61,8 @@ class DiscoveryTest {
       CommandResult result = cluster.run("version", "-n", "elsewhere");
       assertEquals(0, result.code());
       assertTrue(
-          result.out()
+          result
+              .out()
               .endsWith(
                   "NodeWright operator:\tunknown (no operator deployment found in namespace"
                       + " \"elsewhere\")\n"),
@@ -112,7 +113,8 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("an operator in the skyhook namespace is found after a 403 in nodewright, with a note")
+  @DisplayName(
+      "an operator in the skyhook namespace is found after a 403 in nodewright, with a note")
   void inSkyhook() {
     try (FakeApiServer cluster = new FakeApiServer(OURS)) {
       cluster.refuses(DEPLOYMENTS.formatted("nodewright"), 403, "forbidden");
@@ -128,7 +130,8 @@ class DiscoveryTest {
   }
 
   @Test
-  @DisplayName("an operator in another namespace is found by a cluster-wide list, with a warning if there are several")
+  @DisplayName(
+      "an operator in another namespace is found by a cluster-wide list, with a warning if there are several")
   void elsewhere() {
     try (FakeApiServer cluster = new FakeApiServer(OURS)) {
       noOperatorIn(cluster, "nodewright", "skyhook");
@@ -156,12 +159,14 @@ class DiscoveryTest {
       CommandResult result = cluster.run("version");
       assertEquals("", result.err());
       assertTrue(
-          result.out().contains("no operator deployment found in namespace \"nodewright\""), result::out);
+          result.out().contains("no operator deployment found in namespace \"nodewright\""),
+          result::out);
     }
   }
 
   @Test
-  @DisplayName("a user who cannot list Deployments sees the RBAC error instead of a missing operator")
+  @DisplayName(
+      "a user who cannot list Deployments sees the RBAC error instead of a missing operator")
   void deploymentsForbidden() {
     try (FakeApiServer cluster = new FakeApiServer("nodewright.nvidia.com")) {
       for (String place : List.of("namespaces/nodewright/", "namespaces/skyhook/", "")) {
@@ -169,7 +174,8 @@ class DiscoveryTest {
       }
       CommandResult result = cluster.run("version");
       assertEquals(0, result.code());
-      assertTrue(result.out().endsWith("operator:\tunknown (you may not list them)\n"), result::out);
+      assertTrue(
+          result.out().endsWith("operator:\tunknown (you may not list them)\n"), result::out);
       assertFalse(cluster.run("explain", "tune").err().contains("no operator"));
     }
   }
@@ -187,7 +193,8 @@ class DiscoveryTest {
           cluster.run("update-state", "tune", "p", "1.0.0", "apply", "complete", "-l", "a in (b");
       assertEquals(1, result.code());
       assertTrue(
-          result.err()
+          result
+              .err()
               .endsWith("Error: invalid --selector \"a in (b\": unable to parse requirement\n"),
           result::err);
     }

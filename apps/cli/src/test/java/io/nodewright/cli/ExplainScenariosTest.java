@@ -223,7 +223,8 @@ class ExplainScenariosTest {
     CommandResult output = last.get();
     assertEquals(0, output.code(), output::err);
     assertTrue(
-        output.out()
+        output
+            .out()
             .lines()
             .anyMatch(line -> line.startsWith("    remedy: ") && line.contains(remedy)),
         output::out);
@@ -238,7 +239,8 @@ class ExplainScenariosTest {
   /// The plugin commands that the output suggests on its `details:` lines.
   private static List<List<String>> suggestedCommands(String output) {
     List<List<String>> commands = new ArrayList<>();
-    output.lines()
+    output
+        .lines()
         .filter(line -> line.startsWith(DETAILS_PREFIX + "kubectl nodewright "))
         .map(line -> line.substring(DETAILS_PREFIX.length()).split(" ", -1))
         .map(List::of)

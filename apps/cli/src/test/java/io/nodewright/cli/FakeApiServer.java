@@ -103,7 +103,8 @@ final class FakeApiServer implements AutoCloseable {
   void refuses(String call, int code, String message) {
     answers.put(
         call,
-        new CannedResponse(code, "{\"kind\":\"Status\",\"message\":\"" + message + "\"}", Duration.ZERO));
+        new CannedResponse(
+            code, "{\"kind\":\"Status\",\"message\":\"" + message + "\"}", Duration.ZERO));
   }
 
   /// Serves an operator Deployment in this namespace.

@@ -32,7 +32,8 @@ class FirstPackageGuideTest {
   @TempDir Path folder;
 
   @Test
-  @DisplayName("every command in docs/getting-started/first-package.md prints the documented output")
+  @DisplayName(
+      "every command in docs/getting-started/first-package.md prints the documented output")
   void guide() throws IOException, InterruptedException {
     Path home = Files.createDirectory(folder.resolve("home"));
     Path programs = Files.createDirectory(folder.resolve("bin"));

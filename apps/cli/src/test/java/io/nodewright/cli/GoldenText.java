@@ -28,7 +28,8 @@ final class GoldenText {
       text.append(' ').append(word.matches("[-A-Za-z0-9_=:./,]+") ? word : "'" + word + "'");
     }
     text.append('\n').append(result.out());
-    text.append(result.err().lines().map(line -> "2> " + line + "\n").collect(Collectors.joining()));
+    text.append(
+        result.err().lines().map(line -> "2> " + line + "\n").collect(Collectors.joining()));
     if (result.code() != 0) {
       text.append("exit ").append(result.code()).append('\n');
     }

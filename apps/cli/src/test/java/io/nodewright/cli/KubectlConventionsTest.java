@@ -103,10 +103,12 @@ class KubectlConventionsTest {
                   "( *)server: .*",
                   "$0\n$1proxy-url: " + scheme + "://ann:secret@" + proxy.address()));
 
-      CommandResult result = CommandResult.of(Map.of("KUBECONFIG", file.toString()), "node", "status");
+      CommandResult result =
+          CommandResult.of(Map.of("KUBECONFIG", file.toString()), "node", "status");
 
       assertEquals(0, result.code(), result::err);
-      assertTrue(proxy.requests().getFirst().endsWith("Proxy-Authorization: Basic YW5uOnNlY3JldA=="));
+      assertTrue(
+          proxy.requests().getFirst().endsWith("Proxy-Authorization: Basic YW5uOnNlY3JldA=="));
     } finally {
       SSLContext.setDefault(original);
     }

@@ -108,7 +108,8 @@ class LauncherTest {
   @DisplayName("stdout contains only the JSON, and libraries print nothing")
   void streams() {
     cluster.clean().node("gpu1", Map.of("nodeState_" + TUNE, "{bad"));
-    CommandResult result = program.run(PLUGIN, cluster.environment(), "node", "status", "-o", "json");
+    CommandResult result =
+        program.run(PLUGIN, cluster.environment(), "node", "status", "-o", "json");
     assertEquals(0, result.code());
     assertTrue(result.out().startsWith("[\n  {\n    \"nodeName\": \"gpu1\""), result::out);
     assertEquals(
@@ -121,7 +122,8 @@ class LauncherTest {
   @DisplayName("a prompt reads its answer from stdin, and a closed stdin exits 1")
   void confirmationPrompt() throws IOException {
     cluster.clean();
-    InstalledPlugin.PluginProcess asked = program.start(PLUGIN, cluster.environment(), "pause", TUNE);
+    InstalledPlugin.PluginProcess asked =
+        program.start(PLUGIN, cluster.environment(), "pause", TUNE);
     asked.input().write("y\n".getBytes(StandardCharsets.UTF_8));
     asked.input().flush();
     CommandResult yes = asked.awaitExit();
@@ -259,7 +261,8 @@ class LauncherTest {
         Error: nodewrights.nodewright.nvidia.com "kernel-tune" is forbidden: User "guest" cannot get resource "nodewrights" in API group "nodewright.nvidia.com" at the cluster scope
         """);
     cluster.grantRead("viewer", "nodewrights");
-    CommandResult viewer = program.run(PLUGIN, cluster.environmentOf("viewer"), "pause", TUNE, "-y");
+    CommandResult viewer =
+        program.run(PLUGIN, cluster.environmentOf("viewer"), "pause", TUNE, "-y");
     assertEquals(1, viewer.code());
     assertTrue(
         viewer
@@ -272,7 +275,8 @@ class LauncherTest {
   }
 
   @Test
-  @DisplayName("an unreachable cluster or a mistyped name produces a one-line error and exit code 1")
+  @DisplayName(
+      "an unreachable cluster or a mistyped name produces a one-line error and exit code 1")
   void oneLine() throws IOException {
     cluster.clean();
     Path nowhere = folder.resolve("nowhere");

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.cluster.LogPrinter;
 import io.nodewright.cli.cluster.PackagePods;
-import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -122,7 +122,13 @@ class LogsTest {
   void follow() {
     cluster.answersInSequence(
         PODS,
-        items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)), // existence check
+        items(
+            pod(
+                "try-a",
+                "2026-01-01T00:00:00Z",
+                "Running",
+                RUNNING,
+                INITIALIZING)), // existence check
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)),
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", ENDED, RUNNING)),
         TWO_ATTEMPTS);
@@ -157,16 +163,20 @@ class LogsTest {
     CommandResult result = run("-f");
     assertEquals(0, result.code(), result::err);
     assertEquals(
-        List.of("[gpu2/grub-apply] first", "[gpu2/grub-apply] second"), result.out().lines().toList());
+        List.of("[gpu2/grub-apply] first", "[gpu2/grub-apply] second"),
+        result.out().lines().toList());
   }
 
   @Test
   @DisplayName("-f waits beyond the request timeout for a step's first line")
   void followWaitsForFirstLine() {
-    cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)));
+    cluster.answers(
+        PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)));
     cluster.answers(JOBS, DONE);
     cluster.answersAfter(
-        REQUEST_TIMEOUT.multipliedBy(4), log("try-a") + "?container=grub-apply&follow=true", "late\n");
+        REQUEST_TIMEOUT.multipliedBy(4),
+        log("try-a") + "?container=grub-apply&follow=true",
+        "late\n");
     CommandResult result = followed();
     assertEquals("", result.err());
     assertEquals("[gpu2/grub-apply] late\n", result.out());
@@ -180,16 +190,19 @@ class LogsTest {
     cluster.answers(JOBS, DONE);
     cluster.answersAfter(
         Duration.ofMinutes(2), log("try-a") + "?container=grub-apply&follow=true", "never\n");
-    assertTimeoutPreemptively(TEST_TIMEOUT, () -> assertEquals(new CommandResult(0, "", ""), followed()));
+    assertTimeoutPreemptively(
+        TEST_TIMEOUT, () -> assertEquals(new CommandResult(0, "", ""), followed()));
 
     cluster.answersInSequence(PODS, items(pod), "{");
-    assertTimeoutPreemptively(TEST_TIMEOUT, () -> assertThrows(RuntimeException.class, this::followed));
+    assertTimeoutPreemptively(
+        TEST_TIMEOUT, () -> assertThrows(RuntimeException.class, this::followed));
   }
 
   @Test
   @DisplayName("-f ends when stdout is closed, as by `| head -1`")
   void followEndsWhenStdoutCloses() {
-    cluster.answers(PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)));
+    cluster.answers(
+        PODS, items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)));
     cluster.answers(JOBS, BUSY);
     OutputStream closed =
         new OutputStream() {
@@ -261,7 +274,8 @@ class LogsTest {
             "has failed: Error, exit code 3 (-v shows its log)"));
   }
 
-  @ParameterizedTest(name = "the init container that copies the package is reported without -v: {0}")
+  @ParameterizedTest(
+      name = "the init container that copies the package is reported without -v: {0}")
   @MethodSource("copies")
   @DisplayName("a pending or failed init container that copies the package is reported without -v")
   void copy(String rule, String state, String message) {

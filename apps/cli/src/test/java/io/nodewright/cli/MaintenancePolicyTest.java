@@ -12,8 +12,8 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
-import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class MaintenancePolicyTest extends PolicySandbox {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     prometheusAddress = OperatorProcess.freeAddress();
-    sandbox = Sandbox.start(SandboxOptions.in(folder).withHollowNodes(10));
+    sandbox = TestSandboxes.startForOperator(SandboxOptions.in(folder).withHollowNodes(10));
     ChartRelease release =
         ChartRelease.install(
             sandbox,
@@ -55,7 +55,6 @@ class MaintenancePolicyTest extends PolicySandbox {
     reboot("no-crd", "no-crd", 1);
     awaitComplete("no-crd");
     assertContains(Files.readString(operator.log()), "MaintenancePolicies cannot be listed");
-    sandbox.installCrds();
   }
 
   @Test

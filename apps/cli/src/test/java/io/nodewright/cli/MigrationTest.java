@@ -161,7 +161,8 @@ class MigrationTest {
 
   @Test
   @Order(5)
-  @DisplayName("an invalid Skyhook gets an event and can be fixed, and a deleted mirror is recreated")
+  @DisplayName(
+      "an invalid Skyhook gets an event and can be fixed, and a deleted mirror is recreated")
   void invalidSkyhook() throws IOException {
     assertContains(
         cluster.events("reason=MirrorFailed,involvedObject.name=broken"), "spec.priority");
@@ -291,7 +292,8 @@ class MigrationTest {
 
   @Test
   @Order(9)
-  @DisplayName("a reset survives an operator restart, and legacy state is pruned after the rollback window")
+  @DisplayName(
+      "a reset survives an operator restart, and legacy state is pruned after the rollback window")
   void rollbackWindow() throws IOException {
     assertEquals(
         SkyhookCluster.STATE,
@@ -407,7 +409,8 @@ class MigrationTest {
 
   @Test
   @Order(13)
-  @DisplayName("a stopped rollout and an unfinished config change are carried over from the Skyhook")
+  @DisplayName(
+      "a stopped rollout and an unfinished config change are carried over from the Skyhook")
   void rolloutState() {
     for (String name : List.of("halted", "suspended")) {
       assertContains(

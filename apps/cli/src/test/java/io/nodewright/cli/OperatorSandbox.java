@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,8 +43,7 @@ final class OperatorSandbox implements AutoCloseable {
   OperatorSandbox(UnaryOperator<SandboxOptions> options) {
     try {
       folder = Files.createTempDirectory("cli-live");
-      sandbox = Sandbox.start(options.apply(SandboxOptions.in(folder)));
-      sandbox.installCrds();
+      sandbox = TestSandboxes.startForOperator(options.apply(SandboxOptions.in(folder)));
       sandbox.images().addAgent(AGENT);
       operator = OperatorProcess.start(sandbox, AGENT, Map.of());
       sandbox.apply(DEPLOYMENT);

@@ -145,8 +145,7 @@ class OutputOnServerTest {
   }
 
   @Test
-  @DisplayName(
-      "explain accepts a node or a NodeWright, and notes a missing operator")
+  @DisplayName("explain accepts a node or a NodeWright, and notes a missing operator")
   void explain() {
     cluster.node("gpu1", Map.of());
     CommandResult result = cluster.run("explain", "gpu1");
@@ -163,7 +162,8 @@ class OutputOnServerTest {
   }
 
   @Test
-  @DisplayName("no command changes legacy annotations, taints, the spec or a cordon, or uses the legacy API")
+  @DisplayName(
+      "no command changes legacy annotations, taints, the spec or a cordon, or uses the legacy API")
   void legacyIsLeftAlone() {
     Map<String, String> ours = Map.of("nodeState_" + TUNE, STATE, "cordon_" + TUNE, "true");
     cluster.node("gpu1", ours);
@@ -221,8 +221,7 @@ class OutputOnServerTest {
   }
 
   @Test
-  @DisplayName(
-      "node state from the upstream operator is read, and new entries use only its fields")
+  @DisplayName("node state from the upstream operator is read, and new entries use only its fields")
   void interoperates() {
     cluster.node(
         "gpu1",

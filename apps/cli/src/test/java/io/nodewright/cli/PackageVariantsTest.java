@@ -43,7 +43,8 @@ class PackageVariantsTest {
     assertTrue(built.out().startsWith("my_demo:1.0.0-b5 "), built::out);
     assertEquals("Note: including profiles\n", built.err());
     Map<String, Integer> modes = new TreeMap<>();
-    Path layer = new ImageLayout(folder.resolve("image")).layerFiles(Architecture.current()).getLast();
+    Path layer =
+        new ImageLayout(folder.resolve("image")).layerFiles(Architecture.current()).getLast();
     TarReader.eachInLayer(layer, (entry, _) -> modes.put(entry.path(), entry.header().getMode()));
     assertEquals(0600, modes.get("skyhook-package/root_dir/etc/secret"));
     assertEquals(0700, modes.get("skyhook-package/profiles"));
@@ -78,7 +79,8 @@ class PackageVariantsTest {
         "base:1",
         "s390x",
         new ImageConfig(List.of(), "0:0", Map.of()),
-        List.of(LayerPacker.pack("base", folder.resolve("root"), _ -> true, folder.resolve("layer"))));
+        List.of(
+            LayerPacker.pack("base", folder.resolve("root"), _ -> true, folder.resolve("layer"))));
 
     succeed("build @demo --base @base --platform linux/s390x --layout @image");
 

@@ -15,6 +15,7 @@ import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
 import io.nodewright.sandbox.process.Await;
@@ -46,7 +47,7 @@ final class PlanCluster implements AutoCloseable {
     try {
       folder = Files.createTempDirectory("cli-plan");
       sandbox =
-          Sandbox.start(
+          TestSandboxes.startForOperator(
               SandboxOptions.in(folder)
                   .withHollowNodes(NODES)
                   .withAudit()

@@ -64,7 +64,8 @@ class PluginMatrixTest {
           2,
           JsonMapper.shared().readTree(plan.out()).at("/summary/reboots").asInt(0),
           plan::toString);
-      CommandResult denied = plan(sandbox, folder, NODEWRIGHT.replace("example/", "denied.example/"));
+      CommandResult denied =
+          plan(sandbox, folder, NODEWRIGHT.replace("example/", "denied.example/"));
       assertTrue(denied.err().contains("ValidatingAdmissionPolicy"), denied::toString);
 
       sandbox.apply(NODEWRIGHT);
@@ -104,7 +105,8 @@ class PluginMatrixTest {
     }
   }
 
-  private static CommandResult plan(Sandbox sandbox, Path folder, String manifest) throws IOException {
+  private static CommandResult plan(Sandbox sandbox, Path folder, String manifest)
+      throws IOException {
     Path file = Files.writeString(folder.resolve("manifest.yaml"), manifest);
     return CommandResult.of(
         Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()),

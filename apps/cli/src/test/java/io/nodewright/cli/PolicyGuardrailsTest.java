@@ -9,8 +9,8 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.ChartRelease;
-import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class PolicyGuardrailsTest extends PolicySandbox {
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    sandbox = Sandbox.start(SandboxOptions.in(folder).withHollowNodes(6));
+    sandbox = TestSandboxes.startForOperator(SandboxOptions.in(folder).withHollowNodes(6));
     release = ChartRelease.install(sandbox, List.of());
     operator = release.startOperator();
   }

@@ -93,7 +93,8 @@ class ProxyAndKubeconfigMergeTest {
     String other = Files.writeString(folder.resolve("empty"), "").toString();
     String first = file("a", cluster.address(), "");
     String second = file("b", "http://" + ClosedPort.ADDRESS, "");
-    CommandResult result = run(Map.of(), String.join(File.pathSeparator, other, "/none", first, second));
+    CommandResult result =
+        run(Map.of(), String.join(File.pathSeparator, other, "/none", first, second));
     assertEquals(0, result.code(), result::err);
     // A missing context must not fall back to the next file's, which could be the wrong cluster.
     String lost = folder.resolve("lost").toString();

@@ -97,7 +97,8 @@ class ResetOnServerTest {
     assertEquals("", cluster.annotation("off", "cordon_" + TUNE));
     assertEquals("", cluster.annotation("off", "scaleDownGuards"));
     assertTrue(
-        result.err()
+        result
+            .err()
             .contains(
                 "Note: node \"off\" stays cordoned; run kubectl uncordon once nothing else holds it"),
         result::err);

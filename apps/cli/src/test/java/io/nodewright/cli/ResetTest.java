@@ -32,7 +32,8 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("if the status patch is denied, reset still reports the changed nodes and then fails")
+  @DisplayName(
+      "if the status patch is denied, reset still reports the changed nodes and then fails")
   void refusedStatus() {
     cluster.answers(
         "GET " + TUNE,
@@ -63,7 +64,8 @@ class ResetTest {
   }
 
   @Test
-  @DisplayName("if one node's patch is denied, reset updates the others, keeps the batch state and exits 1")
+  @DisplayName(
+      "if one node's patch is denied, reset updates the others, keeps the batch state and exits 1")
   void refusedNode() {
     String other = NODE.replace("gpu1", "gpu2");
     cluster.answers(
@@ -92,7 +94,8 @@ class ResetTest {
     CommandResult result = cluster.run("reset", "tune", "--package", "grub", "-y");
     assertEquals(0, result.code(), result::err);
     assertTrue(
-        result.err()
+        result
+            .err()
             .contains("Warning: operator version unknown; reset --package needs v0.7.5 or later\n"),
         result::err);
     assertTrue(cluster.calls().contains("PATCH /api/v1/nodes/gpu1"));

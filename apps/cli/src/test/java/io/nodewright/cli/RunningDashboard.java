@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// `kubectl nodewright dashboard` as a process, started by the archive's launcher.
-record RunningDashboard(InstalledPlugin.PluginProcess process, String url) implements AutoCloseable {
+record RunningDashboard(InstalledPlugin.PluginProcess process, String url)
+    implements AutoCloseable {
 
   static RunningDashboard start(Sandbox sandbox, String... flags) throws IOException {
     Path home = Files.createTempDirectory(sandbox.folder(), "plugin");

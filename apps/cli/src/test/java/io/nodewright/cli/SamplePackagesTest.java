@@ -113,10 +113,13 @@ class SamplePackagesTest {
     CommandResult result = CommandResult.of(Map.of(), words.toArray(String[]::new));
     assertEquals(0, result.code(), result::toString);
     assertTrue(result.out().endsWith(": good; uninstall restored the host\n"), result::out);
-    assertTrue(result.out().contains("apply again              ok, nothing changed\n"), result::out);
+    assertTrue(
+        result.out().contains("apply again              ok, nothing changed\n"), result::out);
     assertEquals(
-        sampleCase.flags().contains("--change"), result.out().contains("config change            ok\n"));
-    assertEquals(!sampleCase.older().isEmpty(), result.out().contains("upgrade from " + sampleCase.older()));
+        sampleCase.flags().contains("--change"),
+        result.out().contains("config change            ok\n"));
+    assertEquals(
+        !sampleCase.older().isEmpty(), result.out().contains("upgrade from " + sampleCase.older()));
   }
 
   /// Copies the sample and gives the copy the older version number.

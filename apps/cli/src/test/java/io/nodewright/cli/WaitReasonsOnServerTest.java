@@ -17,6 +17,7 @@ import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
 import io.nodewright.sandbox.process.Await;
@@ -62,7 +63,7 @@ class WaitReasonsOnServerTest {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     sandbox =
-        Sandbox.start(
+        TestSandboxes.startForOperator(
             SandboxOptions.in(folder)
                 .withHollowNodes(8)
                 .withHollow(this::step, Reporting.EVERY_CHANGE));

@@ -32,7 +32,9 @@ class ClusterVersionTest {
     ClusterVersion.check(server.client());
 
     String logged = written.toString(StandardCharsets.UTF_8);
-    assertEquals(warnings, logged.lines().filter(line -> line.contains("\"warn\"")).count(), logged);
-    assertEquals(losses == 0 ? 0 : losses - 1, logged.chars().filter(c -> c == ';').count(), logged);
+    assertEquals(
+        warnings, logged.lines().filter(line -> line.contains("\"warn\"")).count(), logged);
+    assertEquals(
+        losses == 0 ? 0 : losses - 1, logged.chars().filter(c -> c == ';').count(), logged);
   }
 }

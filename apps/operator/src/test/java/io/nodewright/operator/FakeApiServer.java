@@ -89,7 +89,8 @@ public final class FakeApiServer implements AutoCloseable {
     int code = status.getCode();
     answers.put(
         line,
-        new StubResponse(code, json.asJson(status.withStatus("Failure").withKind("Status").build())));
+        new StubResponse(
+            code, json.asJson(status.withStatus("Failure").withKind("Status").build())));
   }
 
   /// Sends an event to the open watch.

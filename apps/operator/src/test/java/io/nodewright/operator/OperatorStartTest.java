@@ -32,7 +32,8 @@ class OperatorStartTest {
     "AGENT_IMAGE, ''",
     "LOG_LEVEL, loud"
   })
-  void exitsOnInvalidSettings(String variable, String value, @TempDir Path folder) throws Exception {
+  void exitsOnInvalidSettings(String variable, String value, @TempDir Path folder)
+      throws Exception {
     Map<String, String> environment = new TreeMap<>(Map.of("AGENT_IMAGE", "example.com/agent:1"));
     environment.put("KUBECONFIG", kubeconfig(folder).toString());
     environment.put("METRICS_PORT", "0");

@@ -67,7 +67,10 @@ class NamesTest {
             Names.packageVolume("root-mount"),
             "root-mount-config"),
         arguments("label for a short value", Names.labelValue("worker-7"), "worker-7"),
-        arguments("label for a version with a plus sign", Names.labelValue("tuning-1.2.3+b1"), "tuning-1.2.3-b1"),
+        arguments(
+            "label for a version with a plus sign",
+            Names.labelValue("tuning-1.2.3+b1"),
+            "tuning-1.2.3-b1"),
         arguments(
             "label of a long node name", Names.labelValue(LONG_NODE), "a".repeat(54) + "-c1bcfe0a"),
         arguments(

@@ -81,7 +81,8 @@ public final class Controller {
         new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
     pods = new WatchedPods(new PodCaches(api, namespace), queue, scheduler);
     events = new EventWriter(api, scheduler, settings.instance());
-    RejectedCreates refusals = new RejectedCreates(scheduler, new RejectedCreateEvents(events, caches));
+    RejectedCreates refusals =
+        new RejectedCreates(scheduler, new RejectedCreateEvents(events, caches));
     StatusWriter statuses = new StatusWriter(api, scheduler, caches, queue);
     ActionPerformer performer =
         new ActionPerformer(

@@ -1,7 +1,7 @@
 package io.nodewright.engine;
 
-import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.cache.DecisionValidity;
+import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Instant;
 import java.util.Optional;

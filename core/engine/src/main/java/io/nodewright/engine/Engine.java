@@ -21,15 +21,15 @@ public final class Engine {
   /// the control plane.
   public static final int MAX_BACKLOG = 64;
 
-  private final Checks.Factory checks;
+  private final Checks.Factory checkFactory;
 
   /// An engine with the standard admission checks.
   public Engine() {
     this(AdmissionChecks::of);
   }
 
-  Engine(Checks.Factory checks) {
-    this.checks = checks;
+  Engine(Checks.Factory checkFactory) {
+    this.checkFactory = checkFactory;
   }
 
   /// Decides what to do about `nodeWright`. The decision has no actions if the snapshot lacks that
@@ -40,7 +40,8 @@ public final class Engine {
 
   /// Like [#decide(FleetSnapshot, String, Instant)], but faster, because it reuses earlier results
   /// from the cache.
-  public Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache cache) {
+  public Decision decide(
+      FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache cache) {
     return decide(snapshot, nodeWright, now, cache, Integer.MAX_VALUE);
   }
 
@@ -87,7 +88,8 @@ public final class Engine {
           name, List.of(), List.of(), List.of(), PublishedStatus.NONE, List.of(), resync);
     }
     Reconcile.Result result =
-        new Reconcile(new ReconcileContext(snapshot, view, now), cache.plans(), maxStarts).run(checks);
+        new Reconcile(new ReconcileContext(snapshot, view, now), cache.plans(), maxStarts)
+            .run(checkFactory);
     Decision decision =
         new Decision(
             name,

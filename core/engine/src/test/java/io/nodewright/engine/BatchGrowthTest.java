@@ -36,7 +36,8 @@ class BatchGrowthTest {
   static Stream<Arguments> sizes() {
     Strategy twofold = new Strategy.Exponential(1, 2, Thresholds.DEFAULTS);
     return Stream.of(
-        arguments("exponential growth is capped at the number of nodes", twofold, 32, false, 10, 40, 40),
+        arguments(
+            "exponential growth is capped at the number of nodes", twofold, 32, false, 10, 40, 40),
         arguments(
             "a linear batch never shrinks below one",
             new Strategy.Linear(1, 3, Thresholds.DEFAULTS),
@@ -45,8 +46,22 @@ class BatchGrowthTest {
             10,
             40,
             1),
-        arguments("an exponential batch is halved after a failure, rounded down", twofold, 5, true, 10, 40, 2),
-        arguments("past the safety limit, a batch grows even after a failure", twofold, 5, true, 60, 40, 10),
+        arguments(
+            "an exponential batch is halved after a failure, rounded down",
+            twofold,
+            5,
+            true,
+            10,
+            40,
+            2),
+        arguments(
+            "past the safety limit, a batch grows even after a failure",
+            twofold,
+            5,
+            true,
+            60,
+            40,
+            10),
         arguments(
             "a fixed batch keeps its size after a failure",
             new Strategy.Fixed(5, Thresholds.DEFAULTS),

@@ -340,7 +340,8 @@ class ConfigChangeTest {
             () -> {
               TestFleet fleet = done("n1", "n2").edit("nw", nw("2"));
               fleet.reconcile("nw");
-              assertEquals(List.of(), fleet.edit("nw", nw("2").paused()).settle().nodesWithRunningJobs());
+              assertEquals(
+                  List.of(), fleet.edit("nw", nw("2").paused()).settle().nodesWithRunningJobs());
               fleet.edit("nw", nw("2")).runToCompletion();
               assertEquals("2", ranConfigWith(fleet, "n1"));
             }),
@@ -352,7 +353,8 @@ class ConfigChangeTest {
               NodeState good = fleet.view("n2").record("nw").state();
               fleet.record("n2", "nw", new NodeState.Unreadable("not JSON")).runToCompletion();
               assertEquals("1", ranConfigWith(fleet, "n2"));
-              assertEquals("2", ranConfigWith(fleet.record("n2", "nw", good).runToCompletion(), "n2"));
+              assertEquals(
+                  "2", ranConfigWith(fleet.record("n2", "nw", good).runToCompletion(), "n2"));
             }),
         row(
             "a complete node that is selected again during a change also reruns config",
@@ -597,7 +599,6 @@ class ConfigChangeTest {
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
             }));
   }
-
 
   private static Fixtures.PackageBuilder configured(String value) {
     return aPackage("p", "1.0.0").config("a", value);

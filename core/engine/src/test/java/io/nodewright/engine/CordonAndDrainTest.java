@@ -37,7 +37,15 @@ class CordonAndDrainTest {
   private static final String BUDGET = "The disruption budget web needs 3 healthy pods";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"cordons", "protectedPods", "drains", "refusals", "timeouts", "holds", "departures"})
+  @MethodSource({
+    "cordons",
+    "protectedPods",
+    "drains",
+    "refusals",
+    "timeouts",
+    "holds",
+    "departures"
+  })
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -344,7 +352,8 @@ class CordonAndDrainTest {
         row(
             "without force, a pod with no controller blocks the drain and nothing is evicted",
             () -> {
-              TestFleet fleet = draining(new DrainSettings(false, true, false, true, NO_TIMEOUT, PODS_OWN_GRACE));
+              TestFleet fleet =
+                  draining(new DrainSettings(false, true, false, true, NO_TIMEOUT, PODS_OWN_GRACE));
               fleet.pods().add(aPod("bare").bare()).add(aPod("web"));
               fleet.settle();
               assertEquals(List.of(), fleet.pods().calls());
@@ -357,7 +366,8 @@ class CordonAndDrainTest {
         row(
             "a pod with emptyDir data blocks the drain unless deleting that data is allowed",
             () -> {
-              TestFleet fleet = draining(new DrainSettings(false, false, true, true, NO_TIMEOUT, PODS_OWN_GRACE));
+              TestFleet fleet =
+                  draining(new DrainSettings(false, false, true, true, NO_TIMEOUT, PODS_OWN_GRACE));
               fleet.pods().add(aPod("data").emptyDir());
               fleet.settle();
               assertEquals(
@@ -378,7 +388,8 @@ class CordonAndDrainTest {
             () -> {
               TestFleet fleet =
                   draining(
-                      new DrainSettings(false, true, true, true, NO_TIMEOUT, Duration.ofSeconds(45)));
+                      new DrainSettings(
+                          false, true, true, true, NO_TIMEOUT, Duration.ofSeconds(45)));
               fleet.pods().add(aPod("web"));
               fleet.settle();
               assertEquals(List.of("evict web 45s"), fleet.pods().calls());
@@ -386,7 +397,8 @@ class CordonAndDrainTest {
         row(
             "with disableEviction, pods are deleted regardless of their PodDisruptionBudget",
             () -> {
-              TestFleet fleet = draining(new DrainSettings(true, true, true, true, NO_TIMEOUT, PODS_OWN_GRACE));
+              TestFleet fleet =
+                  draining(new DrainSettings(true, true, true, true, NO_TIMEOUT, PODS_OWN_GRACE));
               fleet.pods().add(aPod("web")).guardedBy("web", BUDGET);
               fleet.settle();
               assertEquals(List.of("delete web"), fleet.pods().calls());
@@ -471,7 +483,9 @@ class CordonAndDrainTest {
                       .nodeWright(
                           reboot()
                               .budget(new Budget.Count(2))
-                              .draining(new DrainSettings(false, true, false, true, NO_TIMEOUT, PODS_OWN_GRACE)));
+                              .draining(
+                                  new DrainSettings(
+                                      false, true, false, true, NO_TIMEOUT, PODS_OWN_GRACE)));
               fleet.pods().add(aPod("bare").bare()).add(aPod("web").on("n2"));
               fleet.pods().guardedBy("web", BUDGET);
               fleet.settle();
@@ -730,7 +744,8 @@ class CordonAndDrainTest {
                     .budget(new Budget.Count(1))
                     .protecting("kind", "training")
                     .draining(
-                        new DrainSettings(false, true, true, true, Duration.ofMinutes(1), PODS_OWN_GRACE))
+                        new DrainSettings(
+                            false, true, true, true, Duration.ofMinutes(1), PODS_OWN_GRACE))
                     .with(aPackage("q", "1.0.0")));
     fleet.pods().add(training("job"));
     return fleet;

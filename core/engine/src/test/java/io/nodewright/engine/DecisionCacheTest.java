@@ -108,7 +108,8 @@ class DecisionCacheTest {
   }
 
   @Test
-  @DisplayName("an idle decision is reused for an unchanged snapshot, with only its requeue time updated")
+  @DisplayName(
+      "an idle decision is reused for an unchanged snapshot, with only its requeue time updated")
   void sameViews() {
     TestFleet fleet = aFleet();
     fleet.runToCompletion();

@@ -28,7 +28,14 @@ class DisturbanceMatrixTest {
   private static final String P = "p|1.0.0";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"podsLost", "podsThatDoNotStart", "failures", "clusterChanges", "manualChanges", "reportedEvents"})
+  @MethodSource({
+    "podsLost",
+    "podsThatDoNotStart",
+    "failures",
+    "clusterChanges",
+    "manualChanges",
+    "reportedEvents"
+  })
   void situation(String situation, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -146,7 +153,8 @@ class DisturbanceMatrixTest {
               assertEquals(2, events(fleet, "PodRejected").size(), "on node and NodeWright");
               fleet.reconcile("nw");
               assertEquals(1, fleet.events("NodesHeld").size());
-              assertTrue(fleet.wait(Duration.ofHours(1)).reconcile("nw").quiet(), "reported only once");
+              assertTrue(
+                  fleet.wait(Duration.ofHours(1)).reconcile("nw").quiet(), "reported only once");
               assertUnchanged(fleet, job);
             }),
         row(
@@ -213,7 +221,8 @@ class DisturbanceMatrixTest {
             () -> {
               TestFleet fleet = applying().deleteNode("n1");
               fleet.reconcile("nw");
-              assertTrue(fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
+              assertTrue(
+                  fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
               fleet.settle();
               assertEquals(List.of(), fleet.jobNames());
               assertEquals("0/0", fleet.published("nw").completeNodes());
@@ -317,7 +326,6 @@ class DisturbanceMatrixTest {
               assertEquals(0, events(fleet, "PodRejected").size());
             }));
   }
-
 
   private static void failsAndTimesOut(int exitCode, String reason) {
     TestFleet fleet = applying();

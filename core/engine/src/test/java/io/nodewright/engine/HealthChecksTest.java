@@ -214,7 +214,9 @@ class HealthChecksTest extends MaintenancePolicyFixture {
   @Test
   void uncordonAfterHealthyOutlastsWindowAndSelectorAndAllowsAFix() {
     setUnhealthy("n1");
-    start(aPolicy("p").dailyWindowFrom(START).uncordonAfterHealthy(), oneByOne().selecting("zone", "a"))
+    start(
+            aPolicy("p").dailyWindowFrom(START).uncordonAfterHealthy(),
+            oneByOne().selecting("zone", "a"))
         .runToCompletion()
         .reboot("n1")
         .wait(HOUR);

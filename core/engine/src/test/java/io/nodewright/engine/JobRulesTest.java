@@ -56,7 +56,8 @@ class JobRulesTest {
             () -> {
               TestFleet fleet = oneNodeFleet().settle().complete("n1", "p");
               fleet.reconcile("nw");
-              assertTrue(fleet.lastActions().stream().noneMatch(Action.DeleteJob.class::isInstance));
+              assertTrue(
+                  fleet.lastActions().stream().noneMatch(Action.DeleteJob.class::isInstance));
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
@@ -71,7 +72,8 @@ class JobRulesTest {
         row(
             "old Jobs are deleted before a rerun is recorded, so that their results are not mistaken for new ones",
             () -> {
-              TestFleet fleet = oneNodeFleet().runToCompletion().record("n1", "nw", NodeState.EMPTY);
+              TestFleet fleet =
+                  oneNodeFleet().runToCompletion().record("n1", "nw", NodeState.EMPTY);
               fleet.deletionsTakeTime().reconcile("nw");
               fleet.reconcile("nw");
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -125,7 +127,8 @@ class JobRulesTest {
             "a ConfigMap name that is taken by another owner blocks the nodes that need it",
             () -> {
               TestFleet fleet = oneNodeFleet();
-              fleet.reconcile("nw"); // caches a plan for the node, which the conflict must invalidate
+              fleet.reconcile(
+                  "nw"); // caches a plan for the node, which the conflict must invalidate
               fleet.loseConfigMaps();
               fleet.refuse(
                   new JobKey("nw", new PackageRef("p", "1.0.0"), Stage.APPLY, ""),
@@ -154,7 +157,8 @@ class JobRulesTest {
               fleet.failJob("n1", "p", "BackoffLimitExceeded").reconcile("nw");
               int mark = first(fleet.lastActions(), Action.MarkJobProcessed.class);
               assertEquals(
-                  Duration.ofHours(24), ((Action.MarkJobProcessed) fleet.lastActions().get(mark)).ttl());
+                  Duration.ofHours(24),
+                  ((Action.MarkJobProcessed) fleet.lastActions().get(mark)).ttl());
               assertEquals("apply/erroring", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size());
             }),
@@ -197,7 +201,8 @@ class JobRulesTest {
         row(
             "a failed Job whose pods are gone is retried if the stage was in progress",
             () -> {
-              TestFleet fleet = oneNodeFleet().settle().failJob("n1", "p", "BackoffLimitExceeded").settle();
+              TestFleet fleet =
+                  oneNodeFleet().settle().failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
             }),
@@ -222,7 +227,8 @@ class JobRulesTest {
               TestFleet fleet = oneNodeFleet().settle().complete("n1", "p").settle();
               String apply = fleet.jobNames().getFirst();
               fleet.clearProcessed(apply).reconcile("nw");
-              assertTrue(fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
+              assertTrue(
+                  fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
               assertTrue(fleet.jobs().getFirst().processed());
             }),
         row(
@@ -354,7 +360,8 @@ class JobRulesTest {
                   .edit("nw", aNodeWright("nw").with(aPackage("p", "1.0.0").env("A", "1")))
                   .reconcile("nw");
               assertEquals(1, deleted(fleet));
-              assertTrue(fleet.lastActions().stream().noneMatch(Action.SuspendJob.class::isInstance));
+              assertTrue(
+                  fleet.lastActions().stream().noneMatch(Action.SuspendJob.class::isInstance));
             }),
         row(
             "a Job stays suspended if the NodeWright is unpaused but disabled",
@@ -392,7 +399,8 @@ class JobRulesTest {
               TestFleet fleet = oneNodeFleet().settle().deleteNode("n1");
               fleet.reconcile("nw");
               assertEquals(1, deleted(fleet));
-              assertTrue(fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
+              assertTrue(
+                  fleet.lastActions().stream().noneMatch(Action.PatchNode.class::isInstance));
             }),
         row(
             "a node's deletion is confirmed by a live read before its Jobs are deleted",
@@ -400,7 +408,9 @@ class JobRulesTest {
               TestFleet fleet = oneNodeFleet().settle().deleteNode("n1");
               fleet.reconcile("nw");
               assertEquals(
-                  0, first(fleet.lastActions(), Action.ConfirmGone.class), () -> "" + fleet.lastActions());
+                  0,
+                  first(fleet.lastActions(), Action.ConfirmGone.class),
+                  () -> "" + fleet.lastActions());
             }),
         row(
             "the node's state is confirmed by a live read before an outdated Job is deleted",
@@ -424,7 +434,9 @@ class JobRulesTest {
               fleet.deleteNode("n1").delete("nw").reconcile("nw");
               fleet.reconcile("nw");
               assertTrue(
-                  fleet.lastActions().contains(new Action.ConfirmGone(new TreeSet<>(Set.of("n1")))));
+                  fleet
+                      .lastActions()
+                      .contains(new Action.ConfirmGone(new TreeSet<>(Set.of("n1")))));
               assertTrue(
                   first(fleet.lastActions(), Action.ConfirmGone.class)
                       < first(fleet.lastActions(), Action.RemoveFinalizer.class));
@@ -551,7 +563,6 @@ class JobRulesTest {
     Resources.Amount memory = new Resources.Amount("1Mi", new BigDecimal(1_048_576));
     return new Resources.Given(amount, amount, memory, memory);
   }
-
 
   private static TestFleet oneNodeFleet() {
     return new TestFleet().nodes("n1").nodeWright(nw(false));

@@ -135,14 +135,16 @@ class LifecycleTest {
         row(
             "an upgrade keeps the old version's record while it runs",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
               assertEquals("upgrade/in_progress", fleet.at("n1", "nw", P2));
               assertEquals("config/complete", fleet.at("n1", "nw", P));
             }),
         row(
             "a completed upgrade removes the old version's record",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
               fleet.complete("n1", "p").reconcile("nw");
               assertEquals("upgrade/complete", fleet.at("n1", "nw", P2));
               assertEquals("none", fleet.at("n1", "nw", P));
@@ -150,7 +152,8 @@ class LifecycleTest {
         row(
             "config follows the upgrade and completes the package",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).runToCompletion();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P2));
               assertEquals(Status.COMPLETE, fleet.published("nw").status());
             }),
@@ -164,7 +167,8 @@ class LifecycleTest {
         row(
             "a lower version is installed from scratch and the higher version's record is kept",
             () -> {
-              TestFleet fleet = oneNodeFleet("2.0.0").runToCompletion().edit("nw", nw("1.0.0")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("2.0.0").runToCompletion().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               fleet.runToCompletion();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
@@ -192,7 +196,8 @@ class LifecycleTest {
         row(
             "an equal version that is spelled differently is a fresh install",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0").runToCompletion().edit("nw", nw("1.0.0")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0").runToCompletion().edit("nw", nw("1.0.0")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("config/complete", fleet.at("n1", "nw", "p|1.0"));
             }));
@@ -203,7 +208,8 @@ class LifecycleTest {
         row(
             "a package removed from the spec leaves its record",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().edit("nw", aNodeWright("nw")).settle();
               assertEquals("config/complete", fleet.at("n1", "nw", P));
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertEquals("", fleet.published("nw").packageList());
@@ -212,7 +218,8 @@ class LifecycleTest {
         row(
             "a package that is added again at the same version is complete immediately",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().edit("nw", aNodeWright("nw")).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertEquals(List.of(), fleet.nodesWithRunningJobs());
@@ -220,7 +227,8 @@ class LifecycleTest {
         row(
             "removing a running package deletes its Job and keeps its record",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", aNodeWright("nw")).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").settle().edit("nw", aNodeWright("nw")).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(List.of(), fleet.nodesWithRunningJobs());
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
@@ -251,7 +259,8 @@ class LifecycleTest {
         row(
             "a running stage finishes before the uninstall starts",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0", true, false).settle().complete("n1", "p").settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0", true, false).settle().complete("n1", "p").settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               fleet.complete("n1", "p").settle();
@@ -272,7 +281,8 @@ class LifecycleTest {
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, true))).settle();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").uninstall(true, false)));
               fleet.reconcile("nw");
-              assertEquals("uninstall/in_progress", fleet.at("n1", "nw", P), "the Job is deleted first");
+              assertEquals(
+                  "uninstall/in_progress", fleet.at("n1", "nw", P), "the Job is deleted first");
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals("apply", fleet.running("n1", "p"));
@@ -294,7 +304,8 @@ class LifecycleTest {
         row(
             "a complete dependent stays complete while its dependency is uninstalled",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(withDependent(false)).runToCompletion();
+              TestFleet fleet =
+                  new TestFleet().nodes("n1").nodeWright(withDependent(false)).runToCompletion();
               fleet.edit("nw", withDependent(true)).settle();
               assertEquals("uninstall/in_progress", fleet.at("n1", "nw", "a|1.0.0"));
               assertEquals("config/complete", fleet.at("n1", "nw", "b|1.0.0"));
@@ -303,7 +314,8 @@ class LifecycleTest {
         row(
             "an incomplete dependent is blocked if its dependency is marked for uninstall",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(withDependent(true)).settle();
+              TestFleet fleet =
+                  new TestFleet().nodes("n1").nodeWright(withDependent(true)).settle();
               assertEquals("none", fleet.at("n1", "nw", "b|1.0.0"));
               assertEquals("DEPENDENCY_UNINSTALLED", fleet.waitReason("n1", "b"));
               assertEquals(
@@ -319,7 +331,8 @@ class LifecycleTest {
         row(
             "a deletion uninstalls in reverse dependency order and then removes the finalizer",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(bothEnabled()).runToCompletion();
+              TestFleet fleet =
+                  new TestFleet().nodes("n1").nodeWright(bothEnabled()).runToCompletion();
               fleet.delete("nw").settle();
               assertEquals("uninstall", fleet.running("n1", "b"));
               assertEquals("none", fleet.running("n1", "a"));
@@ -386,13 +399,15 @@ class LifecycleTest {
         row(
             "another NodeWright's writes do not delay removing the finalizer",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").busy("n1", "another").settle().delete("nw").settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").busy("n1", "another").settle().delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
         row(
             "a paused NodeWright with nothing to uninstall is deleted",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("1.0.0").paused());
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("1.0.0").paused());
               fleet.delete("nw").settle();
               assertFalse(fleet.exists("nw"));
             }),
@@ -529,7 +544,8 @@ class LifecycleTest {
         row(
             "pause suspends the Job and keeps the record",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(Status.PAUSED, fleet.status("n1", "nw"));
@@ -537,7 +553,8 @@ class LifecycleTest {
         row(
             "unpausing resumes the Job",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               fleet.edit("nw", nw("1.0.0")).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
@@ -545,17 +562,20 @@ class LifecycleTest {
         row(
             "a Job whose package was edited during a pause is replaced, not resumed",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused()).settle();
               String before = fleet.job("n1", "p").orElseThrow().uid();
               fleet.edit("nw", nw(aPackage("p", "1.0.0").env("A", "1"))).reconcile("nw");
-              assertTrue(fleet.lastActions().stream().noneMatch(a -> a instanceof Action.SuspendJob));
+              assertTrue(
+                  fleet.lastActions().stream().noneMatch(a -> a instanceof Action.SuspendJob));
               fleet.settle();
               assertFalse(before.equals(fleet.job("n1", "p").orElseThrow().uid()));
             }),
         row(
             "disable lets the Job end, records it, and starts nothing",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").disabled()).settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").disabled()).settle();
               assertFalse(fleet.job("n1", "p").orElseThrow().suspended());
               fleet.complete("n1", "p").settle();
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
@@ -566,7 +586,10 @@ class LifecycleTest {
             "Jobs stay suspended until both the pause and disable annotations are removed",
             () -> {
               TestFleet fleet =
-                  oneNodeFleet("1.0.0").settle().edit("nw", nw("1.0.0").paused().disabled()).settle();
+                  oneNodeFleet("1.0.0")
+                      .settle()
+                      .edit("nw", nw("1.0.0").paused().disabled())
+                      .settle();
               fleet.edit("nw", nw("1.0.0").disabled()).settle();
               assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
               fleet.edit("nw", nw("1.0.0")).settle();
@@ -587,7 +610,9 @@ class LifecycleTest {
             "an unreadable record affects only its node",
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1", "n2").nodeWright(nw("1.0.0")).settle();
-              fleet.record("n1", "nw", new NodeState.Unreadable("not JSON")).runNodeToCompletion("n2");
+              fleet
+                  .record("n1", "nw", new NodeState.Unreadable("not JSON"))
+                  .runNodeToCompletion("n2");
               assertEquals(Status.UNKNOWN, fleet.status("n1", "nw"));
               assertEquals(Status.COMPLETE, fleet.status("n2", "nw"));
               assertEquals(
@@ -662,14 +687,16 @@ class LifecycleTest {
         row(
             "a node that is recreated with the same name starts from the beginning",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().deleteNode("n1").nodes("n1").settle();
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().deleteNode("n1").nodes("n1").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size());
             }),
         row(
             "a rerun without a stage starts over",
             () -> {
-              TestFleet fleet = oneNodeFleet("1.0.0").runToCompletion().record("n1", "nw", NodeState.EMPTY);
+              TestFleet fleet =
+                  oneNodeFleet("1.0.0").runToCompletion().record("n1", "nw", NodeState.EMPTY);
               fleet.settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.jobNames().size(), "old Jobs are gone");
@@ -708,13 +735,14 @@ class LifecycleTest {
             "a failed record of a package that is not in the spec is ignored",
             () -> {
               TestFleet fleet = oneNodeFleet("1.0.0").settle();
-              fleet.entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING).runToCompletion();
+              fleet
+                  .entry("n1", "nw", "q|9.9.9", Stage.APPLY, StageState.ERRORING)
+                  .runToCompletion();
               assertEquals(Status.COMPLETE, fleet.status("n1", "nw"));
               assertFalse(fleet.view("n1").conditionsOf("nw").erroring());
               assertEquals("apply/erroring", fleet.at("n1", "nw", "q|9.9.9"));
             }));
   }
-
 
   static Fixtures.NodeWrightBuilder nw(String version) {
     return nw(aPackage("p", version));

@@ -86,7 +86,10 @@ class LostStatusTest {
 
   @Test
   void aSoakContinues() {
-    fleet.maintenance(aPolicy("policy").soak(SOAK).build()).nodeWright(rebooting()).runToCompletion();
+    fleet
+        .maintenance(aPolicy("policy").soak(SOAK).build())
+        .nodeWright(rebooting())
+        .runToCompletion();
     fleet.wait(SOAK.minusMinutes(1)).losePolicyStatus("policy").settle();
     assertEquals(List.of(), fleet.wait(Duration.ofSeconds(45)).settle().cordoned());
     assertEquals(List.of("n2"), fleet.wait(Duration.ofSeconds(15)).settle().cordoned());
@@ -98,7 +101,8 @@ class LostStatusTest {
         .settings(Fixtures.reapplying())
         .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
         .runToCompletion();
-    assertEquals(List.of("n3"), fleet.loseStatus("nw").reboot("n3").settle().nodesWithRunningJobs());
+    assertEquals(
+        List.of("n3"), fleet.loseStatus("nw").reboot("n3").settle().nodesWithRunningJobs());
   }
 
   @Test

@@ -289,7 +289,9 @@ class MaintenanceRulesTest extends MaintenancePolicyFixture {
 
   @Test
   void aDeselectedNodeKeepsItsSlotUntilItHasSoaked() {
-    start(aPolicy("p").selecting("zone", "a").soak(HOUR)).relabel("n1", "zone", "c").runToCompletion();
+    start(aPolicy("p").selecting("zone", "a").soak(HOUR))
+        .relabel("n1", "zone", "c")
+        .runToCompletion();
     assertEquals(Set.of("n1"), fleet.slots("p").keySet());
     assertEquals(Set.of("n3"), fleet.wait(HOUR).settle().slots("p").keySet());
   }

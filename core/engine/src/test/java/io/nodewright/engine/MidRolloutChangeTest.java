@@ -282,7 +282,8 @@ class MidRolloutChangeTest {
 
   @Test
   void aNodeThatWasReturnedToServiceWaitsForTheNextWindow() {
-    installed(tuning("1.0.0", "1")).maintenance(aPolicy("policy").dailyWindowFrom(fleet.now()).build());
+    installed(tuning("1.0.0", "1"))
+        .maintenance(aPolicy("policy").dailyWindowFrom(fleet.now()).build());
     fleet.edit("nw", nw(tuning("1.0.0", "2"))).settle().complete("n1", "p");
     fleet.edit("nw", nw(tuning("1.0.0", "2")).paused()).settle().cordon("n1", false).settle();
     fleet.wait(Duration.ofHours(2)).edit("nw", nw(tuning("1.0.0", "2"))).settle();
@@ -343,7 +344,9 @@ class MidRolloutChangeTest {
   @Test
   void aHeldEditUncordonsAFinishedNodeButDoesNotCompleteIt() {
     fleet.nodeWright(nw(tuning("1.0.0", "1").interrupt(Interrupt.Type.REBOOT))).settle();
-    fleet.edit("nw", nw(tuning("1.0.0", "2").interrupt(Interrupt.Type.REBOOT))).runNodeToCompletion("n1");
+    fleet
+        .edit("nw", nw(tuning("1.0.0", "2").interrupt(Interrupt.Type.REBOOT)))
+        .runNodeToCompletion("n1");
     assertEquals(List.of("n2"), fleet.cordoned());
     assertEquals(Status.WAITING, fleet.status("n1", "nw"));
     assertEquals("0/2", fleet.published("nw").completeNodes());

@@ -40,7 +40,8 @@ class NodeOrderPropertyTest {
           for (int i = 0; i < population; i++) {
             nodes.put("n" + i, node(Outcome.NONE));
           }
-          Membership membership = new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
+          Membership membership =
+              new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
           SortedMap<String, Integer> held = new TreeMap<>();
           int next = 0;
           Instant now = Fixtures.START;
@@ -56,7 +57,8 @@ class NodeOrderPropertyTest {
             for (String member : membership.pickedAt().keySet()) {
               Integer before = held.get(member);
               if (before == null) {
-                assertEquals(next, membership.orderOf(member), "numbers are assigned by name, without gaps");
+                assertEquals(
+                    next, membership.orderOf(member), "numbers are assigned by name, without gaps");
                 held.put(member, next++);
               } else {
                 assertEquals(before, membership.orderOf(member), "constant while it is a member");

@@ -55,7 +55,11 @@ class NodeOrdersTest {
 
   @Test
   void aLostStatusChangesNothing() {
-    fleet.nodeWright(oneByOne("1.0.0")).runNodeToCompletion("n1").loseStatus("nw").runToCompletion();
+    fleet
+        .nodeWright(oneByOne("1.0.0"))
+        .runNodeToCompletion("n1")
+        .loseStatus("nw")
+        .runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
   }
 

@@ -48,7 +48,8 @@ class PolicyRulesTest {
     CompartmentSpec fixed = compartment("critical", "critical", new Budget.Count(3), fixed(1));
     CompartmentSpec linear =
         compartment("production", "production", new Budget.Count(10), linear());
-    CompartmentSpec growing = compartment("us-west", "us-west", new Budget.Count(20), exponential());
+    CompartmentSpec growing =
+        compartment("us-west", "us-west", new Budget.Count(20), exponential());
     return ScenarioRow.table(
         row(
             "the safest strategy wins: fixed, then linear, then exponential, then none",
@@ -101,7 +102,10 @@ class PolicyRulesTest {
             () -> {
               TestFleet fleet = fleet(8, fixed(4, new Thresholds(75, 1, 100))).settle();
               fail(fleet, "n01");
-              fleet.runNodeToCompletion("n02").runNodeToCompletion("n03").runNodeToCompletion("n04");
+              fleet
+                  .runNodeToCompletion("n02")
+                  .runNodeToCompletion("n03")
+                  .runNodeToCompletion("n04");
               assertEquals(1, batch(fleet).failedNodes());
               assertEquals(3, batch(fleet).completedNodes());
               assertEquals(0, batch(fleet).consecutiveFailures());
@@ -222,10 +226,16 @@ class PolicyRulesTest {
             "nodes that are running during a reset count as a first batch of the initial size",
             () -> {
               TestFleet fleet = fleet(20, linear()).settle();
-              fleet.runNodeToCompletion("n01").runNodeToCompletion("n02").runNodeToCompletion("n03");
+              fleet
+                  .runNodeToCompletion("n01")
+                  .runNodeToCompletion("n02")
+                  .runNodeToCompletion("n03");
               assertEquals(List.of("n04", "n05", "n06"), fleet.nodesWithRunningJobs());
               fleet.edit("nw", nw("2.0.0")).settle();
-              fleet.runNodeToCompletion("n04").runNodeToCompletion("n05").runNodeToCompletion("n06");
+              fleet
+                  .runNodeToCompletion("n04")
+                  .runNodeToCompletion("n05")
+                  .runNodeToCompletion("n06");
               assertEquals(1, batch(fleet).lastBatchSize());
               assertEquals(2, fleet.nodesWithRunningJobs().size());
             }));
@@ -392,7 +402,9 @@ class PolicyRulesTest {
               assertEquals(0, order(fleet, "n01"));
               assertEquals(1, order(fleet, "n02"));
             }),
-        row("four NodeWrights run in priority order despite a blocked node, sequencing: all and a pause", PolicyRulesTest::runsNodeWrightsInPriorityOrder));
+        row(
+            "four NodeWrights run in priority order despite a blocked node, sequencing: all and a pause",
+            PolicyRulesTest::runsNodeWrightsInPriorityOrder));
   }
 
   /// The NodeWrights run in the order x, g, b, c. Initially `n2` is tainted and `b` is paused.
@@ -431,7 +443,6 @@ class PolicyRulesTest {
     fleet.runToCompletion();
     assertEquals(Status.COMPLETE, fleet.published("c").status());
   }
-
 
   private static TestFleet stopped() {
     TestFleet fleet = fleet(20, fixed(4, STOPS)).settle();

@@ -37,7 +37,14 @@ class RecordRulesTest {
   private static final String P = "p|1.0.0";
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"writing", "completion", "depending", "invariants", "uninstallRequests", "agentImages"})
+  @MethodSource({
+    "writing",
+    "completion",
+    "depending",
+    "invariants",
+    "uninstallRequests",
+    "agentImages"
+  })
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -108,7 +115,8 @@ class RecordRulesTest {
         row(
             "a package without a record counts as not installed",
             () -> {
-              TestFleet fleet = oneNodeFleet().runToCompletion().record("n1", "nw", NodeState.EMPTY).settle();
+              TestFleet fleet =
+                  oneNodeFleet().runToCompletion().record("n1", "nw", NodeState.EMPTY).settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
@@ -349,7 +357,9 @@ class RecordRulesTest {
             "a deletion leaves other NodeWrights' records alone",
             () -> {
               TestFleet fleet =
-                  oneNodeFleet().nodeWright(aNodeWright("other").with(aPackage("p", "1.0.0"))).runToCompletion();
+                  oneNodeFleet()
+                      .nodeWright(aNodeWright("other").with(aPackage("p", "1.0.0")))
+                      .runToCompletion();
               NodeRecord before = fleet.view("n1").record("other");
               fleet.delete("nw").settle();
               assertFalse(fleet.exists("nw"));
@@ -517,7 +527,6 @@ class RecordRulesTest {
               assertTrue(fleet.wait(Duration.ofMinutes(1)).reconcile("nw").quiet());
             }));
   }
-
 
   private static Fixtures.NodeWrightBuilder nw(Fixtures.PackageBuilder spec) {
     return aNodeWright("nw").with(spec);

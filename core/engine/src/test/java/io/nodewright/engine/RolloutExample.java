@@ -28,7 +28,8 @@ final class RolloutExample {
   private final List<Batch> batches = new ArrayList<>();
   private final SortedMap<Integer, Integer> failures = new TreeMap<>();
   private final SortedMap<Integer, Integer> blocks = new TreeMap<>();
-  private Membership membership = new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
+  private Membership membership =
+      new Membership(new TreeMap<>(), 0, new TreeMap<>(), new TreeMap<>());
   private Instant now = Fixtures.START;
 
   /// The result of one batch.

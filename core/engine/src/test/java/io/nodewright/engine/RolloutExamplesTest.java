@@ -29,12 +29,32 @@ class RolloutExamplesTest {
   static Stream<Arguments> ramps() {
     return ScenarioRow.table(
         ramp("linear 1+1 over 10 nodes", RolloutExample.of(linear(1, 1), 10), 1, 2, 3, 4),
-        ramp("linear 1+1 over 8 nodes with a budget of 4", RolloutExample.of(linear(1, 1), new Budget.Count(4), 8), 1, 2, 3, 2),
+        ramp(
+            "linear 1+1 over 8 nodes with a budget of 4",
+            RolloutExample.of(linear(1, 1), new Budget.Count(4), 8),
+            1,
+            2,
+            3,
+            2),
         ramp("linear 5+5 over 40 nodes", RolloutExample.of(linear(5, 5), 40), 5, 10, 15, 10),
-        ramp("exponential 1x2 over 20 nodes", RolloutExample.of(exponential(1, 2), 20), 1, 2, 4, 8, 5),
-        ramp("exponential 2x3 over 50 nodes", RolloutExample.of(exponential(2, 3), 50), 2, 6, 18, 24),
+        ramp(
+            "exponential 1x2 over 20 nodes",
+            RolloutExample.of(exponential(1, 2), 20),
+            1,
+            2,
+            4,
+            8,
+            5),
+        ramp(
+            "exponential 2x3 over 50 nodes",
+            RolloutExample.of(exponential(2, 3), 50),
+            2,
+            6,
+            18,
+            24),
         ramp("fixed 5 over 12 nodes", RolloutExample.of(fixed(5), 12), 5, 5, 2),
-        ramp("a budget of 3 without a policy", RolloutExample.flat(new Budget.Count(3), 8), 3, 3, 2),
+        ramp(
+            "a budget of 3 without a policy", RolloutExample.flat(new Budget.Count(3), 8), 3, 3, 2),
         ramp(
             "a budget of 3 without a strategy",
             RolloutExample.of(new Strategy.None(), new Budget.Count(3), 8),
@@ -189,7 +209,9 @@ class RolloutExamplesTest {
         row(
             "four successes out of five meet a threshold of 80",
             () -> assertFalse(scored(5, 80, 1, 0).state().lastBatchFailed())),
-        row("four successes out of five miss a threshold of 81", () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
+        row(
+            "four successes out of five miss a threshold of 81",
+            () -> assertTrue(scored(5, 81, 1, 0).state().lastBatchFailed())),
         row(
             "a blocked node is left out of the score",
             () -> {

@@ -46,7 +46,8 @@ class RolloutRulesTest {
             "without a selector every node is in scope and admitted at once",
             () ->
                 assertEquals(
-                    List.of("n1", "n2", "n3", "n4", "n5"), fleet(5).settle().nodesWithRunningJobs())),
+                    List.of("n1", "n2", "n3", "n4", "n5"),
+                    fleet(5).settle().nodesWithRunningJobs())),
         row(
             "a node that is relabelled to match the selector starts",
             () -> {
@@ -557,7 +558,8 @@ class RolloutRulesTest {
         row(
             "a terminating NodeWright holds back a node until its record is readable",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(removable()).runToCompletion();
+              TestFleet fleet =
+                  new TestFleet().nodes("n1").nodeWright(removable()).runToCompletion();
               fleet.record("n1", "nw", new NodeState.Unreadable("not JSON"));
               fleet.delete("nw").nodeWright(other().priority(20)).settle();
               assertEquals("none", fleet.running("n1", "q"));
@@ -581,7 +583,6 @@ class RolloutRulesTest {
               assertEquals(List.of(), fleet.nodesWithRunningJobs());
             }));
   }
-
 
   private static Fixtures.NodeWrightBuilder nw() {
     return aNodeWright("nw").with(aPackage("p", "1.0.0"));

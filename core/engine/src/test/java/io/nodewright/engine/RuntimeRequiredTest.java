@@ -127,7 +127,8 @@ class RuntimeRequiredTest {
                   tainted("n1").nodeWright(nw()).nodeWright(other().paused()).runToCompletion();
               fleet.delete("other");
               fleet.reconcile("nw");
-              assertEquals(List.of(TAINT), fleet.view("n1").taints()); // the deleted NodeWright still exists
+              assertEquals(
+                  List.of(TAINT), fleet.view("n1").taints()); // the deleted NodeWright still exists
               fleet.settle();
               assertFalse(fleet.exists("other"));
               assertEquals(List.of(), fleet.view("n1").taints());
@@ -234,7 +235,10 @@ class RuntimeRequiredTest {
             "with runtimeRequiredCordonAfter the node is cordoned when the taint is removed",
             () -> {
               TestFleet fleet =
-                  tainted("n1").nodeWright(nw().cordoningAfter()).nodeWright(other()).runToCompletion();
+                  tainted("n1")
+                      .nodeWright(nw().cordoningAfter())
+                      .nodeWright(other())
+                      .runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
               assertTrue(fleet.view("n1").unschedulable());
               assertTrue(fleet.view("n1").persistentCordon());
@@ -242,7 +246,8 @@ class RuntimeRequiredTest {
         row(
             "releasing the interrupt's cordon does not undo runtimeRequiredCordonAfter",
             () -> {
-              TestFleet fleet = tainted("n1").nodeWright(rebooting().cordoningAfter()).runToCompletion();
+              TestFleet fleet =
+                  tainted("n1").nodeWright(rebooting().cordoningAfter()).runToCompletion();
               assertEquals(List.of(), fleet.view("n1").taints());
               assertEquals("cordoned", fleet.cordon("n1"));
               assertTrue(fleet.view("n1").persistentCordon());
@@ -254,7 +259,10 @@ class RuntimeRequiredTest {
                   new TestFleet().nodes("n1").nodeWright(nw().cordoningAfter()).runToCompletion();
               assertFalse(untainted.view("n1").unschedulable());
               TestFleet notRequired =
-                  tainted("n1").nodeWright(nw()).nodeWright(plain().cordoningAfter()).runToCompletion();
+                  tainted("n1")
+                      .nodeWright(nw())
+                      .nodeWright(plain().cordoningAfter())
+                      .runToCompletion();
               assertFalse(notRequired.view("n1").unschedulable());
             }),
         row(

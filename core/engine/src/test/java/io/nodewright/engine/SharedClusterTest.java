@@ -90,7 +90,11 @@ class SharedClusterTest {
 
   @Test
   void aCordonClaimedDuringOursStays() {
-    fleet.nodeWright(rebooting("nw")).settle().claimCordon("n1", "health-checker").runToCompletion();
+    fleet
+        .nodeWright(rebooting("nw"))
+        .settle()
+        .claimCordon("n1", "health-checker")
+        .runToCompletion();
     assertEquals("cordoned", fleet.cordon("n1"));
     assertFalse(fleet.view("n1").marks().scaleDown().ours());
   }
@@ -106,7 +110,13 @@ class SharedClusterTest {
             .scaleDown()
             .ours());
     assertTrue(
-        fleet.cordonOf("n1", "other", true).runToCompletion().view("n1").marks().scaleDown().ours());
+        fleet
+            .cordonOf("n1", "other", true)
+            .runToCompletion()
+            .view("n1")
+            .marks()
+            .scaleDown()
+            .ours());
     assertFalse(
         fleet.cordonOf("n1", "other", false).settle().view("n1").marks().scaleDown().ours());
   }
@@ -128,14 +138,19 @@ class SharedClusterTest {
         .nodeWright(aNodeWright("nw").with(aPackage("a", "1.0.0").uninstall(true, false)))
         .runToCompletion();
     assertEquals(
-        List.of(), fleet.delete("nw").deletingDependents("nw", true).settle().nodesWithRunningJobs());
+        List.of(),
+        fleet.delete("nw").deletingDependents("nw", true).settle().nodesWithRunningJobs());
     assertEquals(List.of(), fleet.loseConfigMaps().settle().configMaps());
     assertEquals("uninstall", fleet.deletingDependents("nw", false).settle().running("n1", "a"));
   }
 
   @Test
   void ourTaintIsRemovedWithTheLastNodeWrightThatNeedsIt() {
-    fleet.nodeWright(autoTainting("x")).nodeWright(autoTainting("y")).nodeWright(autoTainting("z")).settle();
+    fleet
+        .nodeWright(autoTainting("x"))
+        .nodeWright(autoTainting("y"))
+        .nodeWright(autoTainting("z"))
+        .settle();
     assertEquals(List.of(RUNTIME_REQUIRED_TAINT), fleet.delete("x").settle().view("n1").taints());
     assertEquals(List.of(), fleet.delete("y").delete("z").settle().view("n1").taints());
   }
@@ -160,7 +175,12 @@ class SharedClusterTest {
 
   @Test
   void aTaintThatTheNodeRegisteredWithStays() {
-    fleet.taint("n1", RUNTIME_REQUIRED_TAINT).nodeWright(autoTainting("nw")).settle().delete("nw").settle();
+    fleet
+        .taint("n1", RUNTIME_REQUIRED_TAINT)
+        .nodeWright(autoTainting("nw"))
+        .settle()
+        .delete("nw")
+        .settle();
     assertEquals(List.of(RUNTIME_REQUIRED_TAINT), fleet.view("n1").taints());
   }
 }

@@ -83,7 +83,8 @@ class StatusRulesTest {
         rollUpCase("no node", List.of(), COMPLETE),
         rollUpCase("all complete", List.of(COMPLETE, COMPLETE, COMPLETE), COMPLETE),
         rollUpCase("one in progress", List.of(COMPLETE, IN_PROGRESS, WAITING), IN_PROGRESS),
-        rollUpCase("in progress beats erroring", List.of(COMPLETE, ERRORING, IN_PROGRESS), IN_PROGRESS),
+        rollUpCase(
+            "in progress beats erroring", List.of(COMPLETE, ERRORING, IN_PROGRESS), IN_PROGRESS),
         rollUpCase("erroring", List.of(COMPLETE, ERRORING, ERRORING), ERRORING),
         rollUpCase("erroring beats waiting", List.of(COMPLETE, ERRORING, WAITING), ERRORING),
         rollUpCase("blocked beats waiting", List.of(COMPLETE, BLOCKED, WAITING), BLOCKED),
@@ -98,7 +99,14 @@ class StatusRulesTest {
         arguments("disabled, all complete", false, true, false, false, List.of(COMPLETE), COMPLETE),
         arguments(
             "policy missing", false, false, true, false, List.of(COMPLETE, COMPLETE), BLOCKED),
-        arguments("waiting for an earlier NodeWright with sequencing: all", false, false, false, true, List.of(WAITING), WAITING),
+        arguments(
+            "waiting for an earlier NodeWright with sequencing: all",
+            false,
+            false,
+            false,
+            true,
+            List.of(WAITING),
+            WAITING),
         arguments(
             "waiting for an earlier NodeWright while a node is in progress",
             false,

@@ -318,11 +318,6 @@ public final class TestFleet {
     return this;
   }
 
-  /// Whether the crash scheduled by [#killAfter] has happened.
-  public boolean killed() {
-    return actionsUntilKill < 0;
-  }
-
   /// The data in a package's ConfigMap. `key` is `name|version`.
   public SortedMap<String, String> delivered(String nodeWright, String key) {
     return Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow().data();
@@ -921,7 +916,8 @@ public final class TestFleet {
       NodeWrightView seen, boolean finalizer, String version, PublishedStatus status) {
     NodeWrightView current = nodeWright(seen.name());
     if (!current.resourceVersion().equals(seen.resourceVersion())) {
-      throw new AssertionError("two conditional writes of one object in one reconcile: " + lastActions);
+      throw new AssertionError(
+          "two conditional writes of one object in one reconcile: " + lastActions);
     }
     nodeWrights.put(
         seen.name(),
@@ -1020,7 +1016,11 @@ public final class TestFleet {
 
   /// Gives the Job a single pod whose interrupt container has the given state and restart count.
   public TestFleet interruptPod(
-      String node, String packageName, int restarts, Attempt.ContainerState state, String lastMessage) {
+      String node,
+      String packageName,
+      int restarts,
+      Attempt.ContainerState state,
+      String lastMessage) {
     return updateJob(
         node,
         packageName,
@@ -1040,7 +1040,11 @@ public final class TestFleet {
                         "",
                         List.of(
                             new Attempt.Container(
-                                "interrupt", "example/agent:7.0.0", restarts, state, lastMessage)))),
+                                "interrupt",
+                                "example/agent:7.0.0",
+                                restarts,
+                                state,
+                                lastMessage)))),
                 job.failedAttempts()));
   }
 

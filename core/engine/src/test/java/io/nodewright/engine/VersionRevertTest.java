@@ -150,7 +150,8 @@ class VersionRevertTest {
         row(
             "a node with a dependent package is in progress again while its dependency is reinstalled",
             () -> {
-              TestFleet fleet = new TestFleet().nodes("n1").nodeWright(pair("1.0.0")).runToCompletion();
+              TestFleet fleet =
+                  new TestFleet().nodes("n1").nodeWright(pair("1.0.0")).runToCompletion();
               fleet.edit("nw", pair("2.0.0")).settle().edit("nw", pair("1.0.0")).reconcile("nw");
               assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
               fleet.runToCompletion();

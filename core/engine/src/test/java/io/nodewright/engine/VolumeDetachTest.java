@@ -35,7 +35,8 @@ class VolumeDetachTest {
   }
 
   private void runUntilTheReboot() {
-    runUntilTheInterrupt(MaintenancePolicyFixture.kernel(), DrainSettings.DEFAULTS.volumeDetachTimeout());
+    runUntilTheInterrupt(
+        MaintenancePolicyFixture.kernel(), DrainSettings.DEFAULTS.volumeDetachTimeout());
   }
 
   private boolean interrupted() {
@@ -46,7 +47,8 @@ class VolumeDetachTest {
   void aRebootWaitsUntilTheVolumeIsUnmountedAndDetached() {
     runUntilTheReboot();
     assertEquals("WAITS_FOR_VOLUMES", fleet.waitReason("n1", "kernel"));
-    assertTrue(fleet.waitMessage("n1", "kernel").endsWith("to detach: kubernetes.io/csi/ebs^vol-1"));
+    assertTrue(
+        fleet.waitMessage("n1", "kernel").endsWith("to detach: kubernetes.io/csi/ebs^vol-1"));
     volumes(DISK, List.of()).wait(Duration.ofMinutes(1));
     assertFalse(interrupted());
     volumes(List.of(), List.of());

@@ -117,7 +117,10 @@ class WaitReasonsTest {
   @Test
   void aFullNodeIsReportedWithTheKubeletsMessage() {
     Attempt rejected = pod(Attempt.Phase.FAILED, "OutOfcpu", "requested: 500, used: 4000");
-    fleet.nodeWright(reboot()).settle().updateJob("n1", "a", job -> job.withAttempts(List.of(rejected)));
+    fleet
+        .nodeWright(reboot())
+        .settle()
+        .updateJob("n1", "a", job -> job.withAttempts(List.of(rejected)));
     assertReported(Reason.POD_REJECTED, "OutOfcpu: requested: 500");
   }
 
@@ -150,7 +153,8 @@ class WaitReasonsTest {
     fleet
         .nodeWright(reboot())
         .settle()
-        .updateJob("n1", "a", job -> JobFacts.lost(job.key(), "", pod(Attempt.Phase.RUNNING, "", "")));
+        .updateJob(
+            "n1", "a", job -> JobFacts.lost(job.key(), "", pod(Attempt.Phase.RUNNING, "", "")));
     assertReported(Reason.LEFTOVER_POD, "delete Pod pod");
     fleet.delete("nw").reconcile("nw");
     assertEquals("LeftoverPod", fleet.condition("nw", "DeletionBlocked").orElseThrow().reason());

@@ -13,11 +13,7 @@ import java.util.List;
 /// @param plainDigest the manifest digest without the AOT cache layer, which is reproducible across
 ///   machines
 public record BuiltImage(
-    ImageLayout layout,
-    Path archive,
-    Path sbom,
-    List<PackedLayer> layers,
-    String plainDigest) {
+    ImageLayout layout, Path archive, Path sbom, List<PackedLayer> layers, String plainDigest) {
 
   public BuiltImage {
     layers = List.copyOf(layers);

@@ -2,16 +2,16 @@ package io.nodewright.images;
 
 import io.nodewright.images.debian.DebianPackage;
 import io.nodewright.images.process.Folders;
-import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.images.program.ImageContents;
-import io.nodewright.images.sbom.SbomComponent;
+import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.images.sbom.Sbom;
+import io.nodewright.images.sbom.SbomComponent;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.FixedTime;
-import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.oci.layer.PackedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,8 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
   }
 
   private List<PackedLayer> plainLayers(Path root, Path work) throws IOException {
-    List<String> above = List.of(ImageContents.JAVA, ImageContents.LIBRARIES, ImageContents.PROGRAM);
+    List<String> above =
+        List.of(ImageContents.JAVA, ImageContents.LIBRARIES, ImageContents.PROGRAM);
     List<PackedLayer> layers = new ArrayList<>();
     layers.add(
         LayerPacker.pack(
@@ -103,10 +104,11 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
     return jar;
   }
 
-  private Sbom components(
-      List<DebianPackage> packages, Path root, Path target, Path libraries) throws IOException {
+  private Sbom components(List<DebianPackage> packages, Path root, Path target, Path libraries)
+      throws IOException {
     Map<String, String> system = KeyValueFile.read(root.resolve("usr/lib/os-release"));
-    Map<String, String> java = KeyValueFile.read(root.resolve(ImageContents.JAVA).resolve("release"));
+    Map<String, String> java =
+        KeyValueFile.read(root.resolve(ImageContents.JAVA).resolve("release"));
     String distribution =
         system.getOrDefault("ID", "linux") + "-" + system.getOrDefault("VERSION_ID", "0");
     List<SbomComponent> all = new ArrayList<>();

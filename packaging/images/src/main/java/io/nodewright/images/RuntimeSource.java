@@ -18,7 +18,8 @@ import java.util.List;
 sealed interface RuntimeSource {
   /// Uses this machine's JDK where possible, and Debian's for other platforms or when `jdk` cannot
   /// link a runtime from its own modules, as conda-forge's cannot.
-  static RuntimeSource of(Platform platform, String mirror, Path keep, Path jdk) throws IOException {
+  static RuntimeSource of(Platform platform, String mirror, Path keep, Path jdk)
+      throws IOException {
     return platform.isCurrent() && canLink(jdk)
         ? new Native(keep, jdk)
         : new Debian(platform, mirror, keep, jdk);

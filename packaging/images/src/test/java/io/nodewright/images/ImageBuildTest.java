@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nodewright.images.process.ChildProcess;
-import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.images.program.ImageContents;
+import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.oci.layer.PackedLayer;
 import java.io.IOException;
 import java.nio.file.Files;

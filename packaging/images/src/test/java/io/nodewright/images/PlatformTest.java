@@ -23,7 +23,8 @@ class PlatformTest {
         Arguments.of(
             "two, in their order", List.of("linux/arm64", "linux/amd64"), List.of(ARM64, AMD64)),
         Arguments.of("all", List.of("all"), List.of(AMD64, ARM64)),
-        Arguments.of("duplicates are dropped", List.of("linux/arm64", "all"), List.of(ARM64, AMD64)));
+        Arguments.of(
+            "duplicates are dropped", List.of("linux/arm64", "all"), List.of(ARM64, AMD64)));
   }
 
   @ParameterizedTest(name = "{0}")

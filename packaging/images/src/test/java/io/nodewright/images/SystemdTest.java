@@ -37,7 +37,8 @@ class SystemdTest {
     BuildSettings settings =
         new BuildSettings(
             PROJECT, folder.resolve("images"), keep, "nodewright", version, version, "", true);
-    unpack(new ImageBuild(ImageDefinition.AGENT, foundation, settings).run().layout(), machine.root());
+    unpack(
+        new ImageBuild(ImageDefinition.AGENT, foundation, settings).run().layout(), machine.root());
     output = machine.run();
   }
 

@@ -258,7 +258,8 @@ final class PlanningFleet {
           case IN_PROGRESS -> "in_progress";
           case WAITING -> "waiting";
         };
-    return new NodeAnnotations(state, entries.isEmpty() ? NodeRecord.ABSENT : state.toString(), word);
+    return new NodeAnnotations(
+        state, entries.isEmpty() ? NodeRecord.ABSENT : state.toString(), word);
   }
 
   private static JobFacts job(String node, int k, int failedAttempts) {

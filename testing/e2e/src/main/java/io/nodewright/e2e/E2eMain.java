@@ -2,23 +2,23 @@ package io.nodewright.e2e;
 
 import io.nodewright.e2e.cluster.Distribution;
 import io.nodewright.e2e.cluster.ImageRegistry;
-import io.nodewright.e2e.cluster.ReleasePublisher;
 import io.nodewright.e2e.cluster.RealCluster;
+import io.nodewright.e2e.cluster.ReleasePublisher;
 import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.Prerequisites;
 import io.nodewright.e2e.story.AlertsScenario;
-import io.nodewright.e2e.story.PackageAuthorScenario;
-import io.nodewright.e2e.story.SamplePackagesScenario;
-import io.nodewright.e2e.story.ManualChangesScenario;
-import io.nodewright.e2e.story.RbacPermission;
 import io.nodewright.e2e.story.HelmRelease;
-import io.nodewright.e2e.story.OperatorFootprint;
-import io.nodewright.e2e.story.RebootAllNodesScenario;
-import io.nodewright.e2e.story.RbacAudit;
-import io.nodewright.e2e.story.RollingRebootScenario;
-import io.nodewright.e2e.story.UninstallScenario;
+import io.nodewright.e2e.story.ManualChangesScenario;
 import io.nodewright.e2e.story.MetricsScenario;
+import io.nodewright.e2e.story.OperatorFootprint;
 import io.nodewright.e2e.story.OperatorUpgradeScenario;
+import io.nodewright.e2e.story.PackageAuthorScenario;
+import io.nodewright.e2e.story.RbacAudit;
+import io.nodewright.e2e.story.RbacPermission;
+import io.nodewright.e2e.story.RebootAllNodesScenario;
+import io.nodewright.e2e.story.RollingRebootScenario;
+import io.nodewright.e2e.story.SamplePackagesScenario;
+import io.nodewright.e2e.story.UninstallScenario;
 import io.nodewright.images.ImagesMain;
 import io.nodewright.images.process.ChildProcess;
 import io.nodewright.oci.image.ImageLayout;
@@ -200,7 +200,11 @@ public final class E2eMain implements Callable<Integer> {
   ///
   /// @param release the chart and the plugin under test
   private record Suite(
-      RealCluster cluster, Path project, Distribution release, PhaseTimer phases, EnumSet<Part> parts) {
+      RealCluster cluster,
+      Path project,
+      Distribution release,
+      PhaseTimer phases,
+      EnumSet<Part> parts) {
     void run() throws Exception {
       HelmRelease install = new HelmRelease(cluster, release);
       phases.run(
@@ -232,17 +236,24 @@ public final class E2eMain implements Callable<Integer> {
                   new SamplePackagesScenario(cluster, project.resolve("samples")).rollOut();
                   return "three packages on each node";
                 });
-        case REBOOTS -> phases.run("reboots, budget kept", () -> new RollingRebootScenario(cluster).rollOut());
+        case REBOOTS ->
+            phases.run("reboots, budget kept", () -> new RollingRebootScenario(cluster).rollOut());
         case NO_BUDGET ->
-            phases.run("reboots without a budget", () -> new RebootAllNodesScenario(cluster, install).run());
+            phases.run(
+                "reboots without a budget",
+                () -> new RebootAllNodesScenario(cluster, install).run());
         case UPGRADE ->
             phases.run(
-                "upgrade in mid-rollout", () -> new OperatorUpgradeScenario(cluster, install).run(SECOND));
+                "upgrade in mid-rollout",
+                () -> new OperatorUpgradeScenario(cluster, install).run(SECOND));
         case AUTHORS ->
             phases.run(
                 "packages by their author",
-                () -> new PackageAuthorScenario(cluster, project.resolve("samples"), release.plugin()).run());
-        case BY_HAND -> phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
+                () ->
+                    new PackageAuthorScenario(cluster, project.resolve("samples"), release.plugin())
+                        .run());
+        case BY_HAND ->
+            phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
         case ALERTS -> {
           // Measure first, because the alert test scales the operator to zero.
           for (String line : new OperatorFootprint(cluster, install).operators()) {
@@ -250,7 +261,8 @@ public final class E2eMain implements Callable<Integer> {
           }
           MetricsScenario scrape = new MetricsScenario(cluster, install);
           phases.run("metrics", scrape::read);
-          AlertsScenario alarms = new AlertsScenario(cluster, install, project.resolve("chart"), scrape.token());
+          AlertsScenario alarms =
+              new AlertsScenario(cluster, install, project.resolve("chart"), scrape.token());
           phases.run("alerts and dashboard", alarms::run);
         }
       }

@@ -222,7 +222,7 @@ public final class ChartRelease {
             .getToken();
     Config cluster = sandbox.client().getConfiguration();
     return Files.writeString(
-        sandbox.folder().resolve("pki/operator.kubeconfig"),
+        sandbox.kubeconfig().resolveSibling("pki/operator.kubeconfig"),
         """
         apiVersion: v1
         kind: Config

@@ -36,7 +36,8 @@ final class CrdInstaller {
     CustomResourceDefinition definition = definitions.load(yaml).item();
     definitions.resource(definition).serverSideApply();
     String name = definition.getMetadata().getName();
-    Await.until(name + " is served", ESTABLISH_TIMEOUT, () -> served(definitions.withName(name).get()));
+    Await.until(
+        name + " is served", ESTABLISH_TIMEOUT, () -> served(definitions.withName(name).get()));
   }
 
   private static boolean served(CustomResourceDefinition definition) {

@@ -12,7 +12,7 @@ public final class KubernetesOption {
       paramLabel = "VERSION",
       converter = Parser.class,
       description =
-          "Kubernetes version: ${COMPLETION-CANDIDATES} (default: $NODEWRIGHT_KUBERNETES, or the newest).")
+          "Kubernetes version: ${COMPLETION-CANDIDATES} (default: $NODEWRIGHT_KUBERNETES, or 1.34).")
   private @Nullable KubernetesVersion version;
 
   public KubernetesVersion version() {

@@ -1,8 +1,8 @@
 package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.controlplane.FreePorts;
-import io.nodewright.sandbox.process.ProcessIdentity;
 import io.nodewright.sandbox.process.ChildProcesses;
+import io.nodewright.sandbox.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,9 @@ public final class OperatorProcess implements AutoCloseable {
     for (String port : List.of("PROBE_PORT", "METRICS_PORT", "WEBHOOK_PORT")) {
       trainingEnvironment.put(port, freeAddress());
     }
-    trainingEnvironment.put("KUBECONFIG", kubeconfig.toString()); // the admin kubeconfig, even if this replica uses another
+    trainingEnvironment.put(
+        "KUBECONFIG",
+        kubeconfig.toString()); // the admin kubeconfig, even if this replica uses another
     new OperatorProgram(folder, trainingEnvironment).createAotCache();
   }
 

@@ -1,12 +1,13 @@
 package io.nodewright.sandbox;
 
 import io.nodewright.sandbox.binaries.ProgramCache;
+import io.nodewright.sandbox.process.AotCache;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.ChildProcesses;
-import io.nodewright.sandbox.process.AotCache;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Builds the operator's command line, probes its readiness and creates its AOT cache.
 final class OperatorProgram {
@@ -48,18 +50,30 @@ final class OperatorProgram {
 
   /// Creates the AOT cache, unless it exists.
   void createAotCache() throws IOException {
-    AotCache.of(CACHES, jvm(), currentBuild(), this::train);
+    createAotCache(this::train);
+  }
+
+  /// Creates the AOT cache with a training run of the caller's, unless it exists.
+  static void createAotCache(AotCache.Training training) throws IOException {
+    AotCache.of(CACHES, jvm(), currentBuild(), training);
+  }
+
+  /// The command of a training run.
+  ///
+  /// @param argument the JVM option that writes the cache
+  static List<String> trainingCommand(String argument) {
+    List<String> command = new ArrayList<>(jvm());
+    command.addAll(List.of(argument, "-cp", joined(currentBuild()), MAIN));
+    return command;
   }
 
   /// The AOT training run: starts the operator, then stops it cleanly so that it releases its
   /// lease.
   private void train(String argument) throws IOException {
-    List<String> words = new ArrayList<>(jvm());
-    words.add(1, argument);
-    words.addAll(List.of("-cp", joined(currentBuild()), MAIN));
+
     Path log = folder.resolve("logs/operator-training.log");
     Files.createDirectories(log.getParent());
-    Process process = ChildProcesses.start(builder(words, log));
+    Process process = ChildProcesses.start(builder(trainingCommand(argument), log));
     try {
       Await.until(
           "the operator is ready for its training",
@@ -105,14 +119,26 @@ final class OperatorProgram {
         "--enable-native-access=ALL-UNNAMED");
   }
 
-  /// This JVM's class path. If the operator is in a jar, directories are omitted: they hold only
-  /// sandbox and test classes, and would prevent an AOT cache.
+  /// The class path of the operator image, if the operator's jar is in its build directory.
+  /// Otherwise this JVM's, without directories if the operator is in a jar: they would prevent an
+  /// AOT cache.
   static List<Path> currentBuild() {
+    Path source = source();
+    Path libraries = source.resolveSibling("image-lib");
+    if (Files.isRegularFile(source) && Files.isDirectory(libraries)) {
+      try (Stream<Path> files = Files.walk(libraries)) {
+        return Stream.concat(
+                Stream.of(source), files.filter(file -> file.toString().endsWith(".jar")).sorted())
+            .toList();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
     List<Path> all =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)
             .toList();
-    return Files.isRegularFile(source()) ? all.stream().filter(Files::isRegularFile).toList() : all;
+    return Files.isRegularFile(source) ? all.stream().filter(Files::isRegularFile).toList() : all;
   }
 
   private static Path source() {

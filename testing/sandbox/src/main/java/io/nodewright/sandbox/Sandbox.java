@@ -6,9 +6,9 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import io.nodewright.sandbox.controlplane.ClusterNetwork;
 import io.nodewright.sandbox.controlplane.ControlPlane;
 import io.nodewright.sandbox.controlplane.ControlPlaneSettings;
-import io.nodewright.sandbox.controlplane.ClusterNetwork;
 import io.nodewright.sandbox.hollow.HollowRuntime;
 import io.nodewright.sandbox.image.ImageStore;
 import io.nodewright.sandbox.kubelet.ContainerRuntime;
@@ -23,6 +23,7 @@ import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.workload.WorkloadLog;
 import io.nodewright.sandbox.workload.WorkloadRuntime;
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ public final class Sandbox implements AutoCloseable {
 
   private final SandboxOptions options;
   private final ControlPlane plane;
+  private final Closeable releasePlane;
   private final KubernetesClient client;
   private final KubernetesClient kubeletClient;
   private final Kubelet kubelet;
@@ -48,11 +50,14 @@ public final class Sandbox implements AutoCloseable {
   private final WorkloadLog workloads = new WorkloadLog();
   private final LocalNodes local;
 
-  private Sandbox(SandboxOptions options, ControlPlane plane) throws IOException {
+  private Sandbox(SandboxOptions options, ControlPlane plane, Closeable releasePlane)
+      throws IOException {
+    this.releasePlane = releasePlane;
     this.options = options;
     this.plane = plane;
     this.client = clientOf(plane).build();
-    this.kubeletClient = clientOf(plane).withKubernetesSerialization(new KubeletSerialization()).build();
+    this.kubeletClient =
+        clientOf(plane).withKubernetesSerialization(new KubeletSerialization()).build();
     this.kubelet = new Kubelet(kubeletClient, options.backOff());
     this.logs = new ContainerLogServer(client, folder().resolve("pods"), plane.serverTls());
     KubeletInfo info = new KubeletInfo(client.getKubernetesVersion().getGitVersion(), logs.port());
@@ -77,7 +82,13 @@ public final class Sandbox implements AutoCloseable {
                 options.audit(),
                 options.workloads(),
                 ClusterNetwork.HERE));
-    Sandbox sandbox = new Sandbox(options, plane);
+    return start(options, plane, plane::close);
+  }
+
+  /// Starts a sandbox on a running control plane, and calls `releasePlane` when it closes.
+  static Sandbox start(SandboxOptions options, ControlPlane plane, Closeable releasePlane)
+      throws IOException {
+    Sandbox sandbox = new Sandbox(options, plane, releasePlane);
     try {
       sandbox.bringUp();
       return sandbox;
@@ -175,7 +186,7 @@ public final class Sandbox implements AutoCloseable {
     kubeletClient.close();
     client.close();
     try {
-      plane.close();
+      releasePlane.close();
     } catch (IOException e) {
       throw new IllegalStateException("failed to stop the control plane", e);
     }

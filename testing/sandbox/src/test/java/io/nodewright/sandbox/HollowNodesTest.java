@@ -33,7 +33,7 @@ class HollowNodesTest {
                 ? new HollowStep(Duration.ofMillis(50), 4)
                 : new HollowStep(Duration.ofMillis(50), 0);
     try {
-      return Sandbox.start(
+      return TestSandboxes.start(
           SandboxOptions.in(folder.path())
               .withHollowNodes(NODES)
               .withHollow(rule, Reporting.PHASES));

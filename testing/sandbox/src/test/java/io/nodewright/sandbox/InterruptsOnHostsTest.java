@@ -61,7 +61,8 @@ class InterruptsOnHostsTest {
     String before = bootId("node-0");
     int reboots = reboots("node-0");
     List<String> readiness = new CopyOnWriteArrayList<>();
-    try (Watch _ = sandbox.client().nodes().withName("node-0").watch(new ReadinessRecorder(readiness))) {
+    try (Watch _ =
+        sandbox.client().nodes().withName("node-0").watch(new ReadinessRecorder(readiness))) {
       String job = create("proof", "node-0", Interrupt.Type.REBOOT);
 
       assertEquals("Complete", jobs.awaitEnd(job), cluster::logs);

@@ -21,7 +21,7 @@ final class TestCluster implements AutoCloseable {
   private TestCluster() {
     try {
       sandbox =
-          Sandbox.start(
+          TestSandboxes.start(
               SandboxOptions.in(folder.path())
                   .withNodes(2)
                   .withLabels(Map.of("pool", "test"))

@@ -3,6 +3,7 @@ package io.nodewright.systemtest;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,8 +31,7 @@ public final class SharedControlPlane implements ParameterResolver {
   private static RunningSandbox start() {
     TestFolder folder = new TestFolder();
     try {
-      Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-      sandbox.installCrds();
+      Sandbox sandbox = TestSandboxes.start(SandboxOptions.in(folder.path()));
       return new RunningSandbox(sandbox, folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

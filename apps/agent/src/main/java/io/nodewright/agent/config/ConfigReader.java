@@ -1,8 +1,8 @@
 package io.nodewright.agent.config;
 
+import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonDocument;
-import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.JsonReader;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.FailurePhase;
@@ -63,7 +63,8 @@ public final class ConfigReader {
         level, FindingCode.DUPLICATE_KEY, pointer, "duplicate key; the last value is used");
   }
 
-  private static ConfigValidation examine(Json.Obj document, StepFiles files, List<String> doubledKeys) {
+  private static ConfigValidation examine(
+      Json.Obj document, StepFiles files, List<String> doubledKeys) {
     Findings findings = new Findings();
     Json.Obj current = document;
     for (SchemaVersion version : versions(document, findings)) {
@@ -88,8 +89,10 @@ public final class ConfigReader {
   private record SchemaProblems(Findings findings, List<String> doubledKeys) {}
 
   /// The result for a document that is too malformed for further checks.
-  private static ConfigValidation unreadable(String lead, Findings findings, List<String> doubledKeys) {
-    return new ConfigValidation.Invalid(lead, findings.all(), doubledKeys, ReferencedFiles.NONE, List.of());
+  private static ConfigValidation unreadable(
+      String lead, Findings findings, List<String> doubledKeys) {
+    return new ConfigValidation.Invalid(
+        lead, findings.all(), doubledKeys, ReferencedFiles.NONE, List.of());
   }
 
   /// The result for a document that violates its schema. [ConfigRules] run only if every step could
@@ -106,7 +109,11 @@ public final class ConfigReader {
           named.steps().stream().map(ReferencedFiles.FileReference::name).toList(), files, later);
     }
     return new ConfigValidation.Invalid(
-        schemaErrorPrefix(version.name()), problems.findings().all(), problems.doubledKeys(), named, later.all());
+        schemaErrorPrefix(version.name()),
+        problems.findings().all(),
+        problems.doubledKeys(),
+        named,
+        later.all());
   }
 
   /// The document's schema version and all later ones. If the version is missing or unknown, adds

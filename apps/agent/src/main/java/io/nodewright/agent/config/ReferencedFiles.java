@@ -11,7 +11,8 @@ import java.util.List;
 /// @param steps step paths, in mode order
 /// @param expected `expected_config_files`
 /// @param everyStep whether every mode is known and every step has a path
-public record ReferencedFiles(List<FileReference> steps, List<FileReference> expected, boolean everyStep) {
+public record ReferencedFiles(
+    List<FileReference> steps, List<FileReference> expected, boolean everyStep) {
 
   static final ReferencedFiles NONE = new ReferencedFiles(List.of(), List.of(), false);
 

@@ -2,8 +2,8 @@ package io.nodewright.agent.host;
 
 import io.nodewright.agent.config.RelativePaths;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -35,7 +35,8 @@ public final class ExpectedFiles {
           problems.add("expected config file \"" + name + "\" is not a regular file");
         }
       } catch (IOException e) {
-        problems.add("expected config file \"" + name + "\" cannot be read: " + IoErrorMessages.of(e));
+        problems.add(
+            "expected config file \"" + name + "\" cannot be read: " + IoErrorMessages.of(e));
       }
     }
     if (!missing.isEmpty()) {

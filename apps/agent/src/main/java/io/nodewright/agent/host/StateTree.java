@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The directory that holds the agent's state for one NodeWright. On a host it is a [SymlinkSafeTree];
-/// the simulator keeps one in memory. Paths are relative and separated by `/`. Each change is
-/// atomic, and durable once the method returns.
+/// The directory that holds the agent's state for one NodeWright. On a host it is a
+/// [SymlinkSafeTree]; the simulator keeps one in memory. Paths are relative and separated by `/`.
+/// Each change is atomic, and durable once the method returns.
 public interface StateTree {
 
   /// The file's content; empty if it does not exist.

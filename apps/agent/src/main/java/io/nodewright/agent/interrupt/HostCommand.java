@@ -21,7 +21,8 @@ public record HostCommand(String program, List<String> arguments, List<LogField>
 
   /// Restarts a systemd unit. A failure names the unit, so that the operator can report it.
   static HostCommand restartOf(String unit) {
-    return new HostCommand("systemctl", List.of("restart", unit), List.of(LogField.of("unit", unit)));
+    return new HostCommand(
+        "systemctl", List.of("restart", unit), List.of(LogField.of("unit", unit)));
   }
 
   /// The command line, for messages.

@@ -4,8 +4,8 @@ import io.nodewright.agent.process.Command;
 import io.nodewright.agent.process.SignalName;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.step.ProgramRun;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
@@ -25,7 +25,8 @@ record HostCommandRunner(String type, StepContext context, AgentLog messages) {
   /// Runs the command and waits for it to exit.
   StepOutcome run(HostCommand command, StepLog log) {
     String searchPath = context.stepEnvironment().getOrDefault("PATH", "");
-    Optional<HostExecutable> found = HostExecutable.find(context.root(), command.program(), searchPath);
+    Optional<HostExecutable> found =
+        HostExecutable.find(context.root(), command.program(), searchPath);
     if (found.isEmpty()) {
       return new StepOutcome.NotStarted(
           "interrupt command \"%s\" was not found on the host (searched %s)"

@@ -1,7 +1,7 @@
 package io.nodewright.agent.interrupt;
 
-import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.InvalidJsonException;
+import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonReader;
 import io.nodewright.agent.report.AgentFailure;
 import java.util.ArrayList;

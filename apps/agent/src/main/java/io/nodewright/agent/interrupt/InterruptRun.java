@@ -5,9 +5,9 @@ import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
 import java.io.IOException;
@@ -48,7 +48,8 @@ public record InterruptRun(
     }
   }
 
-  private void runRemaining(List<HostCommand> wanted, HostCommandRunner commands) throws AgentFailure {
+  private void runRemaining(List<HostCommand> wanted, HostCommandRunner commands)
+      throws AgentFailure {
     List<Integer> remaining = markers.remaining(wanted.size());
     if (remaining.isEmpty()) {
       messages.info(DONE_BEFORE);
@@ -82,7 +83,8 @@ public record InterruptRun(
       log.close();
     } catch (IOException e) {
       throw FailurePhase.LOG.failure(
-          "old logs of interrupt \"%s\" cannot be removed: %s".formatted(type, IoErrorMessages.of(e)));
+          "old logs of interrupt \"%s\" cannot be removed: %s"
+              .formatted(type, IoErrorMessages.of(e)));
     }
   }
 

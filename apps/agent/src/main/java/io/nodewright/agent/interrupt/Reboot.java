@@ -6,8 +6,8 @@ import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.step.StepOutcome;
 import java.time.Duration;
 

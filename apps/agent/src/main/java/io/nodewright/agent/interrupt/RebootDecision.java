@@ -25,12 +25,14 @@ public enum RebootDecision {
   }
 
   /// Decides from the markers of the interrupt's resource ID.
-  public static RebootDecision of(InterruptMarkers markers, BootIdSupplier boot) throws AgentFailure {
+  public static RebootDecision of(InterruptMarkers markers, BootIdSupplier boot)
+      throws AgentFailure {
     if (markers.complete(0)) {
       return DONE;
     }
     return switch (markers.pending()) {
-      case PendingReboot.Requested(String before) -> before.equals(boot.id()) ? REQUEST_AGAIN : REBOOTED;
+      case PendingReboot.Requested(String before) ->
+          before.equals(boot.id()) ? REQUEST_AGAIN : REBOOTED;
       case PendingReboot.Unreadable _ -> REPLACE_AND_REQUEST;
       case PendingReboot.None _ -> REQUEST;
     };

@@ -10,7 +10,8 @@ public final class InvalidJsonException extends Exception {
   }
 
   static InvalidJsonException notJson(int line, int column, String reason) {
-    return new InvalidJsonException("not JSON: line " + line + ", column " + column + ": " + reason);
+    return new InvalidJsonException(
+        "not JSON: line " + line + ", column " + column + ": " + reason);
   }
 
   /// The exception message, which is never null.

@@ -37,7 +37,8 @@ public final class RunningProcess {
 
   /// Forwards output until the child has exited and its pipes are closed.
   ///
-  /// @param gracePeriod how long after the exit to wait for pipes that a background process holds open
+  /// @param gracePeriod how long after the exit to wait for pipes that a background process holds
+  ///   open
   public ProcessResult follow(OutputSink output, Duration gracePeriod) {
     try (Arena arena = Arena.ofConfined()) {
       LibC libc = new LibC(arena);
@@ -147,7 +148,9 @@ public final class RunningProcess {
       if (lost != null) {
         return new ProcessResult.OutputCapture.ForwardingFailed(lost);
       }
-      return heldOpen ? new ProcessResult.OutputCapture.PipeHeldOpen() : new ProcessResult.OutputCapture.Complete();
+      return heldOpen
+          ? new ProcessResult.OutputCapture.PipeHeldOpen()
+          : new ProcessResult.OutputCapture.Complete();
     }
   }
 }

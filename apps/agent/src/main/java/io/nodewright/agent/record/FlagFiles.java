@@ -3,8 +3,8 @@ package io.nodewright.agent.record;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.host.SymlinkSafeTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -67,7 +67,8 @@ public final class FlagFiles {
     try {
       state.write("flags/" + name, content);
     } catch (IOException e) {
-      throw FailurePhase.MARKER.failure("\"" + name + "\" could not be written: " + IoErrorMessages.of(e));
+      throw FailurePhase.MARKER.failure(
+          "\"" + name + "\" could not be written: " + IoErrorMessages.of(e));
     }
   }
 

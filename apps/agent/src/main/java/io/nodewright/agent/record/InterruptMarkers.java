@@ -2,8 +2,8 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -103,7 +103,8 @@ public record InterruptMarkers(
     try {
       state.write(pendingFile(), (BOOT_ID + bootId + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw FailurePhase.MARKER.failure("the reboot could not be recorded: " + IoErrorMessages.of(e));
+      throw FailurePhase.MARKER.failure(
+          "the reboot could not be recorded: " + IoErrorMessages.of(e));
     }
   }
 
@@ -121,7 +122,8 @@ public record InterruptMarkers(
     try {
       state.rename(pendingFile(), name(0) + ".complete");
     } catch (IOException e) {
-      throw FailurePhase.MARKER.failure("the reboot could not be recorded: " + IoErrorMessages.of(e));
+      throw FailurePhase.MARKER.failure(
+          "the reboot could not be recorded: " + IoErrorMessages.of(e));
     }
   }
 
@@ -138,7 +140,8 @@ public record InterruptMarkers(
     try {
       state.write(directory() + name + ".complete", time.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw FailurePhase.MARKER.failure(what + " is done but could not be recorded: " + IoErrorMessages.of(e));
+      throw FailurePhase.MARKER.failure(
+          what + " is done but could not be recorded: " + IoErrorMessages.of(e));
     }
   }
 

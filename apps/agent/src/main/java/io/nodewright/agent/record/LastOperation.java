@@ -1,7 +1,7 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -45,7 +45,8 @@ public record MarkerNames(String legacy, String fingerprint, String fingerprintF
     step.returnCodes().forEach(code -> codes.add(code.toString()));
     List<String> env = new ArrayList<>();
     step.env()
-        .forEach((name, value) -> env.add(JsonStrings.quote(name) + ":" + JsonStrings.quote(value)));
+        .forEach(
+            (name, value) -> env.add(JsonStrings.quote(name) + ":" + JsonStrings.quote(value)));
     return "{\"path\":%s,\"arguments\":[%s],\"returnCodes\":[%s],\"env\":{%s},\"onHost\":%s}"
         .formatted(
             JsonStrings.quote(step.path()),

@@ -1,8 +1,8 @@
 package io.nodewright.agent.record;
 
 import io.nodewright.agent.host.StateTree;
-import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.InvalidJsonException;
+import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonReader;
 import java.io.IOException;
 import java.time.Instant;

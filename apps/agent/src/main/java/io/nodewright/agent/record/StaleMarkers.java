@@ -4,8 +4,8 @@ import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.settings.ResourceId;
 import java.io.IOException;
 import java.time.Instant;
@@ -19,7 +19,8 @@ import java.util.Optional;
 ///
 /// Markers are removed first and [LastOperation] is written last, before any step runs. If a run is
 /// killed in between, the next run reaches the same decision.
-public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id, VersionHistory history) {
+public record StaleMarkers(
+    StateTree state, PackageConfig config, ResourceId id, VersionHistory history) {
 
   /// Removes stale markers before a run in that mode. An uninstall removes all of the key's
   /// markers.
@@ -28,7 +29,9 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
   public void removeBefore(Mode mode) throws AgentFailure {
     try {
       state.sweep(LastOperation.DIRECTORY);
-      start(new LastOperation.Operation(id.version(), config.name(), config.version(), mode.uninstalls()));
+      start(
+          new LastOperation.Operation(
+              id.version(), config.name(), config.version(), mode.uninstalls()));
     } catch (IOException e) {
       throw FailurePhase.MARKER.failure(IoErrorMessages.of(e));
     }
@@ -36,7 +39,8 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
 
   private void start(LastOperation.Operation work) throws IOException {
     LastOperation last =
-        LastOperation.read(state, id.packageKey()).orElse(new LastOperation(work, Instant.EPOCH, false));
+        LastOperation.read(state, id.packageKey())
+            .orElse(new LastOperation(work, Instant.EPOCH, false));
     List<MarkerFile> markers = new ArrayList<>(MarkerFile.all(state));
     // Delete oldest first: a newer marker may be the evidence that an older one is stale.
     markers.sort(Comparator.comparing(MarkerFile::written));
@@ -64,7 +68,8 @@ public record StaleMarkers(StateTree state, PackageConfig config, ResourceId id,
 
   /// The time before which this version's markers are stale. Each `otherWork` time is applied only
   /// once, so a clock that was set back cannot make every retry repeat its steps.
-  private static Instant validFrom(LastOperation.Operation work, LastOperation last, Instant otherWork) {
+  private static Instant validFrom(
+      LastOperation.Operation work, LastOperation last, Instant otherWork) {
     if (work.uninstall() || !last.work().equals(work)) {
       return Instant.MAX;
     }

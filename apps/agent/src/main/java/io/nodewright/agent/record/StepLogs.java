@@ -2,8 +2,8 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.host.SymlinkSafeTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -13,7 +13,8 @@ import java.time.InstantSource;
 ///
 /// @param directory relative to the log root, such as `tuning/1.1.6`
 /// @param enabled if false, no log file or directory is created
-public record StepLogs(SymlinkSafeTree logs, String directory, boolean enabled, InstantSource clock) {
+public record StepLogs(
+    SymlinkSafeTree logs, String directory, boolean enabled, InstantSource clock) {
 
   /// Creates a log for a step.
   ///
@@ -40,7 +41,8 @@ public record StepLogs(SymlinkSafeTree logs, String directory, boolean enabled, 
     try {
       return create(retention, UtcTime.forLogName(clock.instant()));
     } catch (IOException e) {
-      throw FailurePhase.LOG.failure("cannot be created for " + subject + ": " + IoErrorMessages.of(e));
+      throw FailurePhase.LOG.failure(
+          "cannot be created for " + subject + ": " + IoErrorMessages.of(e));
     }
   }
 

@@ -4,8 +4,8 @@ import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.host.StateTree;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,8 @@ public final class StepMarkers {
   /// Opens the markers of the version in `config`.
   ///
   /// @param packageKey the package's key in the NodeWright; two keys may share a name and version
-  public StepMarkers(StateTree state, PackageConfig config, String packageKey, InstantSource clock) {
+  public StepMarkers(
+      StateTree state, PackageConfig config, String packageKey, InstantSource clock) {
     this.state = state;
     this.directory = "flags/" + config.name() + "/" + config.version() + "/";
     this.packageKey = packageKey;
@@ -71,7 +72,8 @@ public final class StepMarkers {
       }
     } catch (IOException e) {
       throw FailurePhase.MARKER.failure(
-          "step \"%s\" is done but could not be recorded: %s".formatted(step.path(), IoErrorMessages.of(e)));
+          "step \"%s\" is done but could not be recorded: %s"
+              .formatted(step.path(), IoErrorMessages.of(e)));
     }
   }
 
@@ -89,7 +91,8 @@ public final class StepMarkers {
       }
     } catch (IOException e) {
       throw FailurePhase.MARKER.failure(
-          "step \"%s\" is done but could not be recorded: %s".formatted(step.path(), IoErrorMessages.of(e)));
+          "step \"%s\" is done but could not be recorded: %s"
+              .formatted(step.path(), IoErrorMessages.of(e)));
     }
   }
 

@@ -1,15 +1,15 @@
 package io.nodewright.agent.record;
 
 import io.nodewright.agent.host.StateTree;
-import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.InvalidJsonException;
+import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonReader;
 import io.nodewright.agent.json.JsonStrings;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +34,8 @@ public final class VersionHistory {
   private final AgentLog messages;
   private final InstantSource clock;
 
-  public VersionHistory(StateTree state, String packageName, AgentLog messages, InstantSource clock) {
+  public VersionHistory(
+      StateTree state, String packageName, AgentLog messages, InstantSource clock) {
     this.state = state;
     this.file = "history/" + packageName + ".json";
     this.messages = messages;

@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /// Forwards a child's stdout and stderr unchanged to the agent's own, and copies both to a log.
-public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log) implements OutputSink {
+public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log)
+    implements OutputSink {
 
   @Override
   public void stdout(byte[] bytes, int count) throws IOException {

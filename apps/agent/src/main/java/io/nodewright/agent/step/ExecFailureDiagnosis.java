@@ -25,7 +25,8 @@ final class ExecFailureDiagnosis {
 
   private ExecFailureDiagnosis() {}
 
-  static String text(LaunchResult.Failed refused, String path, Path file, StepRoot place, HostRoot root) {
+  static String text(
+      LaunchResult.Failed refused, String path, Path file, StepRoot place, HostRoot root) {
     if (!refused.isExecFailure()) {
       return "cannot execute \"%s\": %s: %s"
           .formatted(path, refused.call(), Errno.text(refused.errorNumber()));
@@ -49,8 +50,7 @@ final class ExecFailureDiagnosis {
               : "no \"#!\" line and not a program for this machine"
                   + ByteOrderMark.describe(head).map(mark -> " (the file " + mark + ")").orElse("");
       // The execute bits are already set, so only the mount can make access(2) fail.
-      case Errno.EACCES ->
-          Errno.text(number) + (Files.isExecutable(file) ? "" : NOEXEC);
+      case Errno.EACCES -> Errno.text(number) + (Files.isExecutable(file) ? "" : NOEXEC);
       case Errno.ENOENT ->
           script
               ? interpreter(head, place, root)
@@ -75,8 +75,7 @@ final class ExecFailureDiagnosis {
         new String(
             line.substring(from, to).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     if (exists(name, place, root)) {
-      return Errno.text(Errno.ENOENT)
-          + " (the interpreter's own interpreter or loader is missing)";
+      return Errno.text(Errno.ENOENT) + " (the interpreter's own interpreter or loader is missing)";
     }
     return "interpreter \"%s\" not found %s%s"
         .formatted(name, place.description(), windows ? " (file has Windows line ends)" : "");

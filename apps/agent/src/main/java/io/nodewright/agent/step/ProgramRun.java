@@ -3,11 +3,11 @@ package io.nodewright.agent.step;
 import io.nodewright.agent.process.ChildLauncher;
 import io.nodewright.agent.process.Command;
 import io.nodewright.agent.process.ExitStatus;
-import io.nodewright.agent.process.ProcessResult;
 import io.nodewright.agent.process.LaunchResult;
+import io.nodewright.agent.process.ProcessResult;
 import io.nodewright.agent.record.StepLog;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.LogField;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -21,7 +21,8 @@ public record ProgramRun(StepContext context, AgentLog messages) {
   ///
   /// @param file its path in the container, used to diagnose why it cannot be executed
   /// @param subject identifies it in log messages, such as `step="a.sh"`
-  public StepOutcome run(Command program, Path file, StepRoot place, LogField subject, StepLog log) {
+  public StepOutcome run(
+      Command program, Path file, StepRoot place, LogField subject, StepLog log) {
     LaunchResult start;
     try {
       start = ChildLauncher.start(program);

@@ -1,7 +1,7 @@
 package io.nodewright.agent.step;
 
-import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.host.HostRoot;
+import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.settings.RootMode;
 import java.io.OutputStream;
 import java.util.Collections;

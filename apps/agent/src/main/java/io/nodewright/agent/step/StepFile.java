@@ -52,10 +52,12 @@ public record StepFile(String hostPath, Path file, Path copy) {
         throw new InvalidStepException("step " + name + " leads outside the package directory");
       }
     } catch (IOException e) {
-      throw new InvalidStepException("step " + name + " cannot be resolved: " + IoErrorMessages.of(e));
+      throw new InvalidStepException(
+          "step " + name + " cannot be resolved: " + IoErrorMessages.of(e));
     }
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new InvalidStepException("step files not found: " + step.path()); // deleted since validation
+      throw new InvalidStepException(
+          "step files not found: " + step.path()); // deleted since validation
     }
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new InvalidStepException("step " + name + " is not a regular file");
@@ -92,7 +94,8 @@ public record StepFile(String hostPath, Path file, Path copy) {
         Files.setPosixFilePermissions(file, wanted);
       }
     } catch (IOException e) {
-      throw new InvalidStepException("setting permissions on " + name + ": " + IoErrorMessages.of(e));
+      throw new InvalidStepException(
+          "setting permissions on " + name + ": " + IoErrorMessages.of(e));
     }
   }
 }

@@ -6,10 +6,10 @@ import io.nodewright.agent.process.SignalName;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.record.StepLogs;
 import io.nodewright.agent.report.AgentFailure;
-import io.nodewright.agent.report.IoErrorMessages;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.FailurePhase;
+import io.nodewright.agent.report.IoErrorMessages;
+import io.nodewright.agent.report.LogField;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -60,7 +60,8 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
       log.close();
     } catch (IOException e) {
       throw FailurePhase.LOG.failure(
-          "old logs of step \"%s\" cannot be removed: %s".formatted(step.path(), IoErrorMessages.of(e)));
+          "old logs of step \"%s\" cannot be removed: %s"
+              .formatted(step.path(), IoErrorMessages.of(e)));
     }
   }
 

@@ -3,8 +3,8 @@ package io.nodewright.agent.step;
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.process.Command;
 import io.nodewright.agent.record.StepLog;
-import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.LogField;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

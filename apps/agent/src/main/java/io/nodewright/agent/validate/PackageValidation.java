@@ -4,8 +4,8 @@ import io.nodewright.agent.config.ConfigReader;
 import io.nodewright.agent.config.ConfigValidation;
 import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.FindingCode;
-import io.nodewright.agent.config.RelativePaths;
 import io.nodewright.agent.config.ReferencedFiles.FileReference;
+import io.nodewright.agent.config.RelativePaths;
 import io.nodewright.agent.config.StepFiles;
 import io.nodewright.agent.host.BoundedRead;
 import io.nodewright.agent.host.HostRoot;
@@ -54,7 +54,9 @@ public final class PackageValidation {
       text = BoundedRead.of(config.toRealPath());
     } catch (IOException e) {
       error(
-          FindingCode.CONFIG_UNREADABLE, "", "\"" + config + "\" cannot be read: " + IoErrorMessages.of(e));
+          FindingCode.CONFIG_UNREADABLE,
+          "",
+          "\"" + config + "\" cannot be read: " + IoErrorMessages.of(e));
       return;
     }
     StepFiles files =

@@ -97,7 +97,8 @@ public final class BuildCommand implements Callable<Integer> {
     ImageName named = ImageName.parse(tag.isEmpty() ? PackageImage.nameOf(source) : tag);
     String expected = PackageImage.tagOf(source);
     if (!named.tag().equals(expected)) {
-      context.console()
+      context
+          .console()
           .warning(
               "the tag is %s, but the operator pulls tag %s for version %s"
                   .formatted(named.tag(), expected, source.version()));

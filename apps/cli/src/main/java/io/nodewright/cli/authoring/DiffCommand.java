@@ -2,8 +2,8 @@ package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.Documents;
 import io.nodewright.packages.PackageFolder;
-import io.nodewright.packages.compare.PackageComparison;
 import io.nodewright.packages.compare.Difference;
+import io.nodewright.packages.compare.PackageComparison;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

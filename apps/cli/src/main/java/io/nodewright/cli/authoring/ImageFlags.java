@@ -44,7 +44,8 @@ final class ImageFlags {
               .formatted(platform));
     }
     DockerConfig config = DockerConfig.of(context.environment());
-    return BaseImage.parse(base, image -> new ImagePuller(image, plain, config.credentials(image.host())))
+    return BaseImage.parse(
+            base, image -> new ImagePuller(image, plain, config.credentials(image.host())))
         .fetch(platform.split("/", -1)[1], work);
   }
 

@@ -81,7 +81,8 @@ public final class InitCommand implements Callable<Integer> {
       throw AuthoringContext.failure(e);
     }
     boolean config = skeleton.stages().contains(SkeletonStage.CONFIG);
-    context.console()
+    context
+        .console()
         .info(
             "Next: kubectl nodewright package validate %s, then package run %s%s"
                 .formatted(folder, folder, config ? " --config settings='color = green'" : ""));
@@ -111,6 +112,8 @@ public final class InitCommand implements Callable<Integer> {
     if (!flag.isEmpty()) {
       return flag;
     }
-    return context.interactive().getAsBoolean() ? context.console().prompt(question, defaultValue) : defaultValue;
+    return context.interactive().getAsBoolean()
+        ? context.console().prompt(question, defaultValue)
+        : defaultValue;
   }
 }

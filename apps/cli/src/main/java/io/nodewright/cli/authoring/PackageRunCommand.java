@@ -1,12 +1,12 @@
 package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.Documents;
-import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.ExitException;
+import io.nodewright.cli.console.Failure;
 import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.trial.StageOutcome;
-import io.nodewright.packages.trial.TrialRun;
 import io.nodewright.packages.trial.TrialPlan;
+import io.nodewright.packages.trial.TrialRun;
 import io.nodewright.packages.trial.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +70,8 @@ public final class PackageRunCommand implements Callable<Integer> {
     try (WorkFolder scratch = WorkFolder.make(work)) {
       TrialPlan plan =
           flags.plan(
-              Path.of(folder), path -> PackageFolder.read(image.merge(context, path, scratch.path())));
+              Path.of(folder),
+              path -> PackageFolder.read(image.merge(context, path, scratch.path())));
       TrialRun trial =
           new TrialRun(
               plan,
@@ -106,7 +107,8 @@ public final class PackageRunCommand implements Callable<Integer> {
       return trial.run(at.path());
     } finally {
       if (keep) {
-        context.console()
+        context
+            .console()
             .info("The host is in " + at.path() + "/host; changes to /usr are in ../usr/upper.");
       } else if (removed.compareAndSet(false, true)) {
         at.remove();

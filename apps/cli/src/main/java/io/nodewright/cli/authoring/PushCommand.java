@@ -102,7 +102,8 @@ public final class PushCommand implements Callable<Integer> {
       json.put("dryRun", dry);
       context.printDocument(json);
     } else {
-      context.console()
+      context
+          .console()
           .result(
               "%s@%s (%s)"
                   .formatted(

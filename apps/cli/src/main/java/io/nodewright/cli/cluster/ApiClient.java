@@ -58,7 +58,10 @@ public final class ApiClient implements Lister, AutoCloseable {
   private volatile @Nullable KubernetesSerialization typed;
 
   private ApiClient(
-      ConnectionResolver.ConnectionSettings connection, Duration timeout, Consumer<String> detail, HttpClient http) {
+      ConnectionResolver.ConnectionSettings connection,
+      Duration timeout,
+      Consumer<String> detail,
+      HttpClient http) {
     this.connection = connection;
     String master = connection.config().getMasterUrl();
     this.address = master.endsWith("/") ? master.substring(0, master.length() - 1) : master;
@@ -78,7 +81,8 @@ public final class ApiClient implements Lister, AutoCloseable {
       Duration timeout,
       Map<String, String> env,
       Consumer<String> detail) {
-    ConnectionResolver.ConnectionSettings connection = ConnectionResolver.find(target, userAgent, timeout, env);
+    ConnectionResolver.ConnectionSettings connection =
+        ConnectionResolver.find(target, userAgent, timeout, env);
     String context = connection.context();
     detail.accept("context: " + context + ", server: " + connection.server());
     try {
@@ -86,7 +90,10 @@ public final class ApiClient implements Lister, AutoCloseable {
       return new ApiClient(connection, timeout, detail, http);
     } catch (RuntimeException | IOException | GeneralSecurityException e) {
       throw new Failure(
-          "context \"" + context + "\": credentials cannot be used: " + ConnectionResolver.firstLine(e));
+          "context \""
+              + context
+              + "\": credentials cannot be used: "
+              + ConnectionResolver.firstLine(e));
     }
   }
 
@@ -221,7 +228,9 @@ public final class ApiClient implements Lister, AutoCloseable {
     detail.accept("PATCH " + path + " " + body);
     return awaitBody(
         send(
-            request(path + "?fieldManager=" + FIELD_MANAGER).method("PATCH", MERGE_PATCH, body).build(),
+            request(path + "?fieldManager=" + FIELD_MANAGER)
+                .method("PATCH", MERGE_PATCH, body)
+                .build(),
             "PATCH " + path));
   }
 
@@ -249,12 +258,14 @@ public final class ApiClient implements Lister, AutoCloseable {
             request(target).method(method, contentType, body.toString()).build(),
             method + " " + path);
     JsonNode object = JSON.readTree(awaitBody(pending));
-    return new DryRunResult(object, WarningHeaders.texts(pending.response.join().headers("Warning")));
+    return new DryRunResult(
+        object, WarningHeaders.texts(pending.response.join().headers("Warning")));
   }
 
   /// Streams a response line by line, until it ends or `more` returns false.
   public void lines(String path, Predicate<String> more) {
-    ResponseLineReader feed = new ResponseLineReader(Integer.MAX_VALUE, ResponseLineReader.NO_TIMEOUT);
+    ResponseLineReader feed =
+        new ResponseLineReader(Integer.MAX_VALUE, ResponseLineReader.NO_TIMEOUT);
     read(await(startStream(path, feed), "GET " + path), feed, more);
   }
 
@@ -284,7 +295,8 @@ public final class ApiClient implements Lister, AutoCloseable {
   /// headers only with the first line, which can take arbitrarily long. Interrupt the thread to
   /// stop waiting.
   void followLines(String path, Predicate<String> more) {
-    ResponseLineReader feed = new ResponseLineReader(MAX_LOG_LINE_BYTES, ResponseLineReader.NO_TIMEOUT);
+    ResponseLineReader feed =
+        new ResponseLineReader(MAX_LOG_LINE_BYTES, ResponseLineReader.NO_TIMEOUT);
     CompletableFuture<HttpResponse<AsyncBody>> answer = startStream(path, feed);
     try {
       read(answer.get(), feed, more);
@@ -296,11 +308,13 @@ public final class ApiClient implements Lister, AutoCloseable {
     }
   }
 
-  private CompletableFuture<HttpResponse<AsyncBody>> startStream(String path, ResponseLineReader feed) {
+  private CompletableFuture<HttpResponse<AsyncBody>> startStream(
+      String path, ResponseLineReader feed) {
     return http.consumeBytes(request(path).forStreaming().build(), feed);
   }
 
-  private void read(HttpResponse<AsyncBody> answer, ResponseLineReader feed, Predicate<String> more) {
+  private void read(
+      HttpResponse<AsyncBody> answer, ResponseLineReader feed, Predicate<String> more) {
     AsyncBody body = answer.body();
     CompletableFuture<Void> done = body.done().whenComplete((_, _) -> feed.end());
     body.consume();

@@ -30,7 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// `KUBERNETES_MASTER` override the kubeconfig.
 final class ConnectionResolver {
 
-  private static final Path SERVICE_ACCOUNT_DIR = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+  private static final Path SERVICE_ACCOUNT_DIR =
+      Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
   /// The system CA bundles of Linux distributions and macOS, in the order in which Go searches
   /// them.
@@ -58,7 +59,8 @@ final class ConnectionResolver {
 
   /// @param timeout the timeout of each request
   /// @throws Failure if a kubeconfig file or the context is missing or unusable
-  static ConnectionSettings find(KubeconfigOverrides target, String userAgent, Duration timeout, Map<String, String> env) {
+  static ConnectionSettings find(
+      KubeconfigOverrides target, String userAgent, Duration timeout, Map<String, String> env) {
     List<File> files = files(target, env);
     Config config = Config.empty();
     config.setUserAgent(userAgent);
@@ -122,7 +124,8 @@ final class ConnectionResolver {
     return content.putArray(kind + "s").addObject().put("name", IN_CLUSTER).putObject(kind);
   }
 
-  private static ConnectionSettings configure(Config config, Kubeconfig.SelectedContext chosen, Map<String, String> env) {
+  private static ConnectionSettings configure(
+      Config config, Kubeconfig.SelectedContext chosen, Map<String, String> env) {
     Cluster cluster = chosen.cluster().value();
     URI server = address(chosen.cluster());
     config.setMasterUrl(server.toString());

@@ -56,7 +56,8 @@ record Kubeconfig(List<KubeconfigFile> files) {
         .orElse("");
   }
 
-  private Entry<ObjectNode> referenced(String kind, Entry<ObjectNode> context, KubeconfigOverrides target) {
+  private Entry<ObjectNode> referenced(
+      String kind, Entry<ObjectNode> context, KubeconfigOverrides target) {
     String flag = target.flag(kind);
     return require(kind, flag.isEmpty() ? context.value().path(kind).stringValue("") : flag);
   }

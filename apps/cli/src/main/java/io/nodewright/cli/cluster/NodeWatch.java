@@ -40,7 +40,8 @@ public final class NodeWatch {
       }
       String filter = selector.isEmpty() ? "" : "&labelSelector=" + ApiClient.encoded(selector);
       api.lines(
-          PATH + filter + "&resourceVersion=" + version, line -> applyEvent(JSON.readTree(line), listener));
+          PATH + filter + "&resourceVersion=" + version,
+          line -> applyEvent(JSON.readTree(line), listener));
     }
   }
 

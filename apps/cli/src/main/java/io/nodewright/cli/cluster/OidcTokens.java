@@ -77,7 +77,8 @@ final class OidcTokens implements OAuthTokenProvider {
     try {
       Map<String, String> request = new HashMap<>(settings);
       request.put(CA_DATA, issuerCa());
-      URI proxy = ConnectionResolver.proxy(URI.create(setting("idp-issuer-url")), "", env).orElse(null);
+      URI proxy =
+          ConnectionResolver.proxy(URI.create(setting("idp-issuer-url")), "", env).orElse(null);
       OpenIDConnectionUtils.resolveOIDCTokenFromAuthConfig(
               config, request, new Transport(proxy, null, new AuthInfo()).newBuilder())
           .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)

@@ -9,7 +9,8 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param version the operator's version; empty if unknown
 /// @param environment the container's environment variables; those set by `valueFrom` are empty
-public record OperatorDeployment(String namespace, String version, SortedMap<String, String> environment) {
+public record OperatorDeployment(
+    String namespace, String version, SortedMap<String, String> environment) {
 
   private static final String TAINT_VARIABLE = "RUNTIME_REQUIRED_TAINT";
   private static final String COPY_DIR_VARIABLE = "COPY_DIR_ROOT";

@@ -15,7 +15,11 @@ public final class OperatorVersionCheck {
   /// @param stamped the NodeWright's operator version annotation; empty if absent
   /// @param operators consulted only if that annotation has no version
   public static void check(
-      String command, String minimum, String stamped, OperatorDiscovery operators, Console console) {
+      String command,
+      String minimum,
+      String stamped,
+      OperatorDiscovery operators,
+      Console console) {
     String version = OperatorVersion.normalize(stamped);
     if (version.isEmpty()) {
       version = deployed(operators, console);

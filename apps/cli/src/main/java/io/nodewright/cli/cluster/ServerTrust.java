@@ -21,7 +21,9 @@ final class ServerTrust {
   /// @throws IOException or GeneralSecurityException if the CA certificates cannot be read
   static TrustManager[] of(Config config) throws IOException, GeneralSecurityException {
     boolean named = config.getCaCertData() != null || config.getCaCertFile() != null;
-    return named && !config.isTrustCerts() ? trustOnlyKubeconfigCa(config) : SSLUtils.trustManagers(config);
+    return named && !config.isTrustCerts()
+        ? trustOnlyKubeconfigCa(config)
+        : SSLUtils.trustManagers(config);
   }
 
   private static TrustManager[] trustOnlyKubeconfigCa(Config config)

@@ -1,11 +1,11 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.authoring.BuildCommand;
 import io.nodewright.cli.authoring.AuthoringContext;
+import io.nodewright.cli.authoring.BuildCommand;
 import io.nodewright.cli.authoring.DiffCommand;
 import io.nodewright.cli.authoring.InitCommand;
-import io.nodewright.cli.authoring.PushCommand;
 import io.nodewright.cli.authoring.PackageRunCommand;
+import io.nodewright.cli.authoring.PushCommand;
 import io.nodewright.cli.authoring.ValidateCommand;
 import java.io.Console;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.authoring.AuthoringContext;
 import io.nodewright.cli.console.Console;
+import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.OutputFormat;
-import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.UsageFailure;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;

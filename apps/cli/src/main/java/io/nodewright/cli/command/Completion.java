@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.cluster.KubeconfigOverrides;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.console.Console;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Status;
@@ -49,7 +49,9 @@ final class Completion {
     this.completeWords = List.copyOf(apart);
     this.partialWord = half;
     // Once the first word is complete, only that command needs to be built.
-    this.root = CommandTree.of(session, name, completeWords.isEmpty() ? List.of() : completeWords.subList(0, 1));
+    this.root =
+        CommandTree.of(
+            session, name, completeWords.isEmpty() ? List.of() : completeWords.subList(0, 1));
     this.live = new ClusterNameLookup(session);
   }
 
@@ -65,7 +67,8 @@ final class Completion {
 
   /// Whether the shell should also complete file names.
   private boolean files() {
-    return AUTHORING.contains(PartialCommandLine.read(root, completeWords).path()) && !partialWord.startsWith("-");
+    return AUTHORING.contains(PartialCommandLine.read(root, completeWords).path())
+        && !partialWord.startsWith("-");
   }
 
   private Collection<String> candidates() {

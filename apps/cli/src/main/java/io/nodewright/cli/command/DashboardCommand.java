@@ -49,7 +49,9 @@ final class DashboardCommand implements Callable<Integer> {
     }
     if (session.format().machineReadable()) {
       throw new UsageFailure(
-          "dashboard has no " + session.format().flagValue() + " output; use explain or node status");
+          "dashboard has no "
+              + session.format().flagValue()
+              + " output; use explain or node status");
     }
     try (Dashboard dashboard = new Dashboard(session.api(), session.operators());
         DashboardServer server = new DashboardServer(dashboard, port)) {

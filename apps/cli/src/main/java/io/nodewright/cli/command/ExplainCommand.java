@@ -1,12 +1,12 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.Explanation.Finding;
-import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;

@@ -1,9 +1,9 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.IgnoreLabel;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.util.ArrayList;
 import java.util.List;

@@ -107,10 +107,13 @@ abstract class LifecycleCommand implements Callable<Integer> {
   public Integer call() {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().get(name);
-    session.requireOperatorVersion(verb.commandName(), Session.MIN_VERSION_FOR_ROLLOUT_CONTROL, nodeWright.operatorVersion());
+    session.requireOperatorVersion(
+        verb.commandName(), Session.MIN_VERSION_FOR_ROLLOUT_CONTROL, nodeWright.operatorVersion());
     ChangeReport report = new ChangeReport();
     if (verb.alreadyApplied(nodeWright)) {
-      session.resultPrinter().result("NodeWright \"%s\" %s".formatted(name, verb.alreadyAppliedMessage()));
+      session
+          .resultPrinter()
+          .result("NodeWright \"%s\" %s".formatted(name, verb.alreadyAppliedMessage()));
       report.skipped(name, verb.alreadyAppliedMessage());
     } else {
       change(name, report);

@@ -15,7 +15,8 @@ final class NodeNames {
       return "0 nodes";
     }
     String listed = String.join(", ", names.subList(0, Math.min(MAX_LISTED, names.size())));
-    String more = names.size() > MAX_LISTED ? " and %d more".formatted(names.size() - MAX_LISTED) : "";
+    String more =
+        names.size() > MAX_LISTED ? " and %d more".formatted(names.size() - MAX_LISTED) : "";
     return "%d node%s: %s%s".formatted(names.size(), names.size() == 1 ? "" : "s", listed, more);
   }
 }

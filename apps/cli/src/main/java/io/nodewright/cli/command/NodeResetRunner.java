@@ -1,10 +1,10 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.UninstallGuard;
 import java.util.List;
 

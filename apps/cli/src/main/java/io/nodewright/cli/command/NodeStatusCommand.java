@@ -1,8 +1,8 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.NodeRows;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -51,7 +51,8 @@ final class NodeStatusCommand implements SupportsNameOutput {
     String only = nodeWright.value(session.console());
     watch.check(session);
     session.api(); // connect before a second thread uses the session
-    BackgroundTask<SortedMap<String, NodeWrightView>> known = new BackgroundTask<>(() -> known(only));
+    BackgroundTask<SortedMap<String, NodeWrightView>> known =
+        new BackgroundTask<>(() -> known(only));
     NodeClient.ListResult nodes = selector.list(session);
     if (!only.isEmpty()
         && known.get().isEmpty()

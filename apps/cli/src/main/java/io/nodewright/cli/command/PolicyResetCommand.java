@@ -40,7 +40,10 @@ final class PolicyResetCommand implements Callable<Integer> {
   public Integer call() {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().get(name);
-    session.requireOperatorVersion("deployment-policy reset", Session.MIN_VERSION_FOR_ROLLOUT_CONTROL, nodeWright.operatorVersion());
+    session.requireOperatorVersion(
+        "deployment-policy reset",
+        Session.MIN_VERSION_FOR_ROLLOUT_CONTROL,
+        nodeWright.operatorVersion());
     BatchReset batches = new BatchReset(session.nodeWrights().status(name), false);
     ChangeReport report = new ChangeReport();
     if (batches.needed()) {
@@ -61,7 +64,9 @@ final class PolicyResetCommand implements Callable<Integer> {
           List.of(
               "This will reset the batch state of NodeWright \"%s\" in %s: %s"
                   .formatted(
-                      name, BatchStateWriter.counted(compartments), String.join(", ", compartments))));
+                      name,
+                      BatchStateWriter.counted(compartments),
+                      String.join(", ", compartments))));
       session.confirm(confirm.given());
       BatchStateWriter.write(session.nodeWrights(), name, false);
       session.resultPrinter().result("batch state reset");

@@ -1,16 +1,16 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.EntryRemoval;
 import io.nodewright.cli.edit.EntryRerun;
 import io.nodewright.cli.edit.NodeChange;
-import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.NodeOrderEdit;
-import io.nodewright.cli.edit.ChangeReport;
+import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.PlannedEdit;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.NodePatterns;

@@ -1,17 +1,17 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
-import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.ExitException;
+import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.BatchReset;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.EntryRemoval;
 import io.nodewright.cli.edit.NodeChange;
-import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.NodeOrderEdit;
-import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.NodeReset;
+import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -78,7 +78,8 @@ final class ResetCommand implements Callable<Integer> {
 
   private void resetPackage(String name, PackageArgument wanted, ChangeReport report) {
     Lookup lookup = session.nodeWrights().lookUp(name);
-    session.requireOperatorVersion("reset --package", Session.MIN_VERSION_FOR_NODE_STATE, recordedVersion(lookup));
+    session.requireOperatorVersion(
+        "reset --package", Session.MIN_VERSION_FOR_NODE_STATE, recordedVersion(lookup));
     Collection<NodeSummary> nodes = session.nodes().list().byName().values();
     List<NodeSummary> holders =
         nodes.stream()

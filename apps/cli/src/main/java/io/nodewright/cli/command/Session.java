@@ -1,19 +1,19 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.ApiClient;
-import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.cluster.NodeClient;
-import io.nodewright.cli.cluster.OperatorDiscovery;
-import io.nodewright.cli.cluster.Preflight;
 import io.nodewright.cli.cluster.KubeconfigOverrides;
+import io.nodewright.cli.cluster.NodeClient;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.OperatorVersionCheck;
+import io.nodewright.cli.cluster.Preflight;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.Documents;
-import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.console.ExitException;
+import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.console.UsageFailure;
-import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.edit.ChangeReport;
+import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.nodes.NodePatterns;
 import java.time.Duration;
 import java.util.List;
@@ -103,7 +103,11 @@ public final class Session implements AutoCloseable {
     if (connected == null) {
       connected =
           ApiClient.connect(
-              target, "kubectl-nodewright/" + build.version(), timeout, environment, console::detail);
+              target,
+              "kubectl-nodewright/" + build.version(),
+              timeout,
+              environment,
+              console::detail);
       api = connected;
     }
     return connected;
@@ -120,7 +124,8 @@ public final class Session implements AutoCloseable {
   OperatorDiscovery operators() {
     OperatorDiscovery known = operators;
     if (known == null) {
-      known = new OperatorDiscovery(apiWithoutPreflight(DEFAULT_TIMEOUT), console, flags.namespace());
+      known =
+          new OperatorDiscovery(apiWithoutPreflight(DEFAULT_TIMEOUT), console, flags.namespace());
       operators = known;
     }
     return known;

@@ -2,9 +2,9 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.EntryUpdate;
 import io.nodewright.cli.edit.NodeWriter;
-import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -88,7 +88,8 @@ final class UpdateStateCommand implements Callable<Integer> {
     if (spec == null || !spec.ref().version().equals(arguments.get(2))) {
       throw StageArguments.notInSpec(arguments.get(1), arguments.get(2), name);
     }
-    session.requireOperatorVersion("update-state", Session.MIN_VERSION_FOR_NODE_STATE, nodeWright.operatorVersion());
+    session.requireOperatorVersion(
+        "update-state", Session.MIN_VERSION_FOR_NODE_STATE, nodeWright.operatorVersion());
     if (!nodeWright.paused()) {
       session
           .console()

@@ -1,10 +1,10 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.cluster.NodeWatch;
 import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.console.Table;
+import io.nodewright.cli.cluster.NodeWatch;
 import io.nodewright.cli.console.ExitException;
+import io.nodewright.cli.console.Table;
 import io.nodewright.cli.console.UsageFailure;
 import java.util.Collection;
 import java.util.HashSet;

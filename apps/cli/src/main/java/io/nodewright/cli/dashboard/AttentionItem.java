@@ -43,7 +43,9 @@ record AttentionItem(
     List<String> names =
         same.stream().map(Verdict::node).filter(name -> !name.isEmpty()).distinct().toList();
     List<Link> links = new ArrayList<>();
-    names.stream().limit(MAX_LISTED_NODES).forEach(name -> links.add(query.toggle("node", name, name)));
+    names.stream()
+        .limit(MAX_LISTED_NODES)
+        .forEach(name -> links.add(query.toggle("node", name, name)));
     if (names.size() > MAX_LISTED_NODES) {
       links.add(
           query

@@ -1,8 +1,8 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.explain.DiagnosticCommand;
-import io.nodewright.cli.explain.Remedy;
 import io.nodewright.cli.explain.ExplainRenderer;
+import io.nodewright.cli.explain.Remedy;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.PackagePods;
 import io.nodewright.cli.cluster.PackagePods.PackagePod;
 import io.nodewright.cli.cluster.PackagePods.StepContainer;
@@ -63,7 +63,8 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
     String age =
         event.time().isEmpty()
             ? ""
-            : ExplainRenderer.formatAge(Duration.between(Instant.parse(event.time()), Instant.now()));
+            : ExplainRenderer.formatAge(
+                Duration.between(Instant.parse(event.time()), Instant.now()));
     return new Event(
         event.time(),
         age,
@@ -92,7 +93,8 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
       PackagePod pod =
           pods.reversed().stream().filter(PackagePod::failed).findFirst().orElse(pods.getLast());
       // Steps run in order, so the last one that started is the one that failed.
-      List<StepContainer> started = pod.containers().stream().filter(StepContainer::started).toList();
+      List<StepContainer> started =
+          pod.containers().stream().filter(StepContainer::started).toList();
       if (started.isEmpty()) {
         return new Log(title, "No container of pod " + pod.name() + " has started.", "");
       }

@@ -85,7 +85,8 @@ public record EntryUpdate(
     return change(node, known, next, "added at " + at(stage, state));
   }
 
-  private PlannedEdit change(NodeSummary node, NodeState.Known known, PackageRecord next, String how) {
+  private PlannedEdit change(
+      NodeSummary node, NodeState.Known known, PackageRecord next, String how) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
     // The highest sequence number makes this the package's current entry, whichever version ran
     // last.
@@ -97,7 +98,8 @@ public record EntryUpdate(
             .orElse(-1);
     entries.put(spec.ref(), next.inSequence(Math.max(next.sequence(), latest + 1)));
     String line = "node \"%s\": %s %s".formatted(node.name(), shown(), how);
-    return new PlannedEdit.Change(NodeStatePatches.store(nodeWright, entries), line, line, List.of());
+    return new PlannedEdit.Change(
+        NodeStatePatches.store(nodeWright, entries), line, line, List.of());
   }
 
   private String shown() {

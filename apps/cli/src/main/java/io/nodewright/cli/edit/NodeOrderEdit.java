@@ -29,7 +29,10 @@ public final class NodeOrderEdit {
   /// @param nodes all nodes of the cluster
   /// @param packages selects the packages whose order restarts, by name
   public static NodeChange restarting(
-      String nodeWright, NodeChange reset, Collection<NodeSummary> nodes, Predicate<String> packages) {
+      String nodeWright,
+      NodeChange reset,
+      Collection<NodeSummary> nodes,
+      Predicate<String> packages) {
     SortedMap<String, Integer> latest = new TreeMap<>();
     for (NodeSummary node : nodes) {
       node.rollout(nodeWright)

@@ -2,8 +2,8 @@ package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.ScaleDownGuards;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.console.Documents;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +45,16 @@ public final class NodeReset implements NodeChange {
   @Override
   public PlannedEdit plan(NodeSummary node) {
     if (!appliesTo(node)) {
-      return new PlannedEdit.Skip("nothing to reset", "node \"" + node.name() + "\": unchanged", false);
+      return new PlannedEdit.Skip(
+          "nothing to reset", "node \"" + node.name() + "\": unchanged", false);
     }
     ObjectNode patch = Documents.object();
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
     // Keep one annotation. Otherwise the node would look new, and be tainted and drained at once.
-    if (lookup instanceof Lookup.NotFound || !node.annotations().containsKey(Keys.managed(nodeWright))) {
+    if (lookup instanceof Lookup.NotFound
+        || !node.annotations().containsKey(Keys.managed(nodeWright))) {
       nulls.put(Keys.managed(nodeWright), EMPTY);
     }
     if (lookup instanceof Lookup.NotFound) {

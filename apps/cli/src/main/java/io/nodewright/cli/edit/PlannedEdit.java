@@ -12,7 +12,8 @@ public sealed interface PlannedEdit {
   /// @param plan the message for a preview or dry run
   /// @param done the message after the patch was applied
   /// @param notes further messages to print after the patch was applied
-  record Change(ObjectNode patch, String plan, String done, List<String> notes) implements PlannedEdit {
+  record Change(ObjectNode patch, String plan, String done, List<String> notes)
+      implements PlannedEdit {
     public Change {
       notes = List.copyOf(notes);
     }

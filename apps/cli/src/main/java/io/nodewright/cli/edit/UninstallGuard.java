@@ -2,8 +2,8 @@ package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;

@@ -122,7 +122,9 @@ public final class ExplainRenderer {
   private static String nodes(List<Finding> same) {
     List<String> names = same.stream().map(each -> each.verdict().node()).sorted().toList();
     String listed = String.join(", ", names.subList(0, Math.min(MAX_LISTED_NODES, names.size())));
-    return names.size() > MAX_LISTED_NODES ? "%d nodes (%s, …)".formatted(names.size(), listed) : listed;
+    return names.size() > MAX_LISTED_NODES
+        ? "%d nodes (%s, …)".formatted(names.size(), listed)
+        : listed;
   }
 
   private static String since(Verdict verdict, Instant now) {

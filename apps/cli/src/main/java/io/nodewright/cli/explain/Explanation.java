@@ -1,8 +1,8 @@
 package io.nodewright.cli.explain;
 
 import io.nodewright.api.legacy.MigrationHold;
-import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.cluster.Lister;
+import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.DecisionCache;
@@ -40,7 +40,9 @@ public final class Explanation {
   ///
   /// @param deployed the source of the operator's settings; null to use the defaults
   public static Explanation read(
-      Lister api, String namespace, @org.jspecify.annotations.Nullable OperatorDeployment deployed) {
+      Lister api,
+      String namespace,
+      @org.jspecify.annotations.Nullable OperatorDeployment deployed) {
 
     return new Explanation(
         new SnapshotReader(

@@ -2,8 +2,8 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.legacy.Conversion;
-import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
 import java.util.regex.Pattern;

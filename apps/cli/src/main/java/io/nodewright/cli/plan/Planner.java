@@ -2,8 +2,8 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.maintenance.PolicyWarnings;
-import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
@@ -40,7 +40,8 @@ public final class Planner {
     this.stored = new StoredResources(api, notices);
     this.cluster = new ClusterReader(api, stored, notices).read(operators);
     this.before = cluster.nodeWrights().all();
-    this.resources = new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input);
+    this.resources =
+        new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input);
     if (!input.skippedKinds().isEmpty()) {
       notices.skip("Other kinds in the input", String.join(", ", input.skippedKinds()));
     }
@@ -49,7 +50,8 @@ public final class Planner {
   /// Computes the plan, sending only reads and dry runs.
   ///
   /// @throws Failure if the input is rejected, or Nodes or NodeWrights cannot be read
-  public static Plan plan(ApiClient api, OperatorDiscovery operators, PlanInput input, Instant now) {
+  public static Plan plan(
+      ApiClient api, OperatorDiscovery operators, PlanInput input, Instant now) {
     return new Planner(api, operators, input).plan(now);
   }
 
@@ -112,10 +114,13 @@ public final class Planner {
       Set<String> nodes = cluster.nodes().selectedBy(view).keySet();
       selected.put(view.name(), nodes);
       if (concerns(view)) {
-        RiskWarnings.of(view, nodes.size()).forEach(risk -> notices.warn(view.name() + ": " + risk));
+        RiskWarnings.of(view, nodes.size())
+            .forEach(risk -> notices.warn(view.name() + ": " + risk));
         controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
-          RiskWarnings.barrier(view, other).or(() -> RiskWarnings.barrier(other, view)).ifPresent(notices::warn);
+          RiskWarnings.barrier(view, other)
+              .or(() -> RiskWarnings.barrier(other, view))
+              .ifPresent(notices::warn);
         }
       }
     }

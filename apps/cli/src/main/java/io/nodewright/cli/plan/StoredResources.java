@@ -2,8 +2,8 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKind;
-import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.ApiFailure;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.nodewright.cli.docs;
 
-import io.nodewright.cli.command.Session;
 import io.nodewright.cli.command.CommandTree;
+import io.nodewright.cli.command.Session;
 import io.nodewright.cli.console.Console;
 import java.io.BufferedReader;
 import java.io.Reader;

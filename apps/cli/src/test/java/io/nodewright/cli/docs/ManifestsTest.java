@@ -10,6 +10,7 @@ import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
 import io.nodewright.sandbox.process.Await;
@@ -46,7 +47,7 @@ class ManifestsTest {
         SandboxOptions.in(folder.resolve("sandbox"))
             .withNodes(1)
             .withLabels(Map.of("pool", "demo"));
-    try (Sandbox sandbox = Sandbox.start(options);
+    try (Sandbox sandbox = TestSandboxes.startForOperator(options);
         OperatorProcess _ = ChartRelease.install(sandbox, List.of()).startOperator()) {
       for (String image : List.of("motd:1.0.0", "kernel-modules:1.0.0", "sysctl-lite:2.0.0")) {
         Path source =

@@ -8,8 +8,8 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.RolloutRecords;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeOrder;
@@ -85,16 +85,24 @@ class NodeChangesTest {
   void aResetNeverLeavesANodeWithoutAnAnnotation() {
     NodeSummary earlier =
         new NodeSummary(
-            "n1", "7", false, new TreeMap<>(), new TreeMap<>(Map.of(Keys.nodeState("nw"), PENDING_INTERRUPT)));
-    assertEquals("{}", written(new NodeReset("nw", found), earlier, Keys.managed("nw")).stringValue());
+            "n1",
+            "7",
+            false,
+            new TreeMap<>(),
+            new TreeMap<>(Map.of(Keys.nodeState("nw"), PENDING_INTERRUPT)));
     assertEquals(
-        "{}", written(new NodeReset("nw", new Lookup.NotFound()), node(1), Keys.managed("nw")).stringValue());
+        "{}", written(new NodeReset("nw", found), earlier, Keys.managed("nw")).stringValue());
+    assertEquals(
+        "{}",
+        written(new NodeReset("nw", new Lookup.NotFound()), node(1), Keys.managed("nw"))
+            .stringValue());
   }
 
   @Test
   void aResetEndsTheLatestRolloutOfAnyNode() {
     NodeChange reset =
-        NodeOrderEdit.restarting("nw", new NodeReset("nw", found), List.of(node(1), node(5)), _ -> true);
+        NodeOrderEdit.restarting(
+            "nw", new NodeReset("nw", found), List.of(node(1), node(5)), _ -> true);
     assertEquals(Map.of("p", NodeOrder.reset(5)), rollout(reset).orders());
   }
 
@@ -109,7 +117,8 @@ class NodeChangesTest {
   void abandoningAnUninstallForgetsAPackageOnWhichItHasNotBegun() {
     Lookup uninstalling = new Lookup.Found(view(true));
     NodeChange reset =
-        new UninstallGuard("nw", uninstalling, "", "", true).wrap(new NodeReset("nw", uninstalling));
+        new UninstallGuard("nw", uninstalling, "", "", true)
+            .wrap(new NodeReset("nw", uninstalling));
     assertEquals("{}", written(reset, node(1), Keys.managed("nw")).stringValue());
   }
 
@@ -122,6 +131,7 @@ class NodeChangesTest {
             .contains("\"changedKeys\":\"a\""));
     assertEquals(
         "has not finished stage interrupt",
-        ((PlannedEdit.Skip) new EntryRerun("nw", spec, Stage.POST_INTERRUPT).plan(node(1))).reason());
+        ((PlannedEdit.Skip) new EntryRerun("nw", spec, Stage.POST_INTERRUPT).plan(node(1)))
+            .reason());
   }
 }

@@ -7,6 +7,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxNode;
 import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestSandboxes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,9 @@ public final class SequenceCluster implements AutoCloseable {
   public SequenceCluster(Path folder, List<Sequence> sequences, Plugin plugin) throws IOException {
     this.plugin = plugin;
     int nodes = sequences.stream().mapToInt(Sequence::nodes).sum();
-    sandbox = Sandbox.start(SandboxOptions.in(folder).withNodes(nodes).withBackOffScale(0.02));
+    sandbox =
+        TestSandboxes.startForOperator(
+            SandboxOptions.in(folder).withNodes(nodes).withBackOffScale(0.02));
     try {
       TestPackage.addImages(sandbox);
       // Without retries, a failing upgrade is reported at once.

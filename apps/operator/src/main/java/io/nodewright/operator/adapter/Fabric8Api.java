@@ -107,7 +107,8 @@ public final class Fabric8Api implements KubeApi {
   }
 
   /// Reports complete lists. The informer applies changes to the store itself.
-  private record ListCompletionListener<T>(Consumer<String> listed) implements ResourceEventHandler<T> {
+  private record ListCompletionListener<T>(Consumer<String> listed)
+      implements ResourceEventHandler<T> {
     @Override
     public void onList(String resourceVersion, boolean remainedEmpty) {
       listed.accept(resourceVersion);

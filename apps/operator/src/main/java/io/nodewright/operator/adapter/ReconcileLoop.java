@@ -59,7 +59,8 @@ public final class ReconcileLoop {
     framework.start();
   }
 
-  private record ControllerReconciler(Controller controller, SimpleInboundEventSource<NodeWright> requests)
+  private record ControllerReconciler(
+      Controller controller, SimpleInboundEventSource<NodeWright> requests)
       implements Reconciler<NodeWright> {
     @Override
     public List<EventSource<?, NodeWright>> prepareEventSources(

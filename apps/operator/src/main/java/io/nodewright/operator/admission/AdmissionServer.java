@@ -41,7 +41,8 @@ final class AdmissionServer implements AutoCloseable {
   /// @param tls supplies the current certificate to each handshake
   /// @param answerers the webhooks, by URL path
   /// @throws IOException if the port cannot be bound
-  AdmissionServer(ListenAddress.HostPort at, SSLContext tls, Map<String, AdmissionWebhook> answerers)
+  AdmissionServer(
+      ListenAddress.HostPort at, SSLContext tls, Map<String, AdmissionWebhook> answerers)
       throws IOException {
     server = HttpsServer.create(at.address(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
@@ -101,7 +102,8 @@ final class AdmissionServer implements AutoCloseable {
     }
   }
 
-  private static void answer(HttpExchange exchange, AdmissionRequest request, AdmissionWebhook answerer)
+  private static void answer(
+      HttpExchange exchange, AdmissionRequest request, AdmissionWebhook answerer)
       throws IOException {
     byte[] answer;
     try {

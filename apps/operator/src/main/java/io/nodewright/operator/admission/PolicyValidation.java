@@ -13,7 +13,8 @@ record PolicyValidation(Function<String, List<String>> users) implements Admissi
   @Override
   public AdmissionResponse admit(AdmissionRequest request) {
     if (request.deletes()) {
-      return AdmissionResponse.of(PolicyRules.onDelete(request.name(), users.apply(request.name())));
+      return AdmissionResponse.of(
+          PolicyRules.onDelete(request.name(), users.apply(request.name())));
     }
     try {
       DeploymentPolicy written = ObjectDecoder.read(request.object(), DeploymentPolicy.class);

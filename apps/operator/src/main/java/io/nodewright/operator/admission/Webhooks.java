@@ -46,7 +46,9 @@ public final class Webhooks implements AutoCloseable {
             _ -> AdmissionResponse.adding(List.of()),
             PATH.formatted("validate", "nodewright"),
             new NodeWrightValidation(
-                new RecordedPackagesLookup(context.nodes()), lookUps::policy, warnings::ofNodeWright),
+                new RecordedPackagesLookup(context.nodes()),
+                lookUps::policy,
+                warnings::ofNodeWright),
             PATH.formatted("mutate", "deploymentpolicy"),
             request -> AdmissionResponse.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),

@@ -154,7 +154,8 @@ public final class CertificateKeeper implements AutoCloseable {
 
   /// Issues a certificate or removes old CAs, if needed. Returns the resulting Secret, or null if
   /// there is none.
-  private @Nullable Secret rotateIfNeeded(@Nullable Secret stored, WebhookTrust.CaBundles seen, Instant now) {
+  private @Nullable Secret rotateIfNeeded(
+      @Nullable Secret stored, WebhookTrust.CaBundles seen, Instant now) {
     ServingCertificate readable = stored == null ? null : parseOrNull(stored);
     RotationStep step =
         stored == null
@@ -248,7 +249,9 @@ public final class CertificateKeeper implements AutoCloseable {
       return CONFLICT_BACKOFF; // another replica wrote first
     }
     warnOnce("failed to reconcile the webhook certificate: " + e.getMessage());
-    return times.resyncInterval().compareTo(FAILURE_BACKOFF) < 0 ? times.resyncInterval() : FAILURE_BACKOFF;
+    return times.resyncInterval().compareTo(FAILURE_BACKOFF) < 0
+        ? times.resyncInterval()
+        : FAILURE_BACKOFF;
   }
 
   /// Logs a warning, unless it repeats the previous one with no successful reconcile in between.

@@ -67,7 +67,8 @@ final class CertificateSecret {
         .build();
   }
 
-  private static byte[] bytes(Map<String, String> data, String key) throws UnusableCertificateException {
+  private static byte[] bytes(Map<String, String> data, String key)
+      throws UnusableCertificateException {
     try {
       return Base64.getDecoder().decode(NullDefaults.text(data.get(key)));
     } catch (IllegalArgumentException e) {

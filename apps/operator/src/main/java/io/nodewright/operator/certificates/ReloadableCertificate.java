@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 /// fail until the first one is set.
 public final class ReloadableCertificate {
 
-  private final AtomicReference<CurrentAndPrevious> held = new AtomicReference<>(new CurrentAndPrevious(null, null));
+  private final AtomicReference<CurrentAndPrevious> held =
+      new AtomicReference<>(new CurrentAndPrevious(null, null));
 
   /// @param current the certificate for new handshakes
   /// @param previous kept for handshakes in progress, which fetch the chain and the key in separate
   ///   calls
-  private record CurrentAndPrevious(@Nullable ServingCertificate current, @Nullable ServingCertificate previous) {
+  private record CurrentAndPrevious(
+      @Nullable ServingCertificate current, @Nullable ServingCertificate previous) {
 
     @Nullable ServingCertificate byAlias(@Nullable String alias) {
       if (current != null && alias(current).equals(alias)) {

@@ -23,7 +23,8 @@ final class EvaluationTracer implements CelEvaluationListener {
 
   /// The calls and loops to intercept, by expression ID. CEL reports only results, so a call is
   /// about to run when its last operand has been evaluated.
-  record InterceptionPoints(Map<Long, CelCall> callsByLastOperand, Map<Long, CelComprehension> loopsByStep) {
+  record InterceptionPoints(
+      Map<Long, CelCall> callsByLastOperand, Map<Long, CelComprehension> loopsByStep) {
     static InterceptionPoints of(CelAbstractSyntaxTree tree) {
       Map<Long, CelCall> calls = new HashMap<>();
       Map<Long, CelComprehension> loops = new HashMap<>();

@@ -22,7 +22,10 @@ public final class NodeExpressions {
 
   /// @param typeError the type check's error, if the expression runs untyped; otherwise empty
   private record Valid(
-      CelRuntime.Program program, EvaluationTracer.InterceptionPoints plan, String typeError, boolean misspelled)
+      CelRuntime.Program program,
+      EvaluationTracer.InterceptionPoints plan,
+      String typeError,
+      boolean misspelled)
       implements Compilation {}
 
   private record Invalid(String problem) implements Compilation {}
@@ -86,7 +89,10 @@ public final class NodeExpressions {
   private static Valid program(CelAbstractSyntaxTree tree, String typeError, boolean misspelled)
       throws CelException {
     return new Valid(
-        NodeCelEnvironment.CEL.createProgram(tree), EvaluationTracer.InterceptionPoints.of(tree), typeError, misspelled);
+        NodeCelEnvironment.CEL.createProgram(tree),
+        EvaluationTracer.InterceptionPoints.of(tree),
+        typeError,
+        misspelled);
   }
 
   private static String problem(CelException e) {

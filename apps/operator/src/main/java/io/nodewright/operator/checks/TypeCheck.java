@@ -117,7 +117,8 @@ final class TypeCheck {
       requireComparable(types.get(0), types.get(1));
     } else if (call.function().equals(TypeCheckRewriter.MEMBERSHIP)) {
       requireComparable(types.get(0), memberType(types.get(1)));
-      CelType container = NodeCelEnvironment.TYPES.findType(types.get(1).name()).orElse(types.get(1));
+      CelType container =
+          NodeCelEnvironment.TYPES.findType(types.get(1).name()).orElse(types.get(1));
       if (literal.isPresent() && container instanceof StructType object) {
         requireNoTypo(literal.get(), object);
       }
@@ -164,7 +165,8 @@ final class TypeCheck {
 
   private static void requireComparable(CelType left, CelType right) throws CelException {
     if (!canBeEqual(left, right)) {
-      throw new TypeCheckException(TypeHints.mismatch(CelTypes.format(left), CelTypes.format(right)));
+      throw new TypeCheckException(
+          TypeHints.mismatch(CelTypes.format(left), CelTypes.format(right)));
     }
   }
 

@@ -93,7 +93,10 @@ record MirrorWrites(MigrationContext context) {
       case SKYHOOK ->
           context.caches().nodeWrights().putResponse(json.convertValue(target, NodeWright.class));
       case POLICY ->
-          context.caches().policies().putResponse(json.convertValue(target, DeploymentPolicy.class));
+          context
+              .caches()
+              .policies()
+              .putResponse(json.convertValue(target, DeploymentPolicy.class));
     }
     context.reconcileAll().run();
   }

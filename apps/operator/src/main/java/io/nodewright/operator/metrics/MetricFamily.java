@@ -13,7 +13,9 @@ enum MetricFamily {
       "Nodes by the state of the package's current stage.",
       LabelNames.PACKAGE + " state"),
   PACKAGE_STAGE(
-      "package_stage_count", "Nodes by the package's current stage.", LabelNames.PACKAGE + " stage"),
+      "package_stage_count",
+      "Nodes by the package's current stage.",
+      LabelNames.PACKAGE + " stage"),
   PACKAGE_RESTARTS(
       "package_restarts_count",
       "Failed attempts at the package's current stage, summed over nodes.",
@@ -23,7 +25,8 @@ enum MetricFamily {
       "rollout_ceiling",
       "Maximum nodes in progress allowed by the compartment's budget.",
       LabelNames.COMPARTMENT),
-  IN_PROGRESS("rollout_in_progress", "Nodes in progress in the compartment.", LabelNames.COMPARTMENT),
+  IN_PROGRESS(
+      "rollout_in_progress", "Nodes in progress in the compartment.", LabelNames.COMPARTMENT),
   COMPLETED(
       "rollout_completed", "Nodes of the compartment that are complete.", LabelNames.COMPARTMENT),
   PROGRESS(

@@ -53,7 +53,8 @@ final class MetricSamples {
 
   /// Whether the samples come from these same instances. They are immutable, so identity is enough.
   @SuppressWarnings("ReferenceEquality")
-  boolean computedFrom(NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {
+  boolean computedFrom(
+      NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {
     return subject == otherSubject && policy == otherPolicy && status == other;
   }
 
@@ -76,7 +77,8 @@ final class MetricSamples {
     status.nodeStatus().values().forEach(nodes::add);
     nodes
         .counts()
-        .forEach((each, count) -> samples.add(sample(MetricFamily.NODE_STATUS, count, each.word())));
+        .forEach(
+            (each, count) -> samples.add(sample(MetricFamily.NODE_STATUS, count, each.word())));
     samples.add(sample(MetricFamily.NODE_TARGET, status.nodeStatus().size()));
     Map<Reason, Integer> waiting = new EnumMap<>(Reason.class);
     Verdicts.perNode(waits, Severity.ROUTINE)
@@ -97,7 +99,8 @@ final class MetricSamples {
   /// Packages that have state on some node, plus those that the spec installs. An uninstalled
   /// package disappears once no node has state for it.
   private Map<PackageRef, PackageCounts> packages() {
-    Map<PackageRef, PackageCounts> found = new HashMap<>(); // sorted only at the end, for faster lookups
+    Map<PackageRef, PackageCounts> found =
+        new HashMap<>(); // sorted only at the end, for faster lookups
     for (NodeState.Known node : status.nodeState().values()) {
       for (PackageRecord each : node.entries().values()) {
         found.computeIfAbsent(each.ref(), _ -> new PackageCounts()).add(each);
@@ -133,12 +136,14 @@ final class MetricSamples {
           .counts()
           .forEach(
               (each, count) ->
-                  samples.add(sample(MetricFamily.PACKAGE_STATE, count, name, version, each.word())));
+                  samples.add(
+                      sample(MetricFamily.PACKAGE_STATE, count, name, version, each.word())));
       stages
           .counts()
           .forEach(
               (each, count) ->
-                  samples.add(sample(MetricFamily.PACKAGE_STAGE, count, name, version, each.word())));
+                  samples.add(
+                      sample(MetricFamily.PACKAGE_STAGE, count, name, version, each.word())));
       samples.add(sample(MetricFamily.PACKAGE_RESTARTS, restarts, name, version));
       return samples;
     }

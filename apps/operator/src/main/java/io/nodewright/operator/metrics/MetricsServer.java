@@ -41,10 +41,12 @@ public final class MetricsServer implements AutoCloseable {
         at,
         metrics,
         new CachedAccessReviews(new ClusterReviews(client, PATH), Clock.systemUTC()),
-        ReloadableCertificate.selfSigned(NAME, Clock.systemUTC().instant(), CERTIFICATE_LIFETIME).context());
+        ReloadableCertificate.selfSigned(NAME, Clock.systemUTC().instant(), CERTIFICATE_LIFETIME)
+            .context());
   }
 
-  MetricsServer(ListenAddress.HostPort at, OperatorMetrics metrics, AccessReviews reviews, SSLContext tls)
+  MetricsServer(
+      ListenAddress.HostPort at, OperatorMetrics metrics, AccessReviews reviews, SSLContext tls)
       throws IOException {
     this.metrics = metrics;
     this.reviews = reviews;

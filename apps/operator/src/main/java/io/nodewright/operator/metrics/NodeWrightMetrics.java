@@ -47,7 +47,8 @@ final class NodeWrightMetrics implements MultiCollector {
     MetricSamples before = byName.get(subject.name());
     if (before == null || !before.computedFrom(subject, policy, decision.status())) {
       byName.put(
-          subject.name(), new MetricSamples(subject, policy, decision.status(), decision.verdicts()));
+          subject.name(),
+          new MetricSamples(subject, policy, decision.status(), decision.verdicts()));
     }
   }
 
@@ -75,7 +76,8 @@ final class NodeWrightMetrics implements MultiCollector {
         (family, samples) -> {
           all.add(gauge(family.metric(), family.help(), family.labels(), samples));
           if (older && family != MetricFamily.WAITING) {
-            all.add(gauge(family.legacyMetric(), family.legacyHelp(), family.legacyLabels(), samples));
+            all.add(
+                gauge(family.legacyMetric(), family.legacyHelp(), family.legacyLabels(), samples));
           }
         });
     return new MetricSnapshots(all);

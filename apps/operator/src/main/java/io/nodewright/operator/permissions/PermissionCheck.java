@@ -30,7 +30,10 @@ public final class PermissionCheck {
     try {
       while (true) {
         try {
-          report(missing(needed(new SelfAccessReviews(client), settings), new SelfAccessReviews(client)::allows));
+          report(
+              missing(
+                  needed(new SelfAccessReviews(client), settings),
+                  new SelfAccessReviews(client)::allows));
           return;
         } catch (KubernetesClientException e) {
           LOG.atDebug().setCause(e).log("failed to check RBAC permissions; retrying");
@@ -61,7 +64,8 @@ public final class PermissionCheck {
         .allMatch(
             name ->
                 allows.test(
-                    new Permission(grant.group(), grant.resource(), verb, grant.namespace(), name)));
+                    new Permission(
+                        grant.group(), grant.resource(), verb, grant.namespace(), name)));
   }
 
   private static void report(List<String> missing) {

@@ -95,8 +95,10 @@ public final class RequiredPermissions {
   private void namespaceScoped() {
     String[] allVerbs = {"get", "list", "watch", "create", "patch", "delete"};
     namespaced("batch", "jobs", List.of(), MANAGER, "no stage runs", allVerbs);
-    namespaced(CORE, "events", List.of(), MANAGER, "rejected pods are reported without a cause", "list");
-    namespaced(CORE, "configmaps", List.of(), MANAGER, "packages lack their configuration", allVerbs);
+    namespaced(
+        CORE, "events", List.of(), MANAGER, "rejected pods are reported without a cause", "list");
+    namespaced(
+        CORE, "configmaps", List.of(), MANAGER, "packages lack their configuration", allVerbs);
   }
 
   private void admission(

@@ -26,7 +26,8 @@ final class SelfAccessReviews {
             .withNewSpec()
             .withNewResourceAttributes()
             .withGroup(permission.group())
-            .withResource(slash < 0 ? permission.resource() : permission.resource().substring(0, slash))
+            .withResource(
+                slash < 0 ? permission.resource() : permission.resource().substring(0, slash))
             .withSubresource(slash < 0 ? null : permission.resource().substring(slash + 1))
             .withVerb(permission.verb())
             .withNamespace(permission.namespace().isEmpty() ? null : permission.namespace())

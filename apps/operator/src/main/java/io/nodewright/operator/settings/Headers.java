@@ -59,7 +59,8 @@ final class Headers {
           "token, or username and password, in the Secret that prometheusSecret names");
     }
     if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-      throw new InvalidValueException("invalid: " + name + " belongs to the HTTP client", "other headers");
+      throw new InvalidValueException(
+          "invalid: " + name + " belongs to the HTTP client", "other headers");
     }
     if (!value.matches("\\p{Print}+")) {
       throw new InvalidValueException(

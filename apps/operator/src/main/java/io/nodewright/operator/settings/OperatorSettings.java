@@ -80,7 +80,8 @@ public record OperatorSettings(
   /// Parses the environment.
   ///
   /// @throws InvalidSettings listing every invalid variable
-  public static OperatorSettings from(Map<String, String> environment) throws InvalidSettingsException {
+  public static OperatorSettings from(Map<String, String> environment)
+      throws InvalidSettingsException {
     EnvironmentReader read = new EnvironmentReader(environment);
     OperatorSettings settings = read(read, warnings(environment));
     if (!read.problems().isEmpty()) {
@@ -130,25 +131,33 @@ public record OperatorSettings(
         .webhooks(from.read("ENABLE_WEBHOOKS", "true", SettingParsers::bool))
         .webhookSecret(from.read("WEBHOOK_SECRET_NAME", "webhook-cert", SettingParsers::objectName))
         .webhookService(
-            from.read("WEBHOOK_SERVICE_NAME", "nodewright-webhook-service", SettingParsers::serviceName))
+            from.read(
+                "WEBHOOK_SERVICE_NAME", "nodewright-webhook-service", SettingParsers::serviceName))
         .webhookListen(from.read("WEBHOOK_PORT", ":9443", SettingParsers::listen))
-        .certificateSource(from.read("WEBHOOK_CERTIFICATES", "operator", SettingParsers::certificateSource))
-        .clusterDomain(from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", SettingParsers::objectName))
+        .certificateSource(
+            from.read("WEBHOOK_CERTIFICATES", "operator", SettingParsers::certificateSource))
+        .clusterDomain(
+            from.read("KUBERNETES_CLUSTER_DOMAIN", "cluster.local", SettingParsers::objectName))
         .imagePullSecret(from.read("IMAGE_PULL_SECRET", "", SettingParsers::objectNames))
         .agentImage(from.required("AGENT_IMAGE", SettingParsers::image))
         .copyDirRoot(from.read("COPY_DIR_ROOT", "/var/lib/skyhook", SettingParsers::hostDirectory))
-        .agentLogRoot(from.read("AGENT_LOG_ROOT", "/var/log/skyhook", SettingParsers::hostDirectory))
+        .agentLogRoot(
+            from.read("AGENT_LOG_ROOT", "/var/log/skyhook", SettingParsers::hostDirectory))
         .reapplyOnReboot(from.read("REAPPLY_ON_REBOOT", "false", SettingParsers::bool))
         .legacyCleanupDelay(
-            from.read("LEGACY_CLEANUP_DELAY", "24h", text -> SettingParsers.duration(text, "0", "24h")))
+            from.read(
+                "LEGACY_CLEANUP_DELAY", "24h", text -> SettingParsers.duration(text, "0", "24h")))
         .ttlSucceeded(
             from.read("JOB_TTL_SUCCEEDED", "1h", text -> SettingParsers.duration(text, "1m", "1h")))
-        .ttlFailed(from.read("JOB_TTL_FAILED", "24h", text -> SettingParsers.duration(text, "1m", "24h")))
-        .stageTimeout(from.read("JOB_STAGE_TIMEOUT", "1h", text -> SettingParsers.duration(text, "0", "1h")))
+        .ttlFailed(
+            from.read("JOB_TTL_FAILED", "24h", text -> SettingParsers.duration(text, "1m", "24h")))
+        .stageTimeout(
+            from.read("JOB_STAGE_TIMEOUT", "1h", text -> SettingParsers.duration(text, "0", "1h")))
         .backoffLimit(from.read("JOB_BACKOFF_LIMIT", "3", SettingParsers::count))
         .publishLegacyMetrics(from.read("PUBLISH_LEGACY_METRICS", "true", SettingParsers::bool))
         .idleInterval(
-            from.read("DEFAULT_INTERVAL", "10m", text -> SettingParsers.duration(text, "1m", "10m")))
+            from.read(
+                "DEFAULT_INTERVAL", "10m", text -> SettingParsers.duration(text, "1m", "10m")))
         .interruptMemory(from.read("INTERRUPT_MEMORY", "256Mi", SettingParsers::positiveQuantity))
         .legacyEnabled(from.read("LEGACY_ENABLED", "true", SettingParsers::bool))
         .runtimeRequiredTaint(
@@ -156,10 +165,12 @@ public record OperatorSettings(
                 "RUNTIME_REQUIRED_TAINT",
                 "nodewright.nvidia.com=runtime-required:NoSchedule",
                 SettingParsers::taint))
-        .packagePriorityClass(from.read("PACKAGE_PRIORITY_CLASS_NAME", "", SettingParsers::objectNameOrNone))
+        .packagePriorityClass(
+            from.read("PACKAGE_PRIORITY_CLASS_NAME", "", SettingParsers::objectNameOrNone))
         .packagePullPolicy(from.read("PACKAGE_PULL_POLICY", "Always", SettingParsers::pullPolicy))
         .stallTimeout(
-            from.read("RECONCILE_STALL_TIMEOUT", "2m", text -> SettingParsers.duration(text, "5s", "2m")))
+            from.read(
+                "RECONCILE_STALL_TIMEOUT", "2m", text -> SettingParsers.duration(text, "5s", "2m")))
         .prometheus(PrometheusSettings.read(from))
         .effective(from.effective())
         .warnings(warnings)

@@ -47,7 +47,8 @@ final class SettingParsers {
   static LogLevel logLevel(String text) throws InvalidValueException {
     return switch (text) {
       case "debug", "info", "warn", "error" -> LogLevel.valueOf(text.toUpperCase(Locale.ROOT));
-      default -> throw new InvalidValueException("not a valid log level", "debug, info, warn or error");
+      default ->
+          throw new InvalidValueException("not a valid log level", "debug, info, warn or error");
     };
   }
 
@@ -58,7 +59,8 @@ final class SettingParsers {
     Duration value =
         read.orElseThrow(
             () ->
-                new InvalidValueException("not a valid duration", "a duration without a sign, e.g. " + example));
+                new InvalidValueException(
+                    "not a valid duration", "a duration without a sign, e.g. " + example));
     Duration bound = Durations.parse(least).orElseThrow();
     if (value.compareTo(bound) < 0) {
       throw new InvalidValueException("shorter than " + least, least + " or more, e.g. " + example);
@@ -97,7 +99,8 @@ final class SettingParsers {
 
   static String objectName(String text) throws InvalidValueException {
     if (!isSubdomain(text)) {
-      throw new InvalidValueException("not a valid object name", "DNS labels joined by dots, e.g. my-name");
+      throw new InvalidValueException(
+          "not a valid object name", "DNS labels joined by dots, e.g. my-name");
     }
     return text;
   }
@@ -117,10 +120,12 @@ final class SettingParsers {
 
   static String image(String text) throws InvalidValueException {
     if (text.isEmpty()) {
-      throw new InvalidValueException("missing", "an image reference, e.g. example.com/agent:7.0.0");
+      throw new InvalidValueException(
+          "missing", "an image reference, e.g. example.com/agent:7.0.0");
     }
     if (!IMAGE.matcher(text).matches()) {
-      throw new InvalidValueException("not a valid image reference", "e.g. example.com/agent:7.0.0");
+      throw new InvalidValueException(
+          "not a valid image reference", "e.g. example.com/agent:7.0.0");
     }
     return text;
   }
@@ -133,7 +138,8 @@ final class SettingParsers {
     }
     String normal = Path.of(text).normalize().toString();
     if (normal.equals("/")) {
-      throw new InvalidValueException("the root of the host", "a directory below it, e.g. /var/lib/skyhook");
+      throw new InvalidValueException(
+          "the root of the host", "a directory below it, e.g. /var/lib/skyhook");
     }
     return normal;
   }
@@ -142,7 +148,8 @@ final class SettingParsers {
     return switch (text) {
       case "operator" -> CertificateSource.OPERATOR;
       case "external" -> CertificateSource.EXTERNAL;
-      default -> throw new InvalidValueException("not a valid certificate source", "operator or external");
+      default ->
+          throw new InvalidValueException("not a valid certificate source", "operator or external");
     };
   }
 
@@ -158,7 +165,8 @@ final class SettingParsers {
     return listenAt(text, "e.g. :8081");
   }
 
-  private static ListenAddress.HostPort listenAt(String text, String use) throws InvalidValueException {
+  private static ListenAddress.HostPort listenAt(String text, String use)
+      throws InvalidValueException {
     int colon = text.lastIndexOf(':');
     String digits = text.substring(colon + 1);
     if (colon < 0 || digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
@@ -210,7 +218,9 @@ final class SettingParsers {
   static String pullPolicy(String text) throws InvalidValueException {
     return switch (text) {
       case "Always", "IfNotPresent", "Never" -> text;
-      default -> throw new InvalidValueException("not a valid pull policy", "Always, IfNotPresent or Never");
+      default ->
+          throw new InvalidValueException(
+              "not a valid pull policy", "Always, IfNotPresent or Never");
     };
   }
 

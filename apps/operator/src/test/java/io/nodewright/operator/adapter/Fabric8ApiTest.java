@@ -11,8 +11,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobListBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.pod.Evictions;
-import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.WriteFence;
@@ -91,8 +91,10 @@ class Fabric8ApiTest {
             server.client(),
             new FencedClient(server.client(), WriteFence.closed(() -> 0, Duration.ZERO)));
     assertThrows(NotLeaderException.class, () -> standby.create(new Job()));
-    assertThrows(NotLeaderException.class, () -> standby.patch(Ref.node("n"), PatchType.JSON, "[]"));
-    assertThrows(NotLeaderException.class, () -> standby.delete(Ref.node("n"), new DeleteOptions()));
+    assertThrows(
+        NotLeaderException.class, () -> standby.patch(Ref.node("n"), PatchType.JSON, "[]"));
+    assertThrows(
+        NotLeaderException.class, () -> standby.delete(Ref.node("n"), new DeleteOptions()));
     assertThrows(NotLeaderException.class, () -> standby.evict(Evictions.dryRun(WEB)));
     assertEquals(List.of(), server.requests());
   }

@@ -28,7 +28,8 @@ class RecordedPackagesLookupTest {
   @Test
   void theStatusStandsInForNodesThatHaveNotBeenSeen() {
     assertEquals(
-        List.of("in"), new RecordedPackagesLookup(List::of).apply(stored("0/1", "foo")).nodesWith(FOO));
+        List.of("in"),
+        new RecordedPackagesLookup(List::of).apply(stored("0/1", "foo")).nodesWith(FOO));
   }
 
   @Test

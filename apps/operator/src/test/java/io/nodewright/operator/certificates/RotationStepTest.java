@@ -23,8 +23,10 @@ class RotationStepTest {
   private static final CertificateTimes YEAR = CertificateTimes.STANDARD;
   private static final SortedSet<String> NAMES = names("hooks", "hooks.ns.svc");
 
-  private final ServingCertificate fresh = new CertificateIssuer().issue(NAMES, NOW, YEAR.lifetime());
-  private final ServingCertificate older = new CertificateIssuer().issue(NAMES, NOW, YEAR.lifetime());
+  private final ServingCertificate fresh =
+      new CertificateIssuer().issue(NAMES, NOW, YEAR.lifetime());
+  private final ServingCertificate older =
+      new CertificateIssuer().issue(NAMES, NOW, YEAR.lifetime());
 
   @Test
   @DisplayName("a certificate with the right Service, DNS names and remaining lifetime is kept")
@@ -41,7 +43,8 @@ class RotationStepTest {
         new RotationStep.Issue("less than a third of its lifetime remains"),
         at(fresh, "hooks", NAMES, NOW.plus(Duration.ofDays(244))));
     assertEquals(
-        new RotationStep.Issue("expired"), at(fresh, "hooks", NAMES, NOW.plus(Duration.ofDays(365))));
+        new RotationStep.Issue("expired"),
+        at(fresh, "hooks", NAMES, NOW.plus(Duration.ofDays(365))));
   }
 
   @Test
@@ -125,7 +128,8 @@ class RotationStepTest {
     assertTrue(new WebhookTrust.CaBundles(List.of(bundle), false).accepts(fresh, NOW));
     assertFalse(new WebhookTrust.CaBundles(List.of(bundle, ""), false).accepts(fresh, NOW));
     assertFalse(
-        new WebhookTrust.CaBundles(List.of(Pem.of(older.authorities())), false).accepts(fresh, NOW));
+        new WebhookTrust.CaBundles(List.of(Pem.of(older.authorities())), false)
+            .accepts(fresh, NOW));
     assertFalse(new WebhookTrust.CaBundles(List.of("no certificate"), false).accepts(fresh, NOW));
   }
 
@@ -157,7 +161,8 @@ class RotationStepTest {
   private static String problem(Secret stored, String key, String value) {
     Secret broken = new SecretBuilder(stored).addToData(key, value).build();
     return String.valueOf(
-        assertThrows(UnusableCertificateException.class, () -> CertificateSecret.read(broken)).getMessage());
+        assertThrows(UnusableCertificateException.class, () -> CertificateSecret.read(broken))
+            .getMessage());
   }
 
   private static SortedSet<String> names(String... names) {

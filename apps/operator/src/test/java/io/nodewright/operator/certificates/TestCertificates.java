@@ -47,7 +47,8 @@ public final class TestCertificates {
   }
 
   private ServingCertificate issue() {
-    return new CertificateIssuer().issue(new TreeSet<>(List.of(name)), Instant.now(), Duration.ofDays(1));
+    return new CertificateIssuer()
+        .issue(new TreeSet<>(List.of(name)), Instant.now(), Duration.ofDays(1));
   }
 
   private static SSLContext trusting(List<ServingCertificate> certificates) {

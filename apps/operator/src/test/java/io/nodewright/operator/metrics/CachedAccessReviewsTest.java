@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CachedAccessReviewsTest {
 
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
-  private final AtomicReference<AccessDecision> answer = new AtomicReference<>(AccessDecision.GRANTED);
+  private final AtomicReference<AccessDecision> answer =
+      new AtomicReference<>(AccessDecision.GRANTED);
   private final AtomicInteger asked = new AtomicInteger();
   private final CachedAccessReviews reviews =
       new CachedAccessReviews(

@@ -29,7 +29,8 @@ final class FakeReviewServer implements AutoCloseable {
     server.createContext(
         "/apis/authentication.k8s.io/v1/tokenreviews", each -> answer(each, this::reviewToken));
     server.createContext(
-        "/apis/authorization.k8s.io/v1/subjectaccessreviews", each -> answer(each, this::reviewAccess));
+        "/apis/authorization.k8s.io/v1/subjectaccessreviews",
+        each -> answer(each, this::reviewAccess));
     server.start();
     client =
         new KubernetesClientBuilder()

@@ -119,7 +119,8 @@ class MetricsServerTest {
     assertEquals(served.getIssuerX500Principal(), served.getSubjectX500Principal());
     served.verify(served.getPublicKey());
     try (MetricsServer other =
-        new MetricsServer(new ListenAddress.HostPort("localhost", 0), metrics, apiServer.client())) {
+        new MetricsServer(
+            new ListenAddress.HostPort("localhost", 0), metrics, apiServer.client())) {
       assertFalse(served.equals(served(other)));
     }
   }

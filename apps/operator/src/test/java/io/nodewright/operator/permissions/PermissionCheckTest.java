@@ -24,7 +24,8 @@ class PermissionCheckTest {
             "patch on nodes/status (API group \"\") at cluster scope: without it node conditions are not updated. Reapply the chart's roles (helm"
                 + " upgrade), or add {apiGroups: [\"\"], resources: [nodes/status], verbs: [patch]}"
                 + " to ClusterRole <fullname>-manager-role"),
-        PermissionCheck.missing(needed(), permission -> !permission.resource().equals("nodes/status")));
+        PermissionCheck.missing(
+            needed(), permission -> !permission.resource().equals("nodes/status")));
   }
 
   @Test
@@ -47,7 +48,8 @@ class PermissionCheckTest {
   void checksByName() throws InvalidSettingsException {
     List<String> lines =
         PermissionCheck.missing(
-            needed(), permission -> !permission.verb().equals("update") || !permission.name().equals("cert"));
+            needed(),
+            permission -> !permission.verb().equals("update") || !permission.name().equals("cert"));
 
     assertEquals(1, lines.size(), lines::toString);
     assertEquals(
@@ -67,7 +69,8 @@ class PermissionCheckTest {
     "ENABLE_WEBHOOKS, false, validatingwebhookconfigurations",
     "LEADER_ELECTION, false, leases"
   })
-  void onlyWhatIsUsed(String variable, String value, String resource) throws InvalidSettingsException {
+  void onlyWhatIsUsed(String variable, String value, String resource)
+      throws InvalidSettingsException {
     assertFalse(
         needed(variable, value).stream().anyMatch(grant -> grant.resource().equals(resource)));
   }

@@ -138,14 +138,24 @@ class OperatorSettingsTest {
         good("unset", "NAMESPACE", "", OperatorSettings::namespace, "nodewright"),
         good("one letter", "LEADER_ELECTION", "f", OperatorSettings::leaderElection, false),
         good("warn is accepted", "LOG_LEVEL", "warn", OperatorSettings::logLevel, LogLevel.WARN),
-        good("0 disables", "METRICS_PORT", "0", OperatorSettings::metrics, new ListenAddress.Disabled()),
+        good(
+            "0 disables",
+            "METRICS_PORT",
+            "0",
+            OperatorSettings::metrics,
+            new ListenAddress.Disabled()),
         good(
             "with a host",
             "PROBE_PORT",
             "127.0.0.1:80",
             OperatorSettings::probes,
             new ListenAddress.HostPort("127.0.0.1", 80)),
-        good("unset", "PROBE_PORT", "", OperatorSettings::probes, new ListenAddress.HostPort("", 8081)),
+        good(
+            "unset",
+            "PROBE_PORT",
+            "",
+            OperatorSettings::probes,
+            new ListenAddress.HostPort("", 8081)),
         good("two secrets", "IMAGE_PULL_SECRET", "a, b", OperatorSettings::imagePullSecret, "a,b"),
         good("no secret", "IMAGE_PULL_SECRET", "", OperatorSettings::imagePullSecret, ""),
         good(
@@ -245,6 +255,7 @@ class OperatorSettingsTest {
   }
 
   private static List<String> problemsOf(Map<String, String> environment) {
-    return assertThrows(InvalidSettingsException.class, () -> OperatorSettings.from(environment)).problems();
+    return assertThrows(InvalidSettingsException.class, () -> OperatorSettings.from(environment))
+        .problems();
   }
 }

@@ -74,7 +74,8 @@ public final class NodeWrightRules {
         prefix(write),
         violations,
         Stream.concat(
-                NodeWrightWarnings.of(write).stream(), PauseDisableWarnings.of(write.metadata()).stream())
+                NodeWrightWarnings.of(write).stream(),
+                PauseDisableWarnings.of(write.metadata()).stream())
             .toList());
   }
 }

@@ -64,7 +64,9 @@ final class NodeWrightWarnings {
 
   private void uninstallFirst(
       String name, PackageDefinition now, @Nullable PackageDefinition before) {
-    if (uninstallRequested(now) && !uninstallRequested(before) && write.context().recorded().nodesWith(name).isEmpty()) {
+    if (uninstallRequested(now)
+        && !uninstallRequested(before)
+        && write.context().recorded().nodesWith(name).isEmpty()) {
       add("W2", name, "uninstall.apply is true before any install; it will never be installed");
     }
   }

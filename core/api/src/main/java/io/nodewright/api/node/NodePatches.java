@@ -84,7 +84,9 @@ public final class NodePatches {
       boolean mapMade = label ? changed && seen.labels().isEmpty() : unannotated;
       String path =
           JsonPatch.pointer(
-              "metadata", label ? LABELS : ANNOTATIONS, RawNodeRecord.name(key, action.nodeWright()));
+              "metadata",
+              label ? LABELS : ANNOTATIONS,
+              RawNodeRecord.name(key, action.nodeWright()));
       if (label && mapMade) {
         addMap(LABELS, tests, changes);
       }

@@ -147,7 +147,9 @@ public final class NodeWrightViews {
         NullDefaults.flag(stored.force(), true),
         NullDefaults.flag(stored.ignoreDaemonSets(), true),
         problems.duration("spec.drainConfig.timeout", stored.timeout()).orElse(Duration.ZERO),
-        problems.duration("spec.drainConfig.gracePeriod", stored.gracePeriod()).orElse(POD_GRACE_PERIOD),
+        problems
+            .duration("spec.drainConfig.gracePeriod", stored.gracePeriod())
+            .orElse(POD_GRACE_PERIOD),
         problems
             .duration("spec.drainConfig.volumeDetachTimeout", stored.volumeDetachTimeout())
             .orElse(DrainSettings.DEFAULTS.volumeDetachTimeout()));

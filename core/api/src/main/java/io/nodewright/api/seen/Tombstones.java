@@ -30,7 +30,8 @@ public class Tombstones {
   /// Whether this object predates the last recorded deletion of its name, and should be ignored.
   public boolean supersede(String name, String uid, long version) {
     Tombstone tombstone = byName.get(name);
-    return tombstone != null && (tombstone.version > version || (tombstone.confirmed && tombstone.uid.equals(uid)));
+    return tombstone != null
+        && (tombstone.version > version || (tombstone.confirmed && tombstone.uid.equals(uid)));
   }
 
   private record Tombstone(String uid, long version, boolean confirmed) {}

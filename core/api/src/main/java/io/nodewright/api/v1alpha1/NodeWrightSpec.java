@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The `spec` of a NodeWright. Every field is optional.
 @LenientJson
 @RecordBuilder
-@RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
+@RecordBuilder.Options(enableWither = false)
 public record NodeWrightSpec(
     @JsonPropertyDescription("Selects the nodes to manage. An empty selector matches every node.")
         @Nullable LabelSelector nodeSelectors,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The `status` of a NodeWright. The operator always replaces it as a whole.
 @LenientJson
 @RecordBuilder
-@RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
+@RecordBuilder.Options(enableWither = false)
 public record NodeWrightStatus(
     @JsonPropertyDescription("Overall status of the rollout.") @Nullable String status,
     @JsonPropertyDescription("Last generation that completed. Omitted once a later one stalls.")

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A value of a NodeWright's `spec.packages`. The map key is the package's name.
 @LenientJson
 @RecordBuilder
-@RecordBuilder.Options(enableWither = false, inheritComponentAnnotations = false)
+@RecordBuilder.Options(enableWither = false)
 public record PackageDefinition(
     @JsonPropertyDescription("Do not set. A package is named by its key in spec.packages.")
         @Size(max = 43)

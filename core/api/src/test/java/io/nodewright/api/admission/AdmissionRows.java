@@ -23,8 +23,8 @@ public final class AdmissionRows {
 
   /// One create or update, and its expected outcome.
   ///
-  /// @param rule the code of the [Violation] or [Warning] under test; may be empty if the write
-  ///   is accepted
+  /// @param rule the code of the [Violation] or [Warning] under test; may be empty if the write is
+  ///   accepted
   /// @param description a description of the write, for the test title
   /// @param name the object's name; empty if any name will do
   /// @param annotation an annotation key to set on the object; empty for none
@@ -80,7 +80,8 @@ public final class AdmissionRows {
     }
 
     Row annotated(String with) {
-      return new Row(rule, description, kind, name, with, stored, recorded, written, fragment, path);
+      return new Row(
+          rule, description, kind, name, with, stored, recorded, written, fragment, path);
     }
 
     Row recording(String uniqueName) {

@@ -30,7 +30,8 @@ class AdmissionRowsTest {
               .map(Warning::message)
               .toList();
       assertEquals(row.fragment().isEmpty(), warnings.isEmpty(), warnings.toString());
-      assertTrue(warnings.stream().allMatch(each -> each.contains(row.fragment())), warnings.toString());
+      assertTrue(
+          warnings.stream().allMatch(each -> each.contains(row.fragment())), warnings.toString());
     } else if (row.accepted()) {
       assertEquals("", review.refusal());
     } else {
@@ -54,7 +55,8 @@ class AdmissionRowsTest {
       return NodeWrightRules.onCreate(written, contextWith(RecordedPackages.NONE));
     }
     NodeWright stored = Yaml.read(NodeWright.class, row.storedManifest("any") + status(row));
-    return NodeWrightRules.onUpdate(stored, written, contextWith(RecordedPackages.inStatus(stored)));
+    return NodeWrightRules.onUpdate(
+        stored, written, contextWith(RecordedPackages.inStatus(stored)));
   }
 
   private static Surroundings contextWith(RecordedPackages recorded) {

@@ -24,7 +24,14 @@ final class ChangeRows {
                 "spec.packages.foo")
             .recording("foo|1.0.0"));
     rows.add(
-        row("V23", "removing a package that no node records", NODE_WRIGHT, at("1.0.0", APPLIED), "", "", "")
+        row(
+                "V23",
+                "removing a package that no node records",
+                NODE_WRIGHT,
+                at("1.0.0", APPLIED),
+                "",
+                "",
+                "")
             .recording("bar|1.0.0"));
     rows.add(
         row(

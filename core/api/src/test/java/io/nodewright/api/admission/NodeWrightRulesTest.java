@@ -77,7 +77,8 @@ class NodeWrightRulesTest {
   void validatesDependencies(String title, String packages, String refusal) {
     NodeWright created = nodeWright(packages);
 
-    assertEquals(refusal, first(NodeWrightRules.onCreate(created, Surroundings.NONE), GRAPH), title);
+    assertEquals(
+        refusal, first(NodeWrightRules.onCreate(created, Surroundings.NONE), GRAPH), title);
     assertEquals(
         refusal,
         first(NodeWrightRules.onUpdate(nodeWright(""), created, Surroundings.NONE), GRAPH),
@@ -100,7 +101,12 @@ class NodeWrightRulesTest {
             "",
             "foo|1.0.0",
             "V23 spec.packages.foo " + STILL_INSTALLED),
-        arguments("a package can be removed once no node records it", at("1.0.0", APPLIED), "", "bar|1.0.0", ""),
+        arguments(
+            "a package can be removed once no node records it",
+            at("1.0.0", APPLIED),
+            "",
+            "bar|1.0.0",
+            ""),
         arguments(
             "a package cannot be removed while a node records another version of it",
             at("2.0.0", ENABLED),
@@ -113,7 +119,12 @@ class NodeWrightRulesTest {
             "",
             "foo|1.0.0",
             ""),
-        arguments("a package without an uninstall block can always be removed", at("1.0.0", "image: r"), "", "foo|1.0.0", ""),
+        arguments(
+            "a package without an uninstall block can always be removed",
+            at("1.0.0", "image: r"),
+            "",
+            "foo|1.0.0",
+            ""),
         arguments(
             "renaming a package counts as removing it",
             at("1.0.0", ENABLED),
@@ -155,7 +166,8 @@ class NodeWrightRulesTest {
             at("2.0.0", ENABLED),
             at("2.0.0-rc1", ENABLED),
             "bar|1.0.0",
-            "V24 spec.packages.foo.version " + UNINSTALL_NOT_REQUESTED.replace("to 1.0.0", "to 2.0.0-rc1")),
+            "V24 spec.packages.foo.version "
+                + UNINSTALL_NOT_REQUESTED.replace("to 1.0.0", "to 2.0.0-rc1")),
         arguments(
             "with uninstall disabled any version is accepted",
             at("2.0.0", "image: r"),
@@ -184,7 +196,8 @@ class NodeWrightRulesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("changes")
-  void validatesRemovalsAndDowngrades(String title, String before, String after, String entry, String refusal) {
+  void validatesRemovalsAndDowngrades(
+      String title, String before, String after, String entry, String refusal) {
     NodeWright stored = nodeWright(before, entry);
 
     assertEquals(
@@ -224,7 +237,8 @@ class NodeWrightRulesTest {
   private static Review duringDeletion(NodeWright stored, String packages) {
     NodeWright updated = nodeWright(packages);
     updated.getMetadata().setDeletionTimestamp("2026-11-30T00:00:00Z");
-    return NodeWrightRules.onUpdate(stored, updated, contextWith(RecordedPackages.inStatus(stored)));
+    return NodeWrightRules.onUpdate(
+        stored, updated, contextWith(RecordedPackages.inStatus(stored)));
   }
 
   @Test

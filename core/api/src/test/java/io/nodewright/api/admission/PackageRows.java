@@ -137,7 +137,8 @@ final class PackageRows {
         foo("resources: {cpuRequest: 1, cpuLimit: 1, memoryRequest: -1Mi, memoryLimit: 1Mi}"),
         "all resource values must be positive",
         path);
-    rows.accepted(foo("resources: {cpuRequest: 1, cpuLimit: 1, memoryRequest: 1Mi, memoryLimit: 1Mi}"));
+    rows.accepted(
+        foo("resources: {cpuRequest: 1, cpuLimit: 1, memoryRequest: 1Mi, memoryLimit: 1Mi}"));
     rows.refused(
         "V26",
         foo("resources: {cpuRequest: 1e1.5, cpuLimit: 1, %s}".formatted(memory)),

@@ -99,7 +99,8 @@ final class PolicyRows {
           identical,
           "spec.compartments");
     }
-    accepted(with(
+    accepted(
+        with(
             compartment("sys", "matchLabels: {t: x}")
                 + ", "
                 + compartment("gpu", "matchLabels: {t: x, u: z}")));

@@ -72,7 +72,8 @@ class ReviewTest {
   }
 
   @Test
-  @DisplayName("a failed policy lookup rejects a new reference and does not warn about an existing one")
+  @DisplayName(
+      "a failed policy lookup rejects a new reference and does not warn about an existing one")
   void unknownPolicy() {
     Surroundings lookupFails = new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.UNKNOWN);
 

@@ -82,7 +82,8 @@ final class SpecRows {
         "podNonInterruptLabels: {matchExpressions: [{key: a, operator: In}]}",
         pods,
         "spec.podNonInterruptLabels");
-    rows.accepted("podNonInterruptLabels: {matchExpressions: [{key: a, operator: In, values: [x]}]}");
+    rows.accepted(
+        "podNonInterruptLabels: {matchExpressions: [{key: a, operator: In, values: [x]}]}");
     String nodes = "node selectors are not valid";
     String[] bad = {
       "matchLabels: {bad key: x}",
@@ -141,17 +142,30 @@ final class SpecRows {
                 "metadata.name")
             .named(tooLong));
     rows.add(
-        row("V28", "a name of 50 characters", NODE_WRIGHT, null, "", "", "")
-            .named("a".repeat(50)));
+        row("V28", "a name of 50 characters", NODE_WRIGHT, null, "", "", "").named("a".repeat(50)));
     rows.add(
         row("V28", "a name of 51 characters on a mirrored object", NODE_WRIGHT, null, "", "", "")
             .named("b".repeat(51))
             .annotated(MIRRORED));
     rows.add(
-        row("V28", "an update of an object with a name of 51 characters", NODE_WRIGHT, "", "serial: true", "", "")
+        row(
+                "V28",
+                "an update of an object with a name of 51 characters",
+                NODE_WRIGHT,
+                "",
+                "serial: true",
+                "",
+                "")
             .named("c".repeat(51)));
     rows.add(
-        row("V7", "a package name equal to its key on a mirrored object", NODE_WRIGHT, null, foo("name: foo"), "", "")
+        row(
+                "V7",
+                "a package name equal to its key on a mirrored object",
+                NODE_WRIGHT,
+                null,
+                foo("name: foo"),
+                "",
+                "")
             .annotated(MIRRORED));
   }
 }

@@ -30,17 +30,42 @@ final class WarningRows {
   private void uninstalls() {
     String cancelled = "package \"foo\": uninstall cancelled";
     addRow("W1", "unsetting uninstall.apply", foo(APPLIED), "foo|1.0.0", foo(ENABLED), cancelled);
-    addRow("W1", "removing the uninstall block", foo(APPLIED), "foo|1.0.0", foo("env: []"), cancelled);
-    addRow("W1", "leaving uninstall.apply set", foo(APPLIED), "foo|1.0.0", foo(APPLIED + ", env: []"), "");
+    addRow(
+        "W1", "removing the uninstall block", foo(APPLIED), "foo|1.0.0", foo("env: []"), cancelled);
+    addRow(
+        "W1",
+        "leaving uninstall.apply set",
+        foo(APPLIED),
+        "foo|1.0.0",
+        foo(APPLIED + ", env: []"),
+        "");
     addRow("W1", "removing an uninstalled package", foo(APPLIED), "", "", "");
     String never = "package \"foo\": uninstall.apply is true before any install";
     addRow("W2", "a create with uninstall.apply", null, "", foo(APPLIED), never);
-    addRow("W2", "setting uninstall.apply on a package that no node records", foo(ENABLED), "bar|1.0.0", foo(APPLIED), never);
+    addRow(
+        "W2",
+        "setting uninstall.apply on a package that no node records",
+        foo(ENABLED),
+        "bar|1.0.0",
+        foo(APPLIED),
+        never);
     addRow("W2", "a new package with uninstall.apply", "serial: true", "", foo(APPLIED), never);
-    addRow("W2", "setting uninstall.apply on an installed package", foo(ENABLED), "foo|0.9.0", foo(APPLIED), "");
+    addRow(
+        "W2",
+        "setting uninstall.apply on an installed package",
+        foo(ENABLED),
+        "foo|0.9.0",
+        foo(APPLIED),
+        "");
     addRow("W2", "a create with only uninstall.enabled", null, "", foo(ENABLED), "");
     String held = "package \"foo\": version changed while uninstall.apply is true";
-    addRow("W3", "an upgrade with uninstall.apply", foo(APPLIED), "foo|1.0.0", at("2.0.0", APPLIED), held);
+    addRow(
+        "W3",
+        "an upgrade with uninstall.apply",
+        foo(APPLIED),
+        "foo|1.0.0",
+        at("2.0.0", APPLIED),
+        held);
     addRow("W3", "an upgrade without uninstall.apply", foo(ENABLED), "", at("2.0.0", ENABLED), "");
   }
 
@@ -77,7 +102,8 @@ final class WarningRows {
     for (String field : new String[] {"autoTaintNewNodes", "runtimeRequiredCordonAfter"}) {
       String alone = field + ": true";
       addRow("W7", alone, null, "", alone, field + " has no effect unless runtimeRequired is true");
-      addRow("W7", alone + " with runtimeRequired", null, "", alone + ", runtimeRequired: true", "");
+      addRow(
+          "W7", alone + " with runtimeRequired", null, "", alone + ", runtimeRequired: true", "");
     }
   }
 

@@ -66,8 +66,8 @@ public final class SchemaRules {
     accepted(with("containerSHA: " + SHA_OF_ZEROS));
     refused(with("interrupt: {type: restart}"), "spec.packages.pp.interrupt.type");
     refused(with("interrupt: {}"), "spec.packages.pp.interrupt.type");
-    refused(with("configInterrupts: {a: {type: restart}}"),
-        "spec.packages.pp.configInterrupts.a.type");
+    refused(
+        with("configInterrupts: {a: {type: restart}}"), "spec.packages.pp.configInterrupts.a.type");
     refused(with("configInterrupts: {a: {}}"), "spec.packages.pp.configInterrupts.a.type");
     for (String type : List.of("service", "reboot", "noop", "restartAllServices")) {
       accepted(with("interrupt: {type: " + type + "}"));
@@ -84,13 +84,16 @@ public final class SchemaRules {
 
   private void listRows() {
     refused(with("env: [{value: x}]"), "spec.packages.pp.env[0].name");
-    refused(with("env: [{name: A, valueFrom: {secretKeyRef: {name: s}}}]"),
+    refused(
+        with("env: [{name: A, valueFrom: {secretKeyRef: {name: s}}}]"),
         "spec.packages.pp.env[0].valueFrom.secretKeyRef.key");
     accepted(with("env: [{name: A, value: x}]"));
     accepted(with("env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: k}}}]"));
-    refused("nodeSelectors: {matchExpressions: [{operator: Exists}]}",
+    refused(
+        "nodeSelectors: {matchExpressions: [{operator: Exists}]}",
         "spec.nodeSelectors.matchExpressions[0].key");
-    refused("podNonInterruptLabels: {matchExpressions: [{key: a}]}",
+    refused(
+        "podNonInterruptLabels: {matchExpressions: [{key: a}]}",
         "spec.podNonInterruptLabels.matchExpressions[0].operator");
     accepted("nodeSelectors: {matchExpressions: [{key: a, operator: Exists}]}");
   }
@@ -99,14 +102,17 @@ public final class SchemaRules {
     refusedPolicy("{}", "spec.default");
     acceptedPolicy("{default: {budget: {count: 1}}}");
     String budget = "default: {budget: {count: 1}}";
-    refusedPolicy("{" + budget + ", compartments: [{selector: {}, budget: {count: 1}}]}",
+    refusedPolicy(
+        "{" + budget + ", compartments: [{selector: {}, budget: {count: 1}}]}",
         "spec.compartments[0].name");
-    refusedPolicy("{" + budget + ", compartments: [{name: \"\", selector: {}, budget: {count: 1}}]}",
+    refusedPolicy(
+        "{" + budget + ", compartments: [{name: \"\", selector: {}, budget: {count: 1}}]}",
         "spec.compartments[0].name");
-    refusedPolicy("{" + budget + ", compartments: [{name: a, budget: {count: 1}}]}",
+    refusedPolicy(
+        "{" + budget + ", compartments: [{name: a, budget: {count: 1}}]}",
         "spec.compartments[0].selector");
-    refusedPolicy("{" + budget + ", compartments: [{name: a, selector: {}}]}",
-        "spec.compartments[0].budget");
+    refusedPolicy(
+        "{" + budget + ", compartments: [{name: a, selector: {}}]}", "spec.compartments[0].budget");
     acceptedPolicy("{" + budget + ", compartments: [{name: a, selector: {}, budget: {count: 1}}]}");
     rows.add(new Row("a DeploymentPolicy without a spec", manifest("DeploymentPolicy", ""), ""));
   }
@@ -131,7 +137,8 @@ public final class SchemaRules {
 
   private void bounds(String strategy, String parameter, String bad, String good) {
     String spec = "{default: {budget: {count: 1}, strategy: {%s: {%s: %s}}}}";
-    refusedPolicy(spec.formatted(strategy, parameter, bad),
+    refusedPolicy(
+        spec.formatted(strategy, parameter, bad),
         "spec.default.strategy." + strategy + "." + parameter);
     acceptedPolicy(spec.formatted(strategy, parameter, good));
   }

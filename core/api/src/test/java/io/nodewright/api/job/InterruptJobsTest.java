@@ -62,7 +62,8 @@ class InterruptJobsTest {
   }
 
   @Test
-  @DisplayName("the Job uses OnFailure, a Job-level deadline, no failure policy and unlimited retries")
+  @DisplayName(
+      "the Job uses OnFailure, a Job-level deadline, no failure policy and unlimited retries")
   void retrySettings() {
     Job job = job(Stage.INTERRUPT, REBOOT, -1, Duration.ofSeconds(90));
 

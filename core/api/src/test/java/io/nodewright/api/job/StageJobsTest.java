@@ -85,7 +85,8 @@ class StageJobsTest {
   }
 
   @Test
-  @DisplayName("the Job never restarts containers, limits each pod's run time, ignores disruptions and has no TTL")
+  @DisplayName(
+      "the Job never restarts containers, limits each pod's run time, ignores disruptions and has no TTL")
   void retrySettings() {
     Job job = aStage().job();
 
@@ -110,9 +111,12 @@ class StageJobsTest {
   @Test
   @DisplayName("the timeout is rounded up to whole seconds")
   void timeoutRounding() {
-    assertEquals(90, pod(aStage().withTimeout(Duration.ofSeconds(90)).job()).getActiveDeadlineSeconds());
-    assertEquals(2, pod(aStage().withTimeout(Duration.ofMillis(1500)).job()).getActiveDeadlineSeconds());
-    assertEquals(1, pod(aStage().withTimeout(Duration.ofNanos(1)).job()).getActiveDeadlineSeconds());
+    assertEquals(
+        90, pod(aStage().withTimeout(Duration.ofSeconds(90)).job()).getActiveDeadlineSeconds());
+    assertEquals(
+        2, pod(aStage().withTimeout(Duration.ofMillis(1500)).job()).getActiveDeadlineSeconds());
+    assertEquals(
+        1, pod(aStage().withTimeout(Duration.ofNanos(1)).job()).getActiveDeadlineSeconds());
   }
 
   @Test
@@ -197,17 +201,20 @@ class StageJobsTest {
   void pullSecret() {
     assertEquals(List.of(), pod(aStage().job()).getImagePullSecrets());
     assertEquals(
-        "pull", pod(aStage().withPullSecret("pull").job()).getImagePullSecrets().getFirst().getName());
+        "pull",
+        pod(aStage().withPullSecret("pull").job()).getImagePullSecrets().getFirst().getName());
   }
 
   @Test
-  @DisplayName("the legacy taint gets its own toleration only if legacy support is on and the configured taint differs")
+  @DisplayName(
+      "the legacy taint gets its own toleration only if legacy support is on and the configured taint differs")
   void legacyToleration() {
     assertEquals(4, pod(aStage().withoutLegacy().job()).getTolerations().size());
     assertEquals(
         4,
         pod(aStage()
-                .withRuntimeRequiredTaint(new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule"))
+                .withRuntimeRequiredTaint(
+                    new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule"))
                 .job())
             .getTolerations()
             .size());

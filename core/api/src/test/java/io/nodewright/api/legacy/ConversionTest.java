@@ -28,7 +28,8 @@ class ConversionTest {
       """);
 
   @Test
-  @DisplayName("the mirrored NodeWright has only the spec, the mirror annotations and the pause annotation")
+  @DisplayName(
+      "the mirrored NodeWright has only the spec, the mirror annotations and the pause annotation")
   void target() {
     assertEquals(
         json(

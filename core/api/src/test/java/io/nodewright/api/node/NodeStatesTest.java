@@ -118,23 +118,20 @@ class NodeStatesTest {
         arguments("an entry that is not an object", "{\"a|1\":null}", "\"a|1\" is not an object"),
         arguments("a missing name", good.replace("\"name\":\"a\",", ""), "name is missing"),
         arguments(
-            "a missing version",
-            good.replace("\"version\":\"1\",", ""),
-            "version is missing"),
+            "a missing version", good.replace("\"version\":\"1\",", ""), "version is missing"),
+        arguments("a missing stage", good.replace("\"stage\":\"config\",", ""), "stage is missing"),
         arguments(
-            "a missing stage", good.replace("\"stage\":\"config\",", ""), "stage is missing"),
-        arguments(
-            "a missing state",
-            good.replace(",\"state\":\"complete\"", ""),
-            "state is missing"),
+            "a missing state", good.replace(",\"state\":\"complete\"", ""), "state is missing"),
         arguments("an unknown stage", good.replace("config", "check"), "\"check\""),
         arguments("an unknown state", good.replace("complete", "done"), "\"done\""),
-        arguments("a key that does not match the entry", good.replace("a|1", "a|2"), "the key disagrees"),
+        arguments(
+            "a key that does not match the entry", good.replace("a|1", "a|2"), "the key disagrees"),
         arguments("a key without a version", good.replace("a|1", "a"), "the key disagrees"),
         arguments("a number instead of a string", good.replace("\"1\"", "1"), "is not a string"),
         arguments("a string instead of a number", member("\"restarts\":\"2\""), "whole number"),
         arguments("a number that overflows", member("\"restarts\":99999999999"), "whole number"),
-        arguments("a string instead of a boolean", member("\"interruptPending\":\"x\""), "true or"));
+        arguments(
+            "a string instead of a boolean", member("\"interruptPending\":\"x\""), "true or"));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -85,7 +85,8 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("on a node without taints, the patch tests that the list is still absent and creates it")
+  @DisplayName(
+      "on a node without taints, the patch tests that the list is still absent and creates it")
   void firstTaint() {
     assertEquals(
         """
@@ -99,7 +100,8 @@ class TaintPatchesTest {
   }
 
   @Test
-  @DisplayName("on a node without annotations, the patch tests that the map is still absent and creates it")
+  @DisplayName(
+      "on a node without annotations, the patch tests that the map is still absent and creates it")
   void firstAnnotation() {
     assertEquals(
         """

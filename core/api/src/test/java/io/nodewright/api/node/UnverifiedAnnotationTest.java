@@ -41,7 +41,8 @@ class UnverifiedAnnotationTest {
 
   @Test
   void anUnknownStateCountsAsNotPassed() {
-    var read = UnverifiedAnnotation.read("{\"gpu\": {\"nodeWrights\": [\"a\"], \"state\": \"Newer\"}}");
+    var read =
+        UnverifiedAnnotation.read("{\"gpu\": {\"nodeWrights\": [\"a\"], \"state\": \"Newer\"}}");
     assertTrue(read.value().firstEntry().getValue().awaitedBy("a"));
   }
 

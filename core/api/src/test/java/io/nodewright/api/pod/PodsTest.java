@@ -78,7 +78,8 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("a pod owned by a Node is a mirror pod, and a non-controller owner is not a controller")
+  @DisplayName(
+      "a pod owned by a Node is a mirror pod, and a non-controller owner is not a controller")
   void owners() {
     assertTrue(VIEWS.of(pod("Node", true).build()).orElseThrow().mirror());
     assertEquals(
@@ -130,7 +131,8 @@ class PodsTest {
   }
 
   @Test
-  @DisplayName("a rejected eviction is attributed to a PodDisruptionBudget only for a 429 with that cause")
+  @DisplayName(
+      "a rejected eviction is attributed to a PodDisruptionBudget only for a 429 with that cause")
   void refusals() {
     Status budget =
         new StatusBuilder()

@@ -40,8 +40,7 @@ class LiveReadRequestsTest {
   }
 
   @ParameterizedTest(name = "finalizer {0}, being deleted {1}: {2}")
-  @DisplayName(
-      "a NodeWright that has the finalizer is not dropped just because a list omits it")
+  @DisplayName("a NodeWright that has the finalizer is not dropped just because a list omits it")
   @CsvSource({"true, false, false", "true, true, false", "false, true, true", "false, false, true"})
   void nodeWrightWithFinalizer(boolean finalizer, boolean deleting, boolean mayVanish) {
     NodeWright stored =

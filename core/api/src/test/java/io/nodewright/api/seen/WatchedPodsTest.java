@@ -58,7 +58,9 @@ class WatchedPodsTest {
     assertEquals(2, opened.size());
     assertTrue(opened.getFirst().closed);
     opened.getLast().known = false;
-    assertFalse(pods.seen().onNodes().containsKey("n1"), "the pods are unknown until the new watch has synced");
+    assertFalse(
+        pods.seen().onNodes().containsKey("n1"),
+        "the pods are unknown until the new watch has synced");
   }
 
   @Test

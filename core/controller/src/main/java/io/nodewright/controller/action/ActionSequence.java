@@ -60,7 +60,8 @@ final class ActionSequence {
     return new Result.Completed(changed);
   }
 
-  private Result performWithRetries(Action action, SequenceContext context) throws InterruptedException {
+  private Result performWithRetries(Action action, SequenceContext context)
+      throws InterruptedException {
     for (int tries = 1; ; tries++) {
       Failure failure;
       boolean limited = performer.sendsAtOnce(action);

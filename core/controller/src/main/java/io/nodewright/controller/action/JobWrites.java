@@ -81,7 +81,8 @@ final class JobWrites {
   }
 
   Outcome delete(JobFacts seen) {
-    Optional<Job> terminating = deletions.deleteInForeground(Ref.job(namespace, seen.name()), seen.uid());
+    Optional<Job> terminating =
+        deletions.deleteInForeground(Ref.job(namespace, seen.name()), seen.uid());
     terminating.ifPresentOrElse(caches.jobs()::putResponse, () -> reads.markDeleted(seen));
     return Outcome.DONE;
   }
@@ -166,7 +167,8 @@ final class JobWrites {
     }
     if (claim == Owner.Claim.OUR_PREDECESSORS && recognised) {
       caches.jobs().putResponse(found);
-      return new Outcome.Deferred("a Job from a deleted NodeWright with the same name still exists");
+      return new Outcome.Deferred(
+          "a Job from a deleted NodeWright with the same name still exists");
     }
     if (JobViews.finishedOrphan(found, key.nodeWright())) {
       deletions.deleteInForeground(
@@ -179,7 +181,9 @@ final class JobWrites {
   }
 
   private Outcome patch(JobFacts seen, String body) {
-    caches.jobs().putResponse(api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
+    caches
+        .jobs()
+        .putResponse(api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
     return Outcome.DONE;
   }
 

@@ -88,7 +88,8 @@ final class NodeMetadataWrites {
     try {
       caches
           .metadata()
-          .putResponse(api.patch(Ref.configMap(namespace, known.name()), PatchType.JSON_MERGE, body));
+          .putResponse(
+              api.patch(Ref.configMap(namespace, known.name()), PatchType.JSON_MERGE, body));
       return true;
     } catch (KubernetesClientException e) {
       if (Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
@@ -147,8 +148,7 @@ final class NodeMetadataWrites {
         .firstStageJob()
         .ifPresent(
             job ->
-                refusals.record(
-                    job, kind, "ConfigMap " + wanted.getMetadata().getName(), message));
+                refusals.record(job, kind, "ConfigMap " + wanted.getMetadata().getName(), message));
     return new Outcome.Deferred(message);
   }
 

@@ -11,6 +11,7 @@ interface Performer {
   /// Refreshes the cached copy of the action's object. Throws as `KubeApi` does.
   void reread(Action action);
 
-  /// Whether the action sends a request immediately, and so needs a permit from the [RequestLimiter].
+  /// Whether the action sends a request immediately, and so needs a permit from the
+  /// [RequestLimiter].
   boolean sendsAtOnce(Action action);
 }

@@ -80,7 +80,8 @@ final class PodWrites {
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
       recordError(new EvictionTarget(pod, check.node(), check.nodeWright()), e);
-      return new Outcome.Deferred("the dry-run eviction of %s did not succeed".formatted(pod.shown()));
+      return new Outcome.Deferred(
+          "the dry-run eviction of %s did not succeed".formatted(pod.shown()));
     }
   }
 
@@ -105,7 +106,8 @@ final class PodWrites {
     }
     Optional<String> budget = Evictions.refusedByBudget(e.getCode(), e.getStatus());
     if (budget.isPresent()) {
-      pods.stays(new Refused(target.pod(), target.nodeWright().name(), budget.get(), clock.instant()));
+      pods.stays(
+          new Refused(target.pod(), target.nodeWright().name(), budget.get(), clock.instant()));
       return Outcome.DONE;
     }
     String message = Failure.of(e).message();

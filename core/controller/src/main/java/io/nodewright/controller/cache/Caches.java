@@ -66,7 +66,10 @@ public final class Caches {
             verifying((_, origin) -> enqueueRules.anything(origin), missingObjects::nodeWright));
     policies =
         new TrimmedCache<>(
-            mapper(DeploymentPolicy::new, each -> Optional.of(PolicyViews.of(each)), Caches::compareViews),
+            mapper(
+                DeploymentPolicy::new,
+                each -> Optional.of(PolicyViews.of(each)),
+                Caches::compareViews),
             (_, origin) -> enqueueRules.anything(origin));
     jobs =
         new TrimmedCache<>(
@@ -80,7 +83,8 @@ public final class Caches {
             verifying(enqueueRules::attempt, missingObjects::attempt));
     configMaps =
         new TrimmedCache<>(
-            mapper(ConfigMap::new, ConfigMapViews::ofPackage, Caches::compareConfigMaps), enqueueRules::configMap);
+            mapper(ConfigMap::new, ConfigMapViews::ofPackage, Caches::compareConfigMaps),
+            enqueueRules::configMap);
     metadata =
         new TrimmedCache<>(
             mapper(ConfigMap::new, ConfigMapViews::ofNode, Caches::compareViews), (_, _) -> {});

@@ -261,7 +261,8 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     String watchedUid = before == null ? "" : before.watchedUid();
     String watchedVersion = before == null ? "" : before.watchedVersion();
     entries.put(
-        key, new CacheEntry<>(meta.getUid(), version, watchedUid, watchedVersion, false, false, kept));
+        key,
+        new CacheEntry<>(meta.getUid(), version, watchedUid, watchedVersion, false, false, kept));
     V replaced = before == null ? null : before.view();
     if (difference == ViewMapper.Difference.CONTENT) {
       report(key, replaced, kept, origin);

@@ -9,8 +9,8 @@ import io.nodewright.api.node.LabelPatches;
 import io.nodewright.api.pod.OperatorPodViews;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.Scheduler;
@@ -154,7 +154,9 @@ public final class NodeLabelLoop {
   private boolean patch(FleetSnapshot snapshot, String name, NodeEdit.Relabel edit) {
     JsonPatch patch =
         LabelPatches.of(
-            Objects.requireNonNull(snapshot.nodes().get(name)), edit, snapshot.nodeWrights().keySet());
+            Objects.requireNonNull(snapshot.nodes().get(name)),
+            edit,
+            snapshot.nodeWrights().keySet());
     try {
       caches.nodes().putResponse(api.patch(Ref.node(name), PatchType.JSON, patch.json()));
       written.run();

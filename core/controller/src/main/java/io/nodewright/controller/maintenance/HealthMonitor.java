@@ -100,7 +100,8 @@ public final class HealthMonitor {
   /// Reads and checks nodes live, and returns whether their availability is as in the snapshot.
   boolean confirm(List<String> nodes, FleetSnapshot seen) throws InterruptedException {
 
-    ParallelCalls.forEach(scheduler, nodes, node -> read(node, seen.maintenancePolicies().values()));
+    ParallelCalls.forEach(
+        scheduler, nodes, node -> read(node, seen.maintenancePolicies().values()));
     return nodes.stream()
         .allMatch(
             node ->

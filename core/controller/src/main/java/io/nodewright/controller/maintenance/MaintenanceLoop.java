@@ -169,8 +169,8 @@ public final class MaintenanceLoop {
 
   /// An allocation that agrees with live reads; empty if the snapshot is outdated. Returning nodes
   /// often fail a check at first, so a new result reallocates without reading any node twice.
-  private Optional<Allocation> confirmed(FleetSnapshot snapshot, Map<String, List<String>> requested)
-      throws InterruptedException {
+  private Optional<Allocation> confirmed(
+      FleetSnapshot snapshot, Map<String, List<String>> requested) throws InterruptedException {
     var all = snapshot.maintenancePolicies().values();
     Set<String> read = new HashSet<>();
     while (true) {

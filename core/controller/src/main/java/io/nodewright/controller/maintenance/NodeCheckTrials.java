@@ -51,7 +51,9 @@ final class NodeCheckTrials {
         results.put(
             policy.uid(),
             new Result(
-                policy.generation(), scheduler.nanoTime(), trial(policy, sample(policy, snapshot))));
+                policy.generation(),
+                scheduler.nanoTime(),
+                trial(policy, sample(policy, snapshot))));
       }
     }
   }

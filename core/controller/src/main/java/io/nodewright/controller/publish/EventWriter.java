@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.TokenBucket;
 import io.nodewright.engine.action.Action;
@@ -142,7 +142,10 @@ public final class EventWriter {
     String suffix = "." + Long.toHexString(unique);
     String subject = regarding.getName();
     String name =
-        TRAILING_SEPARATORS.matcher(Utf8.cut(subject, MAX_NAME_BYTES - suffix.length())).replaceAll("") + suffix;
+        TRAILING_SEPARATORS
+                .matcher(Utf8.cut(subject, MAX_NAME_BYTES - suffix.length()))
+                .replaceAll("")
+            + suffix;
     EventBuilder stored =
         new EventBuilder()
             .withNewMetadata()

@@ -56,6 +56,7 @@ public final class OrphanedCordonEvents {
 
   /// Cheap even for a large fleet, because unchanged views are the same instances.
   private boolean same(FleetSnapshot snapshot) {
-    return nodes.equals(snapshot.nodes()) && nodeWrights.keySet().equals(snapshot.nodeWrights().keySet());
+    return nodes.equals(snapshot.nodes())
+        && nodeWrights.keySet().equals(snapshot.nodeWrights().keySet());
   }
 }

@@ -30,7 +30,8 @@ final class ReconcileThrottle {
     if (!anyRound) {
       return Duration.ZERO;
     }
-    long pause = Math.clamp(INTERVAL_FACTOR * taken, MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos());
+    long pause =
+        Math.clamp(INTERVAL_FACTOR * taken, MIN_INTERVAL.toNanos(), MAX_INTERVAL.toNanos());
     return Duration.ofNanos(Math.max(0, roundBegan + pause - nanoTime.getAsLong()));
   }
 

@@ -129,7 +129,8 @@ public final class Reconciler {
       // Read the busy nodes before the caches: an action sequence caches its writes before it
       // releases its node.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
-      FleetSnapshot snapshot = reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
+      FleetSnapshot snapshot =
+          reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
       forgetAllBut(snapshot.nodeWrights().keySet());
       int maxStarts = maxStarts(snapshot, nodeWright, now);
       Decision decision = planner.decide(snapshot, nodeWright, now, decisionCache, maxStarts);
@@ -153,7 +154,9 @@ public final class Reconciler {
       slotRequests.accept(decision);
       internalErrors.remove(nodeWright);
       Duration pause = Duration.between(now, decision.requeueAt());
-      return pause.compareTo(ReconcileThrottle.MIN_INTERVAL) < 0 ? ReconcileThrottle.MIN_INTERVAL : pause;
+      return pause.compareTo(ReconcileThrottle.MIN_INTERVAL) < 0
+          ? ReconcileThrottle.MIN_INTERVAL
+          : pause;
     } catch (RuntimeException error) {
       return afterInternalError(nodeWright, error);
     }
@@ -163,7 +166,8 @@ public final class Reconciler {
   /// requests.
   private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
     Backlog allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
-    return allowed.capacity(snapshot.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
+    return allowed.capacity(
+        snapshot.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }
 
   /// Whether the decision acts on a node that the status write in flight removes from the batch.

@@ -49,7 +49,8 @@ class ActionRunnerTest {
   void aNodeIsBusyUntilItsSequenceEndsAndThenAllAreEnqueued() throws InterruptedException {
     CountDownLatch answer = blockAction("slow");
 
-    runner.startNodes(aDecision(aSequence("n1", anAction("slow")), aSequence("n2", anAction("quick"))));
+    runner.startNodes(
+        aDecision(aSequence("n1", anAction("slow")), aSequence("n2", anAction("quick"))));
 
     assertEquals("all", enqueued.take()); // n2 has finished
     assertEquals(Map.of("n1", "tuning"), runner.busyNodes());
@@ -80,7 +81,8 @@ class ActionRunnerTest {
 
     runner.startNodes(
         aDecision(
-            aSequence("n1", anAction("broken"), anAction("rest")), aSequence("n2", anAction("fine"))));
+            aSequence("n1", anAction("broken"), anAction("rest")),
+            aSequence("n2", anAction("fine"))));
     enqueued.take();
     enqueued.take();
 

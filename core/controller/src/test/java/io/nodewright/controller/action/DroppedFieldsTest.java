@@ -59,7 +59,8 @@ class DroppedFieldsTest {
   @Test
   @DisplayName("nothing is logged if the API server keeps every field")
   void anIntactJobLogsNothing() {
-    fields.check(intactJob(), new JobBuilder(intactJob()).editSpec().withSuspend(false).endSpec().build());
+    fields.check(
+        intactJob(), new JobBuilder(intactJob()).editSpec().withSuspend(false).endSpec().build());
 
     assertEquals("", warned());
   }

@@ -48,7 +48,8 @@ final class FakePerformer implements Performer {
     return true;
   }
 
-  private synchronized ScriptedOutcome next(Map<String, Deque<ScriptedOutcome>> from, String name, String line) {
+  private synchronized ScriptedOutcome next(
+      Map<String, Deque<ScriptedOutcome>> from, String name, String line) {
     calls.add(line);
     Deque<ScriptedOutcome> left = from.getOrDefault(name, new ArrayDeque<>());
     if (left.size() > 1) {

@@ -77,7 +77,8 @@ class NodeWritesTest {
     server.answers("GET /api/v1/nodes/n1", now);
 
     assertEquals(
-        new Outcome.Deferred("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+        new Outcome.Deferred("the node was modified concurrently"),
+        writes.confirm(confirmAsSeen()));
     assertEquals("complete", caches.nodes().view("n1").orElseThrow().record("tuning").statusText());
   }
 
@@ -85,13 +86,15 @@ class NodeWritesTest {
   @DisplayName("a deleted or recreated node ends the sequence")
   void deletedOrRecreatedNode() {
     assertEquals(
-        new Outcome.Deferred("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+        new Outcome.Deferred("the node was modified concurrently"),
+        writes.confirm(confirmAsSeen()));
 
     Node another = node("n1");
     another.getMetadata().setUid("another");
     server.answers("GET /api/v1/nodes/n1", another);
     assertEquals(
-        new Outcome.Deferred("the node was modified concurrently"), writes.confirm(confirmAsSeen()));
+        new Outcome.Deferred("the node was modified concurrently"),
+        writes.confirm(confirmAsSeen()));
   }
 
   @Test

@@ -50,7 +50,8 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("an eviction carries the pod's UID and grace period, and marks the pod as terminating")
+  @DisplayName(
+      "an eviction carries the pod's UID and grace period, and marks the pod as terminating")
   void evicts() {
     server.answers(EVICTION, new StatusBuilder().withStatus("Success").build());
 
@@ -78,7 +79,10 @@ class PodWritesTest {
   @Test
   @DisplayName("a pod that is already gone or replaced counts as success")
   void gone() {
-    assertEquals(Outcome.DONE, writes.evict(eviction(Duration.ZERO))); // no response is prepared, so the server returns 404
+    assertEquals(
+        Outcome.DONE,
+        writes.evict(
+            eviction(Duration.ZERO))); // no response is prepared, so the server returns 404
     assertTrue(onNode().getFirst().terminating());
 
     server.refuses(DELETION, refusal(409, "the UID in the precondition does not match"));
@@ -86,7 +90,8 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("an eviction denied by a PodDisruptionBudget is recorded with its message and is not a failure")
+  @DisplayName(
+      "an eviction denied by a PodDisruptionBudget is recorded with its message and is not a failure")
   void refusedByBudget() {
     server.refuses(
         EVICTION,
@@ -106,7 +111,8 @@ class PodWritesTest {
   }
 
   @Test
-  @DisplayName("any other eviction error emits an event on the node and is retried in a later reconcile")
+  @DisplayName(
+      "any other eviction error emits an event on the node and is retried in a later reconcile")
   void failed() {
     server.refuses(EVICTION, refusal(403, "pods/eviction is forbidden"));
 

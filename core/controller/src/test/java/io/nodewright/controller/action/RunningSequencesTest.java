@@ -1,8 +1,8 @@
 package io.nodewright.controller.action;
 
 import static io.nodewright.controller.action.TestActions.aDecision;
-import static io.nodewright.controller.action.TestActions.aSequence;
 import static io.nodewright.controller.action.TestActions.aNodeWright;
+import static io.nodewright.controller.action.TestActions.aSequence;
 import static io.nodewright.controller.action.TestActions.anAction;
 import static io.nodewright.controller.action.TestActions.anOwnDecision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -76,7 +76,8 @@ class RunningSequencesTest {
     runner.startNodes(aDecision(aSequence("n1", anAction("denied"))));
     tasks.removeFirst().run();
 
-    runner.startNodes(aDecision(aSequence("n1", anAction("denied")), aSequence("n2", anAction("fine"))));
+    runner.startNodes(
+        aDecision(aSequence("n1", anAction("denied")), aSequence("n2", anAction("fine"))));
 
     assertEquals(counts ? Set.of("n1", "n2") : Set.of("n2"), runner.writingNodes("tuning"));
   }

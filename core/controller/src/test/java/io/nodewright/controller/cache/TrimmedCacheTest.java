@@ -133,7 +133,9 @@ class TrimmedCacheTest {
     watched(anObject("11", "a"));
     assertEquals(Optional.empty(), cache.view("name"));
     assertEquals(0, cache.size());
-    watched(anObject("12", "a")); // the same version is accepted, since a list may have omitted it wrongly
+    watched(
+        anObject(
+            "12", "a")); // the same version is accepted, since a list may have omitted it wrongly
     assertEquals(Optional.of("a"), cache.view("name"));
   }
 

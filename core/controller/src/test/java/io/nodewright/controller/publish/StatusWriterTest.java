@@ -64,7 +64,8 @@ class StatusWriterTest {
     runNext();
 
     assertEquals(List.of(), written);
-    assertEquals(List.of(), enqueued); // otherwise each reconcile would request the same write again
+    assertEquals(
+        List.of(), enqueued); // otherwise each reconcile would request the same write again
   }
 
   @Test

@@ -23,7 +23,8 @@ class WorkQueueTest {
   private final WorkQueue queue =
       new WorkQueue(
           pace,
-          TestSchedulers.manual((delay, task) -> delayed.add(new DelayedTask(delay, task)), () -> now),
+          TestSchedulers.manual(
+              (delay, task) -> delayed.add(new DelayedTask(delay, task)), () -> now),
           watchdog);
 
   @BeforeEach

@@ -3,12 +3,12 @@ package io.nodewright.engine.internal;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.internal.cache.CachingPlanner;
-import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.cache.DecisionValidity;
+import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.RequeueAfter;
@@ -96,7 +96,8 @@ public final class Reconcile {
     AdmissionCheck.Requests requests = new AdmissionCheck.Requests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
-    NodePlans plans = planner.plan(batches, startLimit, new SharedPlanState(configDelivery, orders), verdicts);
+    NodePlans plans =
+        planner.plan(batches, startLimit, new SharedPlanState(configDelivery, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
@@ -168,7 +169,9 @@ public final class Reconcile {
         emitted,
         slotsWanted,
         // A decision that polls has no fixed deadline, so it must not be reused.
-        poll || startLimit.reached() ? new DecisionValidity(context.snapshot(), now, now) : validity);
+        poll || startLimit.reached()
+            ? new DecisionValidity(context.snapshot(), now, now)
+            : validity);
   }
 
   /// Prepends a live read of the nodes that are in the stored status but missing from the cache. An

@@ -75,9 +75,12 @@ public final class InterruptMembers {
             changedKeys.getOrDefault(spec.name(), List.of()));
     return switch (next) {
       case NextStage.Nothing _, NextStage.TimedOut _, NextStage.Remove _ -> Optional.empty();
-      case NextStage.Begin(PackageRecord record) -> memberAtStage(spec, record, interruptStage, uninstall);
-      case NextStage.Continue(PackageRecord record) -> memberAtStage(spec, record, interruptStage, uninstall);
-      case NextStage.Cancel(PackageRecord record) -> memberAtStage(spec, record, interruptStage, uninstall);
+      case NextStage.Begin(PackageRecord record) ->
+          memberAtStage(spec, record, interruptStage, uninstall);
+      case NextStage.Continue(PackageRecord record) ->
+          memberAtStage(spec, record, interruptStage, uninstall);
+      case NextStage.Cancel(PackageRecord record) ->
+          memberAtStage(spec, record, interruptStage, uninstall);
       case NextStage.OwesInterrupt(PackageRecord record) ->
           memberIfPending(spec, record, interruptStage, Standing.READY);
     };
@@ -87,13 +90,17 @@ public final class InterruptMembers {
       PackageSpec spec, PackageRecord record, Stage interruptStage, boolean uninstall) {
     return switch (record.stage()) {
       case UNINSTALL ->
-          waitsForDependents(spec) ? Optional.empty() : memberIfPending(spec, record, interruptStage, Standing.BUSY);
+          waitsForDependents(spec)
+              ? Optional.empty()
+              : memberIfPending(spec, record, interruptStage, Standing.BUSY);
       case UNINSTALL_INTERRUPT ->
           covered(spec.ref(), record.stage())
               ? Optional.empty()
               : memberIfPending(spec, record, interruptStage, Standing.READY);
       case APPLY, UPGRADE, CONFIG ->
-          uninstall ? Optional.empty() : memberIfPending(spec, record, interruptStage, Standing.BUSY);
+          uninstall
+              ? Optional.empty()
+              : memberIfPending(spec, record, interruptStage, Standing.BUSY);
       case INTERRUPT ->
           covered(spec.ref(), record.stage())
               ? Optional.empty()
@@ -105,7 +112,8 @@ public final class InterruptMembers {
   private Optional<Member> memberIfPending(
       PackageSpec spec, PackageRecord record, Stage interruptStage, Standing standing) {
     boolean uninstalls = record.stage().isUninstall();
-    if (uninstalls != (interruptStage == Stage.UNINSTALL_INTERRUPT) || (!uninstalls && waits(spec, record))) {
+    if (uninstalls != (interruptStage == Stage.UNINSTALL_INTERRUPT)
+        || (!uninstalls && waits(spec, record))) {
       return Optional.empty();
     }
     return switch (OwedInterrupt.of(

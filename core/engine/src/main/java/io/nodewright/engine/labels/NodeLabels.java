@@ -66,7 +66,8 @@ public final class NodeLabels {
   }
 
   /// The node's status; empty if no enabled NodeWright selects it.
-  static Optional<Status> status(FleetSnapshot snapshot, NodeView node, Map<String, Status> changing) {
+  static Optional<Status> status(
+      FleetSnapshot snapshot, NodeView node, Map<String, Status> changing) {
     return snapshot.nodeWrights().values().stream()
         .filter(each -> selects(each, node) && !selectsByStatus(each.spec().nodeSelector()))
         .flatMap(each -> statusOf(each, node, changing).stream())
@@ -85,7 +86,8 @@ public final class NodeLabels {
   /// `runtimeRequiredCordonAfter`.
   private static boolean awaitsTaintRemoval(FleetSnapshot snapshot, NodeView node) {
     RuntimeTaint taint =
-        new RuntimeTaint(snapshot.settings().runtimeRequiredTaint(), snapshot.settings().legacyEnabled());
+        new RuntimeTaint(
+            snapshot.settings().runtimeRequiredTaint(), snapshot.settings().legacyEnabled());
     return !taint.recognised(node.taints()).isEmpty()
         && snapshot.nodeWrights().values().stream()
             .anyMatch(

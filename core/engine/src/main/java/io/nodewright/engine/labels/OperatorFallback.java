@@ -45,7 +45,8 @@ public final class OperatorFallback {
                 .isPresent();
     if (node.unschedulable() && workAhead) {
       return replicas.stream().anyMatch(each -> each.node().equals(node.name()))
-          || replicas.stream().noneMatch(each -> each.ready() && schedulable(snapshot, each.node()));
+          || replicas.stream()
+              .noneMatch(each -> each.ready() && schedulable(snapshot, each.node()));
     }
     // On an idle, schedulable node, stop the fallback: it may hold the capacity or ports that a
     // regular replica needs.

@@ -53,8 +53,7 @@ public record JobTemplate(
   /// The names of the containers that copy the package, run the stage and check it. There is no
   /// hyphen before `check`.
   public static List<String> containerNames(String packageName, Stage stage) {
-    String prefix =
-        packageName.substring(0, Math.min(packageName.length(), MAX_CONTAINER_PREFIX));
+    String prefix = packageName.substring(0, Math.min(packageName.length(), MAX_CONTAINER_PREFIX));
     return List.of(
         prefix + "-init", prefix + "-" + stage.word(), prefix + "-" + stage.word() + "check");
   }

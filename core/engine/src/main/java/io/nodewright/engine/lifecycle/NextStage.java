@@ -60,7 +60,9 @@ public sealed interface NextStage {
     }
     if (uninstall) {
       return uninstalling(
-          entry.ref().equals(spec.ref()) ? spec : spec.at(entry.version()), entry, failedPermanently);
+          entry.ref().equals(spec.ref()) ? spec : spec.at(entry.version()),
+          entry,
+          failedPermanently);
     }
     return entry.ref().equals(spec.ref())
         ? installing(spec, entry, failedPermanently, changedKeys)

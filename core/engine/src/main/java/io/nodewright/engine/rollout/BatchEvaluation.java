@@ -58,7 +58,8 @@ record BatchEvaluation(BatchState state, List<BatchNews> events) {
             limits.batchThreshold()));
     if (stops) {
       events.add(
-          new BatchNews.Stopped(spec.name(), streak, counts.failedInCompartment(), counts.population()));
+          new BatchNews.Stopped(
+              spec.name(), streak, counts.failedInCompartment(), counts.population()));
     }
     return new BatchEvaluation(
         new BatchState(

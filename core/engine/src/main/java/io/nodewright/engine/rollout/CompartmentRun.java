@@ -138,7 +138,9 @@ final class CompartmentRun {
   }
 
   private boolean keepsBatchOpen(int node) {
-    return members.contains(node) ? scope.value(node).keepsBatchOpen() : scope.value(node).hasStrayPod();
+    return members.contains(node)
+        ? scope.value(node).keepsBatchOpen()
+        : scope.value(node).hasStrayPod();
   }
 
   private BatchState evaluate(BitSet current, BatchState state) {

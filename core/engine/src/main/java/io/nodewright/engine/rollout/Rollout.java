@@ -140,7 +140,8 @@ public final class Rollout {
 
   private RolloutStep run(Membership membership) {
     members.drop();
-    ByName<String> compartmentOf = compartments.assign(scope, selection, currentCompartments(membership));
+    ByName<String> compartmentOf =
+        compartments.assign(scope, selection, currentCompartments(membership));
     members.adoptWorking();
     SortedMap<String, BitSet> populations = populations(compartmentOf);
     compartments
@@ -152,7 +153,8 @@ public final class Rollout {
         .filter(name -> !compartments.byName().containsKey(name))
         .forEach(name -> events.add(new BatchNews.Removed(name)));
     members.add(admitted);
-    return new RolloutStep(members.toMembership(batches), running, admitted, compartmentOf, events, holds);
+    return new RolloutStep(
+        members.toMembership(batches), running, admitted, compartmentOf, events, holds);
   }
 
   private void runCompartment(CompartmentSpec spec, BitSet population, Membership membership) {

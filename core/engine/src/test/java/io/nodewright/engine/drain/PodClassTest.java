@@ -34,7 +34,8 @@ class PodClassTest {
 
   static Stream<Arguments> rows() {
     return Stream.of(
-        arguments("a finished pod does not count", aPod("a").finished().bare(), NOT_FORCED, IGNORED),
+        arguments(
+            "a finished pod does not count", aPod("a").finished().bare(), NOT_FORCED, IGNORED),
         arguments("a mirror pod stays", aPod("a").mirror().bare(), NOT_FORCED, IGNORED),
         arguments(
             "a pod that tolerates everything is neither evicted nor waited for",
@@ -65,7 +66,11 @@ class PodClassTest {
             NORMAL,
             EVICTED),
         arguments("a DaemonSet pod stays", aPod("a").daemonSet(), NORMAL, IGNORED),
-        arguments("a terminating DaemonSet pod is not waited for", aPod("a").daemonSet().terminating(), NORMAL, IGNORED),
+        arguments(
+            "a terminating DaemonSet pod is not waited for",
+            aPod("a").daemonSet().terminating(),
+            NORMAL,
+            IGNORED),
         arguments(
             "without ignoreDaemonSets a DaemonSet pod is evicted",
             aPod("a").daemonSet(),
@@ -81,15 +86,23 @@ class PodClassTest {
             aPod("a").bare(),
             NOT_FORCED,
             blocks("UnmanagedPod", "pod has no managing controller")),
-        arguments("a pod with no controller is evicted if force is set", aPod("a").bare(), NORMAL, EVICTED),
+        arguments(
+            "a pod with no controller is evicted if force is set",
+            aPod("a").bare(),
+            NORMAL,
+            EVICTED),
         arguments(
             "a pod with an emptyDir blocks the drain unless deleteEmptyDirData is set",
             aPod("a").emptyDir(),
             KEEPS_DATA,
             blocks("EmptyDirData", "pod has an emptyDir volume")),
-        arguments("a pod with an emptyDir is evicted by default", aPod("a").emptyDir(), NORMAL, EVICTED),
         arguments(
-            "with disableEviction a pod is deleted instead of evicted", aPod("a"), DELETES, DELETED),
+            "a pod with an emptyDir is evicted by default", aPod("a").emptyDir(), NORMAL, EVICTED),
+        arguments(
+            "with disableEviction a pod is deleted instead of evicted",
+            aPod("a"),
+            DELETES,
+            DELETED),
         arguments("any other pod is evicted", aPod("a"), NORMAL, EVICTED),
         arguments(
             "a pod in kube-system is evicted like any other",

@@ -36,9 +36,11 @@ class ProtectedPodsTest {
     return Stream.of(
         arguments("a protected pod holds the drain", PROTECTED, training(), true),
         arguments("an empty selector protects no pod", LabelSelector.EVERYTHING, training(), false),
-        arguments("a finished pod does not hold the drain", PROTECTED, training().finished(), false),
+        arguments(
+            "a finished pod does not hold the drain", PROTECTED, training().finished(), false),
         arguments("a terminating pod holds the drain", PROTECTED, training().terminating(), true),
-        arguments("a pod that does not match does not hold the drain", PROTECTED, aPod("web"), false),
+        arguments(
+            "a pod that does not match does not hold the drain", PROTECTED, aPod("web"), false),
         arguments(
             "a matching DaemonSet, mirror or kube-system pod holds the drain",
             PROTECTED,

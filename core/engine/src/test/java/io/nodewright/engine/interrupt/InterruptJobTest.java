@@ -47,20 +47,23 @@ class InterruptJobTest {
     return Stream.of(
         arguments("the Job continues after two of three restarts", job(3, 2, BACK_OFF), continues),
         arguments("a running container is not ended at the limit", job(3, 3, RUNNING), continues),
-        arguments("a running container is not ended above the limit", job(3, 5, RUNNING), continues),
+        arguments(
+            "a running container is not ended above the limit", job(3, 5, RUNNING), continues),
         arguments(
             "the fourth failed run ends the Job", job(3, 3, BACK_OFF), new RestartVerdict.Spent(3)),
-        arguments("a terminated container at the limit ends the Job", job(3, 3, ENDED), new RestartVerdict.Spent(3)),
+        arguments(
+            "a terminated container at the limit ends the Job",
+            job(3, 3, ENDED),
+            new RestartVerdict.Spent(3)),
         arguments(
             "a terminated container above the limit ends the Job",
             job(3, 4, ENDED),
             new RestartVerdict.Spent(4)),
+        arguments("a reboot has no restart limit", job(-1, 99, BACK_OFF), continues),
         arguments(
-            "a reboot has no restart limit",
-            job(-1, 99, BACK_OFF),
-            continues),
-        arguments(
-            "with a limit of 0 the first failed run ends the Job", job(0, 0, ENDED), new RestartVerdict.Spent(0)),
+            "with a limit of 0 the first failed run ends the Job",
+            job(0, 0, ENDED),
+            new RestartVerdict.Spent(0)),
         arguments(
             "a container that is still initializing has not failed",
             job(3, 3, new ContainerState.Waiting("PodInitializing", "")),

@@ -1,7 +1,7 @@
 package io.nodewright.oci.image;
 
-import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.oci.layer.PackedLayer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -36,7 +36,8 @@ public final class LayerPacker {
     MessageDigest content = sha256();
     CountingStream counted;
     try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(target), BUFFER)) {
-      counted = new CountingStream(new GZIPOutputStream(new DigestOutputStream(file, packed), BUFFER));
+      counted =
+          new CountingStream(new GZIPOutputStream(new DigestOutputStream(file, packed), BUFFER));
       try (TarWriter tar = new TarWriter(new DigestOutputStream(counted, content))) {
         for (Path path : sorted(folder)) {
           Path name = folder.relativize(path);

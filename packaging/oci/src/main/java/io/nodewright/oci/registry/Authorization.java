@@ -19,7 +19,8 @@ record Authorization(Credentials credentials, RegistryHttp http) {
   /// The value for the `Authorization` header; empty for basic authentication without credentials.
   ///
   /// @throws IOException if the token request fails or the scheme is not supported
-  String answer(AuthChallenge challenge, String repository) throws IOException, InterruptedException {
+  String answer(AuthChallenge challenge, String repository)
+      throws IOException, InterruptedException {
     return switch (challenge.scheme()) {
       case "basic" -> credentials.known() ? basic() : "";
       case "bearer" -> "Bearer " + token(challenge, repository);

@@ -217,13 +217,16 @@ final class RepositoryClient {
   }
 
   /// Sends a request and follows redirects, except from HTTPS to HTTP.
-  private HttpResponse<String> sendFollowingRedirects(HttpRequest.Builder request, BodyHandler<String> body)
+  private HttpResponse<String> sendFollowingRedirects(
+      HttpRequest.Builder request, BodyHandler<String> body)
       throws IOException, InterruptedException {
     HttpRequest.Builder next = request.copy();
     for (int moves = 0; ; moves++) {
       HttpResponse<String> response = http.send(signed(next), body);
       Optional<String> location = response.headers().firstValue("Location");
-      if (!REDIRECT_CODES.contains(response.statusCode()) || location.isEmpty() || moves == MAX_REDIRECTS) {
+      if (!REDIRECT_CODES.contains(response.statusCode())
+          || location.isEmpty()
+          || moves == MAX_REDIRECTS) {
         return response;
       }
       URI from = response.uri();
@@ -241,7 +244,8 @@ final class RepositoryClient {
 
   private HttpRequest signed(HttpRequest.Builder request) {
     long bytes = request.build().bodyPublisher().map(BodyPublisher::contentLength).orElse(0L);
-    HttpRequest.Builder copy = request.copy().timeout(RESPONSE_TIMEOUT.plusSeconds(bytes / SLOWEST_UPLOAD));
+    HttpRequest.Builder copy =
+        request.copy().timeout(RESPONSE_TIMEOUT.plusSeconds(bytes / SLOWEST_UPLOAD));
     // Never send credentials to a redirect target on another host; its URL is already signed.
     if (!header.isEmpty() && sameHost(copy.build().uri())) {
       copy.setHeader("Authorization", header);

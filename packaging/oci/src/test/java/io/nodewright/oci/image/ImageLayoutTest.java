@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.TarReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -30,7 +30,13 @@ final class ShellIssues {
       }
       Optional<String> mark = ByteOrderMark.describe(text);
       if (mark.isPresent()) {
-        issues.add(error(FindingCode.BYTE_ORDER_MARK.id(), name, "1", mark.get(), SuggestedFixes.REMOVE_BOM));
+        issues.add(
+            error(
+                FindingCode.BYTE_ORDER_MARK.id(),
+                name,
+                "1",
+                mark.get(),
+                SuggestedFixes.REMOVE_BOM));
       } else if (files.isText(name)) {
         check(name, text, shell.get()).ifPresent(issues::add);
       }

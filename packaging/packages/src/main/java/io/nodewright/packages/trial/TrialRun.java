@@ -35,7 +35,8 @@ public final class TrialRun {
     }
     try (TrialHost host = TrialHost.start(work, plan.seeds())) {
       boolean succeeded =
-          !(plan.wants("apply") || plan.wants("config")) || runLifecycle(new TrialStages(host, plan));
+          !(plan.wants("apply") || plan.wants("config"))
+              || runLifecycle(new TrialStages(host, plan));
       if (succeeded && !plan.before().isEmpty() && plan.wants("upgrade")) {
         upgraded(new TrialStages(host, plan), plan.before().getFirst());
       }

@@ -117,9 +117,11 @@ final class TrialStages {
       HostSnapshot before = tree();
       String data =
           Base64.getEncoder().encodeToString(plan.interrupt().getBytes(StandardCharsets.UTF_8));
-      TrialHost.CommandResult result = agent(List.of("interrupt", "/root", installed().copy(), data));
+      TrialHost.CommandResult result =
+          agent(List.of("interrupt", "/root", installed().copy(), data));
       if (result.code() == 0) {
-        result = agent(List.of("interrupt", "/root", installed().copy(), data)); // verifies a reboot
+        result =
+            agent(List.of("interrupt", "/root", installed().copy(), data)); // verifies a reboot
       }
       StageOutcome outcome = outcome("interrupt", result, before);
       outcome.changes().forEach(change -> byInterrupt.add(change.path()));
@@ -127,7 +129,8 @@ final class TrialStages {
     };
   }
 
-  private StageOutcome runWithCheck(String name, String stage, HostSnapshot before) throws IOException {
+  private StageOutcome runWithCheck(String name, String stage, HostSnapshot before)
+      throws IOException {
     TrialHost.CommandResult result = agent(List.of(stage, "/root", installed().copy()));
     if (result.code() == 0) {
       result = agent(List.of(stage + "-check", "/root", installed().copy()));
@@ -140,14 +143,17 @@ final class TrialStages {
     return host.agent(environment, arguments, plan.timeout());
   }
 
-  private StageOutcome outcome(String name, TrialHost.CommandResult result, HostSnapshot before) throws IOException {
+  private StageOutcome outcome(String name, TrialHost.CommandResult result, HostSnapshot before)
+      throws IOException {
     List<FileChange> changes = new ArrayList<>(before.changesTo(tree()));
     // The agent copies root_dir in every stage, so rewriting those files is not the package's
     // fault.
-    changes.removeIf(change -> change.rewrittenUnchanged() && installed().isInRootDir(change.path()));
+    changes.removeIf(
+        change -> change.rewrittenUnchanged() && installed().isInRootDir(change.path()));
     return result.code() == 0
         ? new StageOutcome(name, StageOutcome.Verdict.PASSED, changes, host.calls(), "")
-        : new StageOutcome(name, StageOutcome.Verdict.FAILED, changes, host.calls(), failureOutput(result));
+        : new StageOutcome(
+            name, StageOutcome.Verdict.FAILED, changes, host.calls(), failureOutput(result));
   }
 
   private static StageOutcome notClean(StageOutcome outcome, String why) {
@@ -168,7 +174,8 @@ final class TrialStages {
       Matcher header = HEADER.matcher(line);
       lines.add(header.matches() ? "step " + header.group("path") : line);
     }
-    result.stderr()
+    result
+        .stderr()
         .lines()
         .filter(line -> !line.matches("time=\\S+ level=(INFO|WARN) .*"))
         .map(line -> line.replaceFirst("^time=\\S+ level=ERROR ", "agent: "))

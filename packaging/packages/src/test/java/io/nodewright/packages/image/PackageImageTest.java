@@ -11,8 +11,8 @@ import io.nodewright.oci.image.Architecture;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
-import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.LayerPacker;
+import io.nodewright.oci.layer.PackedLayer;
 import io.nodewright.oci.layer.TarReader;
 import io.nodewright.oci.registry.Credentials;
 import io.nodewright.oci.registry.ImagePuller;
@@ -199,7 +199,8 @@ class PackageImageTest {
     assertInstanceOf(
         BaseImage.HostBinaries.class, BaseImage.parse(BaseImage.THIS_COMPUTER, nobodys));
     assertEquals(
-        new BaseImage.LocalImage(base.folder()), BaseImage.parse(base.folder().toString(), nobodys));
+        new BaseImage.LocalImage(base.folder()),
+        BaseImage.parse(base.folder().toString(), nobodys));
   }
 
   @Test

@@ -60,7 +60,8 @@ final class OperatorRun {
       results.put("memory limit (MiB)", memoryLimit);
       results.put(
           "completeNodes stale by at most (s)",
-          staleness.worst(StatusStaleness.completions(cluster.client(), scenario.lastNodeWright())));
+          staleness.worst(
+              StatusStaleness.completions(cluster.client(), scenario.lastNodeWright())));
       try (Stream<String> log = Files.lines(operator.log())) {
         log.filter(line -> !line.contains("\"level\":\"info\""))
             .limit(10)
@@ -83,7 +84,8 @@ final class OperatorRun {
     return options;
   }
 
-  private StatusStaleness awaitCompletion(OperatorBuild build, OperatorProcess operator, String token)
+  private StatusStaleness awaitCompletion(
+      OperatorBuild build, OperatorProcess operator, String token)
       throws IOException, InterruptedException {
     Progress progress = Progress.NONE;
     Instant advanced = Instant.now();

@@ -148,7 +148,9 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
     cluster.until(
         replicas + " operators are ready",
         TIMEOUT,
-        () -> install.pods().size() == replicas && install.pods().stream().allMatch(AlertsScenario::ready));
+        () ->
+            install.pods().size() == replicas
+                && install.pods().stream().allMatch(AlertsScenario::ready));
   }
 
   private static boolean ready(Pod pod) {

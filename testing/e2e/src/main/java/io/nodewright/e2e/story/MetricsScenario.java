@@ -45,7 +45,8 @@ public record MetricsScenario(RealCluster cluster, HelmRelease install) {
     any.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
     try (HttpClient http = HttpClient.newBuilder().sslContext(any).build()) {
       int before = ask(http, uri, token()).statusCode();
-      CheckFailedException.unless(before == 403, uri + ": status " + before + " for an account without the role");
+      CheckFailedException.unless(
+          before == 403, uri + ": status " + before + " for an account without the role");
       cluster.apply(
           """
           apiVersion: rbac.authorization.k8s.io/v1

@@ -69,11 +69,13 @@ public record PackageAuthorScenario(RealCluster cluster, Path samples, Plugin pl
     plugin.run(List.of("wait", NAME, "--timeout=8m", "--kubeconfig=" + cluster.kubeconfig()));
     SortedSet<String> missing = new TreeSet<>(INSTALLED_FILES);
     missing.removeAll(NodeFileChanges.of(node).differsFrom(before));
-    CheckFailedException.unless(missing.isEmpty(), node.name() + ": these are not there: " + missing);
+    CheckFailedException.unless(
+        missing.isEmpty(), node.name() + ": these are not there: " + missing);
     all.delete(NAME);
     cluster.until("the samples are uninstalled", TIMEOUT, () -> !all.names().contains(NAME));
     SortedSet<String> left = NodeFileChanges.of(node).differsFrom(before);
-    CheckFailedException.unless(left.isEmpty(), node.name() + ": not as before the samples: " + left);
+    CheckFailedException.unless(
+        left.isEmpty(), node.name() + ": not as before the samples: " + left);
     return "%d packages built and pushed, on a node, and off it without a trace"
         .formatted(PACKAGES.size());
   }

@@ -14,7 +14,8 @@ import java.util.TreeSet;
 /// Compares the operator's RBAC permissions with the audit log. No request may be forbidden, and
 /// every permission must be used unless it is exempt.
 ///
-/// @param exemptionsFile the file of exempt permissions, one per line, each followed by `#` and a reason
+/// @param exemptionsFile the file of exempt permissions, one per line, each followed by `#` and a
+///   reason
 public record RbacAudit(RealCluster cluster, Path exemptionsFile) {
   private static final String USER =
       "system:serviceaccount:" + HelmRelease.NAMESPACE + ":" + HelmRelease.MANAGER;
@@ -38,7 +39,8 @@ public record RbacAudit(RealCluster cluster, Path exemptionsFile) {
     unused.removeAll(names(log.used()));
     SortedSet<String> stale = new TreeSet<>(exemptions());
     stale.removeAll(all);
-    CheckFailedException.unless(stale.isEmpty(), exemptionsFile + " has what is not granted: " + stale);
+    CheckFailedException.unless(
+        stale.isEmpty(), exemptionsFile + " has what is not granted: " + stale);
     SortedSet<String> surprising = new TreeSet<>(unused);
     surprising.removeAll(exemptions());
     CheckFailedException.unless(surprising.isEmpty(), "granted and never used: " + surprising);

@@ -4,7 +4,8 @@ package io.nodewright.e2e.story;
 ///
 /// @param group the API group; empty for the core group
 /// @param resource may include a subresource, as in `nodes/status`
-public record RbacPermission(String group, String resource, String verb) implements Comparable<RbacPermission> {
+public record RbacPermission(String group, String resource, String verb)
+    implements Comparable<RbacPermission> {
   @Override
   public int compareTo(RbacPermission other) {
     return toString().compareTo(other.toString());

@@ -48,7 +48,8 @@ public record RebootAllNodesScenario(RealCluster cluster, HelmRelease install) {
     meanwhile.run();
     all.awaitComplete(name);
     for (RealNode node : cluster.nodes()) {
-      CheckFailedException.unless(!node.bootId().equals(before.get(node)), node.name() + " did not reboot");
+      CheckFailedException.unless(
+          !node.bootId().equals(before.get(node)), node.name() + " did not reboot");
     }
     cluster.until(
         "every node is uncordoned, and no fallback replica is left",

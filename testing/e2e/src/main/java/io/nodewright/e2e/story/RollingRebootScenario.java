@@ -44,7 +44,8 @@ public record RollingRebootScenario(RealCluster cluster) {
       CheckFailedException.unless(
           !bootId(after, node).equals(bootId(before, node)),
           node.name() + ": has its old boot id, so it did not reboot");
-      CheckFailedException.unless(boots(node) == 2, node.name() + ": booted " + boots(node) + " times, not twice");
+      CheckFailedException.unless(
+          boots(node) == 2, node.name() + ": booted " + boots(node) + " times, not twice");
       CheckFailedException.unless(
           bootId(after, node).equals(node.bootId()),
           node.name() + ": the cluster has another boot id than the node");

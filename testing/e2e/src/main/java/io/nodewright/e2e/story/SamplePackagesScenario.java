@@ -28,7 +28,8 @@ public record SamplePackagesScenario(RealCluster cluster, Path samples) {
 
   static void has(RealNode node, String path, String text) throws IOException {
     Path file = node.written(path);
-    CheckFailedException.unless(Files.exists(file), "%s: /%s is not there".formatted(node.name(), path));
+    CheckFailedException.unless(
+        Files.exists(file), "%s: /%s is not there".formatted(node.name(), path));
     if (Files.isRegularFile(file)) {
       String content = Files.readString(file);
       CheckFailedException.unless(

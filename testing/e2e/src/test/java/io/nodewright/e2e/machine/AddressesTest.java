@@ -23,8 +23,7 @@ class AddressesTest {
   }
 
   @Test
-  @DisplayName(
-      "a node's config names its pod CIDR, the pause image and the HTTP registry")
+  @DisplayName("a node's config names its pod CIDR, the pause image and the HTTP registry")
   void files() throws IOException {
     NodeConfigFiles.write(folder, 2, "10.233.0.1:5000", "local/pause:1");
     assertTrue(read("cni/10-nodewright.conflist").contains("\"10.233.2.0/24\""));

@@ -18,8 +18,7 @@ class AuditLogTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName(
-      "the user's allowed requests are collected, and other users are ignored")
+  @DisplayName("the user's allowed requests are collected, and other users are ignored")
   void used() throws IOException {
     AuditLog log =
         read(
@@ -30,7 +29,9 @@ class AuditLogTest {
             event(USER + "-other", "delete", "", "pods", "", 403));
     assertEquals(
         new TreeSet<>(
-            List.of(new RbacPermission("", "nodes/status", "patch"), new RbacPermission("batch", "jobs", "list"))),
+            List.of(
+                new RbacPermission("", "nodes/status", "patch"),
+                new RbacPermission("batch", "jobs", "list"))),
         log.used());
     assertEquals(List.of(), log.refused());
   }

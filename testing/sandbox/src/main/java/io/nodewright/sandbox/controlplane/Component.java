@@ -1,9 +1,9 @@
 package io.nodewright.sandbox.controlplane;
 
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.ProcessIdentity;
 import io.nodewright.sandbox.process.ChildProcesses;
 import io.nodewright.sandbox.process.LogTail;
+import io.nodewright.sandbox.process.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

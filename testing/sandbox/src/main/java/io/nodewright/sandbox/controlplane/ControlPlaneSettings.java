@@ -12,7 +12,12 @@ import java.time.Duration;
 /// @param scheduler whether to run kube-scheduler
 /// @param reach the API server's external address, if any, and the Service CIDR
 public record ControlPlaneSettings(
-    Path folder, Path binaries, Duration nodeGrace, boolean audit, boolean scheduler, ClusterNetwork reach) {
+    Path folder,
+    Path binaries,
+    Duration nodeGrace,
+    boolean audit,
+    boolean scheduler,
+    ClusterNetwork reach) {
 
   /// The audit log: one JSON object per line for each completed request, without bodies.
   public Path auditLog() {

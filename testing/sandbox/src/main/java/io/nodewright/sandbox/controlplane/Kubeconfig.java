@@ -27,7 +27,8 @@ final class Kubeconfig {
           context: {cluster: sandbox, user: sandbox}
         current-context: sandbox
         """
-        .formatted(server, base64(authority), base64(identity.certificate()), base64(identity.key()));
+        .formatted(
+            server, base64(authority), base64(identity.certificate()), base64(identity.key()));
   }
 
   private static String base64(String text) {

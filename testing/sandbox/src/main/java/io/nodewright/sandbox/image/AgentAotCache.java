@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.image;
 
-import io.nodewright.sandbox.process.FolderRemoval;
 import io.nodewright.sandbox.process.AotCache;
+import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

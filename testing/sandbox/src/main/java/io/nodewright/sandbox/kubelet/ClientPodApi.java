@@ -28,7 +28,8 @@ final class ClientPodApi implements PodApi {
     // The UID makes the write fail if the pod was replaced by another of the same name.
     Map<String, Object> patch =
         Map.of("metadata", Map.of("uid", pod.getMetadata().getUid()), "status", status);
-    return interpret(pod, requests.patch(path(pod) + "/status", ApiRequests.STRATEGIC_MERGE, patch));
+    return interpret(
+        pod, requests.patch(path(pod) + "/status", ApiRequests.STRATEGIC_MERGE, patch));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.kubelet;
 
-import io.nodewright.sandbox.kubelet.ContainerState.Terminated;
 import io.nodewright.sandbox.kubelet.ContainerState.Running;
+import io.nodewright.sandbox.kubelet.ContainerState.Terminated;
 import io.nodewright.sandbox.kubelet.ContainerState.Waiting;
 import java.util.List;
 
@@ -9,7 +9,8 @@ import java.util.List;
 ///
 /// @param before the previous run; at most one element
 /// @param imageId empty until the image is found
-record ContainerRecord(ContainerState state, List<Terminated> before, int restarts, String imageId) {
+record ContainerRecord(
+    ContainerState state, List<Terminated> before, int restarts, String imageId) {
   ContainerRecord {
     before = List.copyOf(before);
   }

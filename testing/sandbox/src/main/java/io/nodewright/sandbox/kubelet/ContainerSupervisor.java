@@ -77,7 +77,9 @@ final class ContainerSupervisor {
       work.change(container, record -> record.toRunning(running));
       if (!running.ready().isDone()) {
         var _ =
-            running.ready().thenRun(() -> work.change(container, record -> record.toReady(running)));
+            running
+                .ready()
+                .thenRun(() -> work.change(container, record -> record.toReady(running)));
       }
       Optional<ContainerExit> ended = work.termination().await(running.exit());
       ContainerExit exit = ended.orElseGet(() -> stop(running));
@@ -166,7 +168,8 @@ final class ContainerSupervisor {
   /// Sends SIGTERM, then SIGKILL after the pod's grace period.
   private ContainerExit stop(RunningContainer running) {
     CompletableFuture<ContainerExit> exit = running.exit();
-    Duration grace = work.termination().ending().map(TerminationReason::grace).orElse(Duration.ZERO);
+    Duration grace =
+        work.termination().ending().map(TerminationReason::grace).orElse(Duration.ZERO);
     if (!grace.isZero()) {
       running.terminate();
       work.termination().awaitWithin(exit, grace);

@@ -54,7 +54,9 @@ public final class Kubelet implements AutoCloseable {
     pods.stop();
     synchronized (this) {
       closed = true;
-      workers.values().forEach(worker -> worker.termination().end(new TerminationReason.SandboxStopped()));
+      workers
+          .values()
+          .forEach(worker -> worker.termination().end(new TerminationReason.SandboxStopped()));
     }
     parts.executor().shutdown();
   }
@@ -77,7 +79,9 @@ public final class Kubelet implements AutoCloseable {
     }
     Long grace = pod.getMetadata().getDeletionGracePeriodSeconds();
     if (pod.getMetadata().getDeletionTimestamp() != null) {
-      worker.termination().end(new TerminationReason.Deleted(Duration.ofSeconds(grace == null ? 0 : grace)));
+      worker
+          .termination()
+          .end(new TerminationReason.Deleted(Duration.ofSeconds(grace == null ? 0 : grace)));
     }
   }
 

@@ -8,7 +8,12 @@ import java.util.function.UnaryOperator;
 ///
 /// @param pod the pod as the kubelet first saw it
 /// @param changed called after each change to `progress`
-record PodContext(Pod pod, TerminationSignal termination, PodProgress progress, BackOff backOff, Runnable changed) {
+record PodContext(
+    Pod pod,
+    TerminationSignal termination,
+    PodProgress progress,
+    BackOff backOff,
+    Runnable changed) {
 
   /// Updates the record of `container` and triggers a status report.
   void change(Container container, UnaryOperator<ContainerRecord> change) {

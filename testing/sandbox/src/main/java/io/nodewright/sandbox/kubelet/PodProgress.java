@@ -75,7 +75,8 @@ final class PodProgress {
     main.replaceAll((_, record) -> withUnknownExit(record, initialized, now));
   }
 
-  private static ContainerRecord withUnknownExit(ContainerRecord record, boolean began, Instant now) {
+  private static ContainerRecord withUnknownExit(
+      ContainerRecord record, boolean began, Instant now) {
     boolean ended = record.state() instanceof ContainerState.Terminated;
     return began && !ended ? record.toTerminated(ContainerExit.notLocated(now)) : record;
   }

@@ -26,7 +26,8 @@ final class PodWorker implements Runnable {
   private final PodStatusWriter reporter;
   private final PodContext work;
   private final Instant startTime;
-  private final AtomicReference<PodDisposition> disposition = new AtomicReference<>(new PodDisposition.Active());
+  private final AtomicReference<PodDisposition> disposition =
+      new AtomicReference<>(new PodDisposition.Active());
   private final AtomicReference<String> reportedPhase = new AtomicReference<>("");
   private PodStatus lastReported;
 
@@ -115,7 +116,8 @@ final class PodWorker implements Runnable {
   private Outcome runContainers(PodHome home) {
     String policy = pod.getSpec().getRestartPolicy();
     for (Container container : pod.getSpec().getInitContainers()) {
-      Outcome outcome = new ContainerSupervisor(work, home, container, RestartPolicy.ofInit(policy)).run();
+      Outcome outcome =
+          new ContainerSupervisor(work, home, container, RestartPolicy.ofInit(policy)).run();
       if (outcome != Outcome.SUCCEEDED) {
         return outcome;
       }
@@ -126,7 +128,9 @@ final class PodWorker implements Runnable {
                 container ->
                     CompletableFuture.supplyAsync(
                         () ->
-                            new ContainerSupervisor(work, home, container, RestartPolicy.ofMain(policy)).run(),
+                            new ContainerSupervisor(
+                                    work, home, container, RestartPolicy.ofMain(policy))
+                                .run(),
                         parts.executor()))
             .toList();
     List<Outcome> outcomes = running.stream().map(CompletableFuture::join).toList();
@@ -146,7 +150,8 @@ final class PodWorker implements Runnable {
                 new PodDisposition.Terminated(
                     "DeadlineExceeded",
                     "Pod was active on the node longer than the specified deadline"));
-        case TerminationReason.Deleted _ -> disposition.compareAndSet(ACTIVE, new PodDisposition.Terminated("", ""));
+        case TerminationReason.Deleted _ ->
+            disposition.compareAndSet(ACTIVE, new PodDisposition.Terminated("", ""));
       }
       progress.markUnfinishedUnknown(Instant.now());
     }
@@ -168,11 +173,15 @@ final class PodWorker implements Runnable {
   }
 
   private synchronized void reportStatus() {
-    if (termination.ending().filter(TerminationReason.SandboxStopped.class::isInstance).isPresent()) {
+    if (termination
+        .ending()
+        .filter(TerminationReason.SandboxStopped.class::isInstance)
+        .isPresent()) {
       return;
     }
     PodStatusInputs facts =
-        new PodStatusInputs(progress.init(), progress.main(), disposition.get(), startTime, node.address());
+        new PodStatusInputs(
+            progress.init(), progress.main(), disposition.get(), startTime, node.address());
     PodPhase phase = PodPhase.of(facts, pod.getSpec().getRestartPolicy());
     ContainerRuntime.Reporting reporting = node.runtime().reporting(pod);
     boolean reportable =

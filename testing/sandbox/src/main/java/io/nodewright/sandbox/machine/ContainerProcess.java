@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.machine;
 
-import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.ChildProcesses;
+import io.nodewright.sandbox.process.HostPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -85,7 +85,8 @@ public final class ContainerProcess {
     return machine
         .down()
         .<Termination>thenApply(_ -> new Termination.MachineDown())
-        .completeOnTimeout(new Termination.Exited(code), DOWN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        .completeOnTimeout(
+            new Termination.Exited(code), DOWN_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /// The container's main process: the child of `nsenter`, or its grandchild if the container has
@@ -161,7 +162,9 @@ public final class ContainerProcess {
     command.add(machine.overlayOption());
     command.add(plan.ownProcesses() ? "own" : "");
     plan.mounts()
-        .forEach(mount -> command.addAll(List.of(mount.scriptArgument(), mount.source(), mount.target())));
+        .forEach(
+            mount ->
+                command.addAll(List.of(mount.scriptArgument(), mount.source(), mount.target())));
     command.add("--");
     command.add(plan.environment().getOrDefault("PATH", ""));
     command.addAll(List.of(plan.folder(), plan.user()));

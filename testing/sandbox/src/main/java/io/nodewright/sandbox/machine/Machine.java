@@ -1,9 +1,9 @@
 package io.nodewright.sandbox.machine;
 
-import io.nodewright.sandbox.process.HostPrograms;
-import io.nodewright.sandbox.process.ProcessIdentity;
 import io.nodewright.sandbox.process.ChildProcesses;
+import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.LogTail;
+import io.nodewright.sandbox.process.ProcessIdentity;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.nodewright.sandbox.machine;
 
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.ChildProcesses;
+import io.nodewright.sandbox.process.HostPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -110,7 +110,8 @@ public final class Heartbeats implements AutoCloseable {
       silence(name); // the node was deleted, and its lease with it
     } else if (answer.successful()) {
       boolean resend = health.recordRenewalAndCheckResend(period.multipliedBy(3).dividedBy(2));
-      if (resend && health.equals(nodes.get(name))) { // skip if the node has rebooted in the meantime
+      if (resend
+          && health.equals(nodes.get(name))) { // skip if the node has rebooted in the meantime
         registrar.patchStatus(health.identity);
       }
     }

@@ -60,8 +60,10 @@ final class LocalContainer implements RunningContainer {
   private ContainerExit exitOf(ContainerProcess.Termination end) {
     Instant now = Instant.now();
     return switch (end) {
-      case ContainerProcess.Termination.Exited(var code) -> ContainerExit.of(code, message.read(code), now);
-      case ContainerProcess.Termination.NotStarted(var problem) -> ContainerExit.notStarted(problem, now);
+      case ContainerProcess.Termination.Exited(var code) ->
+          ContainerExit.of(code, message.read(code), now);
+      case ContainerProcess.Termination.NotStarted(var problem) ->
+          ContainerExit.notStarted(problem, now);
       case ContainerProcess.Termination.MachineDown _ -> ContainerExit.lost(now);
     };
   }

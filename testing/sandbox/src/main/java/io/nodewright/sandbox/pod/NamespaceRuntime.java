@@ -49,7 +49,12 @@ public final class NamespaceRuntime implements ContainerRuntime {
     try {
       return new PodOpening.Opened(
           LocalPod.open(
-              new DownwardApiValues(pod, address), host.folder(), machine.get(), images, cluster, logs));
+              new DownwardApiValues(pod, address),
+              host.folder(),
+              machine.get(),
+              images,
+              cluster,
+              logs));
     } catch (ConfigurationMissing e) {
       return new PodOpening.Waiting(String.valueOf(e.getMessage()));
     } catch (KubernetesClientException e) {

@@ -36,7 +36,8 @@ public record ProcessIdentity(long pid, long startTicks) {
       List<String> words = List.of(Files.readString(file).strip().split(" ", -1));
       return words.size() == 2
           ? Optional.of(
-              new ProcessIdentity(Long.parseLong(words.getFirst()), Long.parseLong(words.getLast())))
+              new ProcessIdentity(
+                  Long.parseLong(words.getFirst()), Long.parseLong(words.getLast())))
           : Optional.empty();
     } catch (NoSuchFileException | NumberFormatException _) {
       return Optional.empty();

@@ -49,7 +49,8 @@ class PodStatusReportTest {
             new PodDisposition.Active(),
             progress -> {
               initFails(progress);
-              progress.update("init", record -> record.toWaiting("CrashLoopBackOff", "back-off 10s"));
+              progress.update(
+                  "init", record -> record.toWaiting("CrashLoopBackOff", "back-off 10s"));
             });
     assertEquals("Pending", status.getPhase());
     ContainerStatus init = status.getInitContainerStatuses().getFirst();
@@ -82,14 +83,16 @@ class PodStatusReportTest {
   @Test
   void aPodPastItsDeadlineFailedForThatReason() {
     PodStatus status =
-        report(aPod("Never"), new PodDisposition.Terminated("DeadlineExceeded", "too long"), _ -> {});
+        report(
+            aPod("Never"), new PodDisposition.Terminated("DeadlineExceeded", "too long"), _ -> {});
     assertEquals("Failed", status.getPhase());
     assertEquals("DeadlineExceeded", status.getReason());
   }
 
   @Test
   void aPodThatSucceededBeforeItWasDeletedStaysSucceeded() {
-    PodStatus status = report(aPod("Never"), new PodDisposition.Terminated("", ""), this::allSucceed);
+    PodStatus status =
+        report(aPod("Never"), new PodDisposition.Terminated("", ""), this::allSucceed);
     assertEquals("Succeeded", status.getPhase());
     assertNull(status.getReason());
   }
@@ -155,7 +158,9 @@ class PodStatusReportTest {
     PodProgress progress = new PodProgress(pod);
     happens.accept(progress);
     return PodStatusReport.of(
-        pod, new PodStatusInputs(progress.init(), progress.main(), verdict, NOW, "198.18.0.1"), NOW);
+        pod,
+        new PodStatusInputs(progress.init(), progress.main(), verdict, NOW, "198.18.0.1"),
+        NOW);
   }
 
   private static PodCondition condition(PodStatus status, String type) {

@@ -144,7 +144,8 @@ class EnvironmentTest {
   }
 
   private static Map<String, String> resolved(Container container) throws ConfigurationMissing {
-    return new Environment(new DownwardApiValues(POD, "198.18.0.2"), new FakeClusterData()).of(container);
+    return new Environment(new DownwardApiValues(POD, "198.18.0.2"), new FakeClusterData())
+        .of(container);
   }
 
   /// A cluster with one ConfigMap and one Secret.

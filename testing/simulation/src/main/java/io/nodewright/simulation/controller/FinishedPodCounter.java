@@ -93,7 +93,10 @@ final class FinishedPodCounter {
   /// @return whether any Pod was counted
   boolean countReleased(List<Pod> now) {
     List<String> held =
-        now.stream().filter(FinishedPodCounter::tracked).map(pod -> pod.getMetadata().getUid()).toList();
+        now.stream()
+            .filter(FinishedPodCounter::tracked)
+            .map(pod -> pod.getMetadata().getUid())
+            .toList();
     int succeeded = released(uncountedSucceeded, held);
     int failed = released(uncountedFailed, held);
     if (succeeded > 0) {

@@ -63,7 +63,8 @@ final class JobPodWrites {
 
   void delete(Pod pod) {
     if (stored(pod).isPresent()) {
-      client.delete(Kind.POD, pod.getMetadata().getName(), DeleteRequest.of(pod.getMetadata().getUid()));
+      client.delete(
+          Kind.POD, pod.getMetadata().getName(), DeleteRequest.of(pod.getMetadata().getUid()));
     }
   }
 

@@ -37,7 +37,8 @@ public final class WorkloadController {
   private boolean faultsEnded;
   private int podsCreated;
 
-  public WorkloadController(EventQueue queue, ApiServer server, SeededRandom random, List<Workload> all) {
+  public WorkloadController(
+      EventQueue queue, ApiServer server, SeededRandom random, List<Workload> all) {
     this.queue = queue;
     this.server = server;
     this.client = server.as("workload-controller");
@@ -144,7 +145,8 @@ public final class WorkloadController {
         fill(workload, pods.size() - over + coming, backOff(over));
       }
       case BARE, FINISHED -> {
-        if (podsCreated == 0 || (pods.isEmpty() && !server.list(Kind.NODE).isEmpty() && !faultsEnded)) {
+        if (podsCreated == 0
+            || (pods.isEmpty() && !server.list(Kind.NODE).isEmpty() && !faultsEnded)) {
           fill(workload, pods.size(), Duration.ZERO);
         }
       }
@@ -209,7 +211,11 @@ public final class WorkloadController {
             .withNamespace(Workload.NAMESPACE)
             .withLabels(
                 workload.isProtected()
-                    ? Map.of(DisruptionBudgetController.APP, workload.app(), Workload.PROTECTED_LABEL, "yes")
+                    ? Map.of(
+                        DisruptionBudgetController.APP,
+                        workload.app(),
+                        Workload.PROTECTED_LABEL,
+                        "yes")
                     : Map.of(DisruptionBudgetController.APP, workload.app()))
             .withAnnotations(mirror ? Map.of("kubernetes.io/config.mirror", "hash") : Map.of())
             .endMetadata()
@@ -265,6 +271,7 @@ public final class WorkloadController {
   }
 
   private static String app(Pod pod) {
-    return NullDefaults.text(NullDefaults.map(pod.getMetadata().getLabels()).get(DisruptionBudgetController.APP));
+    return NullDefaults.text(
+        NullDefaults.map(pod.getMetadata().getLabels()).get(DisruptionBudgetController.APP));
   }
 }

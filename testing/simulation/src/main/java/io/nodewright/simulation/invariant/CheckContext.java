@@ -14,7 +14,8 @@ import java.util.Optional;
 /// @param state the stored objects, without the change being checked
 /// @param decidedAt when the operator decided on the write being checked
 /// @param lag the longest watch delay in this run
-record CheckContext(Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
+record CheckContext(
+    Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
 
   /// Whether the fact has been true for so long that the decision must have seen it.
   boolean known(Fact fact) {

@@ -65,7 +65,8 @@ public final class ClusterState {
     begun.apply(this, change);
     if (!ClientNames.isOperator(change.who())) {
       boolean counts =
-          change.kind() != Kind.NODE || !sameExceptStatus((Node) change.before(), (Node) change.after());
+          change.kind() != Kind.NODE
+              || !sameExceptStatus((Node) change.before(), (Node) change.after());
       if (counts) {
         touched.put(change.kind().name() + " " + change.name(), change.at());
       }
@@ -344,7 +345,8 @@ public final class ClusterState {
           .forEach(
               (ref, entry) -> {
                 if (!entry.stage().before(Stage.CONFIG)) {
-                  userWritten.put(new RecordKey(nodeWright, ref, after.getMetadata().getName()), entry);
+                  userWritten.put(
+                      new RecordKey(nodeWright, ref, after.getMetadata().getName()), entry);
                 }
               });
     }
@@ -393,7 +395,8 @@ public final class ClusterState {
   private void job(Change<?> change) {
     JobFacts before = jobs.remove(change.name());
     if (before != null && before.unfinished()) {
-      workedUntil.put(new NodeWrightOnNode(before.key().nodeWright(), before.key().node()), change.at());
+      workedUntil.put(
+          new NodeWrightOnNode(before.key().nodeWright(), before.key().node()), change.at());
     }
     Optional<JobFacts> after =
         change.after() instanceof Job job ? views().job(job) : Optional.empty();

@@ -66,7 +66,8 @@ final class ConfigMapUpdateInvariant implements Invariant {
     List<PackageRecord> records =
         context.state().selected(view).stream()
             .flatMap(
-                node -> Stream.ofNullable(context.state().entries(node, view.name()).get(map.ref())))
+                node ->
+                    Stream.ofNullable(context.state().entries(node, view.name()).get(map.ref())))
             .filter(entry -> entry.inUninstallCycle() || delivered.matches(entry.configDigest()))
             .toList();
     boolean failing =

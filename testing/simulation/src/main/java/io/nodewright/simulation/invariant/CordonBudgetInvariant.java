@@ -50,7 +50,8 @@ final class CordonBudgetInvariant implements Invariant {
     }
   }
 
-  private void check(CheckContext context, NodeWrightView view, String cordoned, Findings findings) {
+  private void check(
+      CheckContext context, NodeWrightView view, String cordoned, Findings findings) {
     ClusterState state = context.state();
     NodeWright stored = state.server().get(Kind.NODEWRIGHT, view.name()).orElseThrow();
     ExpectedCompartments compartments = new ExpectedCompartments(state, stored, stored);

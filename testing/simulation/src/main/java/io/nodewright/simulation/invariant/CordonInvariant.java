@@ -107,7 +107,9 @@ final class CordonInvariant implements Invariant {
         after == null ? Long.valueOf(0) : after.getMetadata().getDeletionGracePeriodSeconds();
     if (WorkloadPods.alive(before) && (given == null || given != wanted)) {
       findings.violated(
-          id(), context.at(), description + " with a grace of %s s, not %d s".formatted(given, wanted));
+          id(),
+          context.at(),
+          description + " with a grace of %s s, not %d s".formatted(given, wanted));
     }
   }
 

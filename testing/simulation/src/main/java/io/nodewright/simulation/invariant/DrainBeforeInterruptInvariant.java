@@ -47,7 +47,8 @@ final class DrainBeforeInterruptInvariant implements Invariant {
     }
     Instant seen = context.decidedAt().minus(context.lag());
     for (Pod pod : context.state().server().list(Kind.POD)) {
-      boolean shown = podsCreated.getOrDefault(pod.getMetadata().getUid(), Instant.MAX).isBefore(seen);
+      boolean shown =
+          podsCreated.getOrDefault(pod.getMetadata().getUid(), Instant.MAX).isBefore(seen);
       if (name.equals(pod.getSpec().getNodeName())
           && shown
           && WorkloadPods.blocksInterrupt(pod, nodeWright)) {

@@ -42,7 +42,8 @@ final class DrainWindowInvariant implements Invariant {
   private final Map<String, Drain> drains = new HashMap<>();
   private final Map<String, Instant> podsCreated = new HashMap<>();
 
-  DrainWindowInvariant(MaintenanceSetup maintenance, WindowSchedule windows, SlotExemptNodes exempt) {
+  DrainWindowInvariant(
+      MaintenanceSetup maintenance, WindowSchedule windows, SlotExemptNodes exempt) {
     this.exempt = exempt;
     this.maintenance = maintenance;
     this.windows = windows;
@@ -117,7 +118,8 @@ final class DrainWindowInvariant implements Invariant {
     if (!drain.hadJob) {
       drain.hadJob = true;
       for (PodTermination each : drain.departures) {
-        if (WorkloadPods.blocksInterrupt(each.pod(), view) && !windows.mayBeOpen(each.at(), context.at())) {
+        if (WorkloadPods.blocksInterrupt(each.pod(), view)
+            && !windows.mayBeOpen(each.at(), context.at())) {
           drain.endedOutside = each.at();
         }
       }

@@ -23,7 +23,9 @@ final class FinalizerInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
-    if (change.kind() != Kind.NODEWRIGHT || !CheckContext.byOperator(change) || !removesFinalizer(change)) {
+    if (change.kind() != Kind.NODEWRIGHT
+        || !CheckContext.byOperator(change)
+        || !removesFinalizer(change)) {
       return;
     }
     findings.checked(id());
@@ -50,7 +52,8 @@ final class FinalizerInvariant implements Invariant {
         && NullDefaults.list(object.getMetadata().getFinalizers()).contains(Keys.FINALIZER);
   }
 
-  private void check(CheckContext context, NodeWrightView nodeWright, Node node, Findings findings) {
+  private void check(
+      CheckContext context, NodeWrightView nodeWright, Node node, Findings findings) {
     String name = nodeWright.name();
     String nodeName = node.getMetadata().getName();
     var entries = context.state().entries(node, name);

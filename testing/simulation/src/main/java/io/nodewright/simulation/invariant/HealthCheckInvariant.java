@@ -56,7 +56,8 @@ final class HealthCheckInvariant implements Invariant {
           && !ReadyConditionInvariant.ready(context.state().views().nodeWright(before))) {
         context.state().selected(view).stream()
             .filter(
-                node -> owes(view, node) && context.knewLatest("Node", node.getMetadata().getName()))
+                node ->
+                    owes(view, node) && context.knewLatest("Node", node.getMetadata().getName()))
             .forEach(node -> violated(context, findings, node, view.name() + " is Ready"));
       }
     }

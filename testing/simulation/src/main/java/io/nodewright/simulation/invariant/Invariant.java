@@ -18,7 +18,11 @@ interface Invariant {
 
   /// Called when a stage starts, finishes its work or passes its checks on a host.
   default void ran(
-      CheckContext context, String node, Host.Milestone what, Host.StageRun run, Findings findings) {}
+      CheckContext context,
+      String node,
+      Host.Milestone what,
+      Host.StageRun run,
+      Findings findings) {}
 
   /// Called with the decision of each reconcile.
   default void decided(Instant at, Decision decision, Findings findings) {}

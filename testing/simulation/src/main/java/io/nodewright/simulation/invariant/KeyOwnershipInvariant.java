@@ -65,7 +65,9 @@ final class KeyOwnershipInvariant implements Invariant {
     NodeSpec spec = ShallowCopies.copy(node.getSpec());
     spec.setUnschedulable(null);
     spec.setTaints(
-        NullDefaults.list(spec.getTaints()).stream().filter(taint -> !RuntimeRequiredTaints.matches(taint)).toList());
+        NullDefaults.list(spec.getTaints()).stream()
+            .filter(taint -> !RuntimeRequiredTaints.matches(taint))
+            .toList());
     return spec;
   }
 

@@ -61,7 +61,8 @@ final class LeftoverRecordInvariant implements Invariant {
         || entry.before().getFirst().inUninstallCycle();
   }
 
-  private static boolean superseded(ClusterState state, Change<?> change, PackageRecordChange entry) {
+  private static boolean superseded(
+      ClusterState state, Change<?> change, PackageRecordChange entry) {
     return entry.removed()
         && change.after() instanceof Node after
         && state.entries(after, entry.nodeWright()).values().stream()

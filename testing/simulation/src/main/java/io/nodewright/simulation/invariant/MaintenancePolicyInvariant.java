@@ -73,7 +73,8 @@ final class MaintenancePolicyInvariant implements Invariant {
     }
     vanished.keySet().removeIf(key -> key.getLast().equals(change.name()));
     NodeAvailability after = NodeAvailability.of(stored);
-    NodeAvailability before = change.before() instanceof Node old ? NodeAvailability.of(old) : after;
+    NodeAvailability before =
+        change.before() instanceof Node old ? NodeAvailability.of(old) : after;
     track(stored, before, after, context.at());
     if (!CheckContext.byOperator(change)) {
       if (!before.equals(after)) {
@@ -121,7 +122,8 @@ final class MaintenancePolicyInvariant implements Invariant {
                           && job.key().node().equals(name)
                           && job.key().stage().isInterrupt())) {
         vanished.put(
-            List.of(policy.getMetadata().getName(), name), new DeletedNode(facts.zone(), context.at()));
+            List.of(policy.getMetadata().getName(), name),
+            new DeletedNode(facts.zone(), context.at()));
       }
     }
   }
@@ -160,7 +162,11 @@ final class MaintenancePolicyInvariant implements Invariant {
   }
 
   private void check(
-      MaintenanceSetup.Limit limit, String cordoned, String zone, CheckContext context, Findings findings) {
+      MaintenanceSetup.Limit limit,
+      String cordoned,
+      String zone,
+      CheckContext context,
+      Findings findings) {
     SortedSet<String> unavailable = new TreeSet<>(List.of(cordoned));
     SortedSet<String> zones = new TreeSet<>(List.of(zone));
     context

@@ -57,7 +57,11 @@ final class NodeOrderInvariant implements Invariant {
   }
 
   private void checkAssignment(
-      CheckContext context, Place place, Assignment holder, @Nullable NodeOrder old, Findings findings) {
+      CheckContext context,
+      Place place,
+      Assignment holder,
+      @Nullable NodeOrder old,
+      Findings findings) {
     findings.checked(id());
     if (old != null
         && old.assigned()
@@ -93,7 +97,8 @@ final class NodeOrderInvariant implements Invariant {
       findings.violated(
           id(),
           context.at(),
-          "%s gets order %d, but its node records %s".formatted(key, FirstNodeInvariant.order(job), order));
+          "%s gets order %d, but its node records %s"
+              .formatted(key, FirstNodeInvariant.order(job), order));
     }
   }
 

@@ -48,7 +48,8 @@ final class OverlappingAttemptsInvariant implements Invariant {
     }
     findings.checked(id());
     for (Pod pod : context.state().server().list(Kind.POD)) {
-      boolean over = pod.getStatus() != null && TERMINAL_PHASES.contains(pod.getStatus().getPhase());
+      boolean over =
+          pod.getStatus() != null && TERMINAL_PHASES.contains(pod.getStatus().getPhase());
       if (!over
           && NullDefaults.list(pod.getMetadata().getOwnerReferences()).stream()
               .map(OwnerReference::getUid)

@@ -35,7 +35,8 @@ final class PendingConfigInvariant implements Invariant {
       if (change.kind() == Kind.NODEWRIGHT) {
         NodeWright before =
             (NodeWright) (change.before() == null ? change.object() : change.before());
-        edits.put(change.name(), new Edit(change.number(), change.at(), PackageVersions.of(before)));
+        edits.put(
+            change.name(), new Edit(change.number(), change.at(), PackageVersions.of(before)));
       }
       return;
     }
@@ -59,7 +60,9 @@ final class PendingConfigInvariant implements Invariant {
       return;
     }
     for (NodeWrightView other : context.state().nodeWrights().values()) {
-      if (PriorityOrderInvariant.earlier(other, subject) && !other.disabled() && sawBoth(context, other, entry)) {
+      if (PriorityOrderInvariant.earlier(other, subject)
+          && !other.disabled()
+          && sawBoth(context, other, entry)) {
         findings.checked(id());
         PriorityOrderInvariant.waitsFor(context, other, subject, entry.node())
             .map(context.state().nodes()::get)

@@ -55,7 +55,8 @@ final class PriorityOrderInvariant implements Invariant {
             });
   }
 
-  private void begins(CheckContext context, String nodeWright, Node node, Object what, Findings findings) {
+  private void begins(
+      CheckContext context, String nodeWright, Node node, Object what, Findings findings) {
     NodeWrightView subject = context.state().nodeWrights().get(nodeWright);
     if (subject == null) {
       return;

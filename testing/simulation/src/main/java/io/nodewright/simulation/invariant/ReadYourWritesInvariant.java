@@ -29,7 +29,8 @@ final class ReadYourWritesInvariant implements Invariant {
   private final Map<String, Write> lastWrites = new HashMap<>();
 
   ReadYourWritesInvariant(Scenario scenario) {
-    this.oneProcess = scenario.disturbances().stream().noneMatch(ReadYourWritesInvariant::changesProcess);
+    this.oneProcess =
+        scenario.disturbances().stream().noneMatch(ReadYourWritesInvariant::changesProcess);
   }
 
   @Override

@@ -45,7 +45,8 @@ final class ReadyConditionInvariant implements Invariant {
     }
   }
 
-  private void check(CheckContext context, NodeWrightView view, Node node, Host host, Findings findings) {
+  private void check(
+      CheckContext context, NodeWrightView view, Node node, Host host, Findings findings) {
     findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
       Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));

@@ -78,7 +78,11 @@ final class RevertedConfigInvariant implements Invariant {
 
   @Override
   public void ran(
-      CheckContext context, String node, Host.Milestone what, Host.StageRun run, Findings findings) {
+      CheckContext context,
+      String node,
+      Host.Milestone what,
+      Host.StageRun run,
+      Findings findings) {
     if (what != Host.Milestone.BEGAN || run.stage() != Stage.CONFIG) {
       return;
     }

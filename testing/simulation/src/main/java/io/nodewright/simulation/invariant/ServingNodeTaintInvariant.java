@@ -31,7 +31,11 @@ final class ServingNodeTaintInvariant implements Invariant {
 
   @Override
   public void ran(
-      CheckContext context, String node, Host.Milestone what, Host.StageRun run, Findings findings) {
+      CheckContext context,
+      String node,
+      Host.Milestone what,
+      Host.StageRun run,
+      Findings findings) {
     // A Job that was created for an earlier Node of this name may run on a new machine.
     Node stored = context.state().nodes().get(node);
     if (stored != null && !ClusterState.untouched(stored)) {

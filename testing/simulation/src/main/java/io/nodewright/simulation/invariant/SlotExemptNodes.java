@@ -21,7 +21,9 @@ final class SlotExemptNodes {
 
   /// Call this before any invariant checks the change.
   void observe(CheckContext context, Change<?> change) {
-    if (change.object() instanceof Pod pod && WorkloadPods.isWorkload(pod) && !WorkloadPods.skippedByDrain(pod)) {
+    if (change.object() instanceof Pod pod
+        && WorkloadPods.isWorkload(pod)
+        && !WorkloadPods.skippedByDrain(pod)) {
       if (change.after() != null
           && WorkloadPods.alive(pod)
           && pod.getSpec().getNodeName() != null) {
@@ -54,7 +56,8 @@ final class SlotExemptNodes {
   /// Whether the operator may consider the node not yet in service.
   boolean mayBeNew(CheckContext context, Node node) {
     String name = node.getMetadata().getName();
-    boolean controlPlane = NodeAvailability.of(node).controlPlane() && context.knewLatest("Node", name);
+    boolean controlPlane =
+        NodeAvailability.of(node).controlPlane() && context.knewLatest("Node", name);
     return !serving.contains(name)
         && !controlPlane
         && (exempt.contains(name)
@@ -62,7 +65,8 @@ final class SlotExemptNodes {
             || context.mayBeUnknown(lastTainted.getOrDefault(name, Instant.MIN)))
         && (exempt.contains(name)
             || workloads.values().stream()
-                .noneMatch(each -> each.node().equals(name) && !context.mayBeUnknown(each.since())));
+                .noneMatch(
+                    each -> each.node().equals(name) && !context.mayBeUnknown(each.since())));
   }
 
   /// Whether the node's current cordon needs no maintenance slot.

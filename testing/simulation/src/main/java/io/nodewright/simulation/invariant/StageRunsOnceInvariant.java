@@ -63,7 +63,11 @@ final class StageRunsOnceInvariant implements Invariant {
 
   @Override
   public void ran(
-      CheckContext context, String node, Host.Milestone what, Host.StageRun run, Findings findings) {
+      CheckContext context,
+      String node,
+      Host.Milestone what,
+      Host.StageRun run,
+      Findings findings) {
     RunKey key = new RunKey(node, run.nodeWrightUid(), run.ref().key(), run.stage().word());
     switch (what) {
       case CHECKED -> finished(key, run);
@@ -96,7 +100,8 @@ final class StageRunsOnceInvariant implements Invariant {
   }
 
   private void finished(RunKey key, Host.StageRun run) {
-    FinishedRun last = ended.put(key, new FinishedRun(run, podsKnew.getOrDefault(run.pod(), Instant.MIN)));
+    FinishedRun last =
+        ended.put(key, new FinishedRun(run, podsKnew.getOrDefault(run.pod(), Instant.MIN)));
     if (run.stage() == Stage.CONFIG && last != null && !last.run.config().equals(run.config())) {
       // A reconfigured host may run post-interrupt once more, even if the last run already had the
       // new files mounted.

@@ -37,9 +37,7 @@ final class StartedWork {
     if (change.before() instanceof Node before && CheckContext.byOperator(change)) {
       underCordon.removeIf(
           work ->
-              work.node().equals(change.name())
-                  && cordons(before, work)
-                  && !cordons(after, work));
+              work.node().equals(change.name()) && cordons(before, work) && !cordons(after, work));
       PackageRecordChange.of(state, change).stream()
           .filter(PackageRecordChange::starts)
           .forEach(entry -> started(entry.nodeWright(), after));

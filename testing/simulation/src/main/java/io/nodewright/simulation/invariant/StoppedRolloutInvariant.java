@@ -54,7 +54,8 @@ final class StoppedRolloutInvariant implements Invariant {
     for (String compartment : now) {
       stops.putIfAbsent(
           uid + " " + compartment,
-          new Stop(PackageVersions.of(after), NullDefaults.text(after.getSpec().deploymentPolicy())));
+          new Stop(
+              PackageVersions.of(after), NullDefaults.text(after.getSpec().deploymentPolicy())));
     }
   }
 
@@ -74,7 +75,10 @@ final class StoppedRolloutInvariant implements Invariant {
             && context.knewLatest(
                 "DeploymentPolicy", NullDefaults.text(after.getSpec().deploymentPolicy()));
     for (String each : old) {
-      if (!now.contains(each) && sure && !deleted && !mayResume(context, compartments, each, after)) {
+      if (!now.contains(each)
+          && sure
+          && !deleted
+          && !mayResume(context, compartments, each, after)) {
         findings.violated(
             id(), context.at(), "%s lets compartment %s go on by itself".formatted(name, each));
       }
@@ -132,7 +136,10 @@ final class StoppedRolloutInvariant implements Invariant {
   }
 
   private boolean mayResume(
-      CheckContext context, ExpectedCompartments compartments, String compartment, NodeWright after) {
+      CheckContext context,
+      ExpectedCompartments compartments,
+      String compartment,
+      NodeWright after) {
     Stop stop = stops.get(after.getMetadata().getUid() + " " + compartment);
     if (stop == null
         || !stop.policy.equals(NullDefaults.text(after.getSpec().deploymentPolicy()))

@@ -28,7 +28,9 @@ final class WindowSchedule {
     Instant faultsEnd = scenario.begin().plus(scenario.faultsEnd());
     for (Disturbance each :
         scenario.disturbances().stream().sorted(Comparator.comparing(Disturbance::from)).toList()) {
-      if (each instanceof Disturbance.TimedAction(int _, var from, UserAction.CloseWindows(boolean on))) {
+      if (each
+          instanceof
+          Disturbance.TimedAction(int _, var from, UserAction.CloseWindows(boolean on))) {
         Instant at = scenario.begin().plus(from);
         boolean open = closed.isEmpty() || !closed.lastEntry().getValue().isAfter(at);
         if (on && open) {

@@ -58,8 +58,7 @@ final class PodStatusWriter {
         pod,
         stored -> {
           PodStatus status =
-              PodStatuses.of(
-                  stored, containers, phase, reason, message, startTime, kubelet.now());
+              PodStatuses.of(stored, containers, phase, reason, message, startTime, kubelet.now());
           if (!extra.isEmpty()) {
             List<PodCondition> all = new ArrayList<>(NullDefaults.list(status.getConditions()));
             all.removeIf(each -> DISRUPTION.equals(each.getType()));

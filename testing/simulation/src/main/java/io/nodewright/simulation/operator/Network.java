@@ -34,7 +34,8 @@ final class Network {
 
   private record InFlight(EventQueue.Entry scheduled, Runnable arrive) {}
 
-  Network(Environment environment, String instance, SimulatedScheduler scheduler, WriteFaultPlan plan) {
+  Network(
+      Environment environment, String instance, SimulatedScheduler scheduler, WriteFaultPlan plan) {
     this.environment = environment;
     this.instance = instance;
     this.scheduler = scheduler;
@@ -46,7 +47,8 @@ final class Network {
     RequestFacts request =
         new RequestFacts(instance, verb, kind.name(), name, requests++, environment.queue().now());
     Exchange<T> exchange = new Exchange<>(request, call);
-    WriteFaultPlan.WriteOutcome planned = request.writes() ? plan.next() : WriteFaultPlan.WriteOutcome.GOES_ON;
+    WriteFaultPlan.WriteOutcome planned =
+        request.writes() ? plan.next() : WriteFaultPlan.WriteOutcome.GOES_ON;
     scheduler.block(
         wake -> {
           switch (planned) {
@@ -142,7 +144,8 @@ final class Network {
 
     private void serve() {
       try {
-        result = call.apply(environment.server().as(ClientNames.name(instance, cause.nodeWright())));
+        result =
+            call.apply(environment.server().as(ClientNames.name(instance, cause.nodeWright())));
       } catch (ApiFailure e) {
         failure = e;
       }

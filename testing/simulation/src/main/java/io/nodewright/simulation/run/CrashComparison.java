@@ -31,7 +31,8 @@ final class CrashComparison {
   void sample(Scenario made, int samples) {
     Scenario scenario = made.with(List.of());
     SeededRandom random = new SeededRandom(made.seed()).part("crash");
-    ScenarioRun.Outcome plain = ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), new RunObserver());
+    ScenarioRun.Outcome plain =
+        ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), new RunObserver());
     if (!plain.passed() || plain.writes() == 0) {
       plain
           .findings()
@@ -50,7 +51,8 @@ final class CrashComparison {
 
   private void hit(Scenario scenario, ScenarioRun.Outcome plain, long write, WriteOutcome outcome) {
     ScenarioRun.Outcome hit =
-        ScenarioRun.of(scenario, safeguards, WriteFaultPlan.hitting(write, outcome), new RunObserver());
+        ScenarioRun.of(
+            scenario, safeguards, WriteFaultPlan.hitting(write, outcome), new RunObserver());
     findings.checked(ID);
     String difference = plain.end().difference(hit.end());
     String what = "write %d %s".formatted(write, outcome);

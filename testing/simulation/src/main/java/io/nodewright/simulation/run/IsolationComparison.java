@@ -8,8 +8,8 @@ import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.NodeWrightSpecs;
+import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,8 @@ final class IsolationComparison {
       return;
     }
     Scenario made = decoupled(scenario);
-    String broken = new SeededRandom(made.seed()).part("isolation").pick(made.nodes(), "sick").name();
+    String broken =
+        new SeededRandom(made.seed()).part("isolation").pick(made.nodes(), "sick").name();
     String first = made.nodeWrights().stream().min(IN_ORDER).orElseThrow().getMetadata().getName();
     findings.checked(ID);
     CompletionTimes healthy = progress(made);
@@ -84,7 +85,8 @@ final class IsolationComparison {
     NodeWright nodeWright = new NodeWright();
     nodeWright.setMetadata(from.getMetadata());
     nodeWright.setSpec(
-        NodeWrightSpecs.withOrder(NodeWrightSpecs.withRollout(spec, null, "", null), priority(from), "node"));
+        NodeWrightSpecs.withOrder(
+            NodeWrightSpecs.withRollout(spec, null, "", null), priority(from), "node"));
     return nodeWright;
   }
 

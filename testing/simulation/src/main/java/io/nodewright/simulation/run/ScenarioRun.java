@@ -9,8 +9,8 @@ import io.nodewright.simulation.invariant.Invariants;
 import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.node.Machine;
-import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.operator.ClientNames;
+import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
@@ -60,7 +60,8 @@ public final class ScenarioRun {
   private long operatorChanges;
   private @Nullable Change<?> lastOperatorChange;
 
-  private ScenarioRun(Scenario scenario, Safeguards safeguards, WriteFaultPlan plan, RunObserver observer) {
+  private ScenarioRun(
+      Scenario scenario, Safeguards safeguards, WriteFaultPlan plan, RunObserver observer) {
     this.scenario = scenario;
     this.plan = plan;
     this.observer = observer;
@@ -82,7 +83,8 @@ public final class ScenarioRun {
       Scenario scenario, Safeguards safeguards, WriteFaultPlan plan, RunObserver observer) {
     // Between virtual threads, switching to a coroutine needs no kernel context switch.
     return CompletableFuture.supplyAsync(
-            () -> new ScenarioRun(scenario, safeguards, plan, observer).run(), Thread::startVirtualThread)
+            () -> new ScenarioRun(scenario, safeguards, plan, observer).run(),
+            Thread::startVirtualThread)
         .join();
   }
 
@@ -163,7 +165,8 @@ public final class ScenarioRun {
   private boolean settles(Instant faultsEnd) {
     Duration bound =
         CONVERGENCE_TIMEOUT.plus(
-            TIMEOUT_PER_NODE.multipliedBy((long) scenario.nodes().size() * scenario.nodeWrights().size()));
+            TIMEOUT_PER_NODE.multipliedBy(
+                (long) scenario.nodes().size() * scenario.nodeWrights().size()));
     Instant end = faultsEnd.plus(bound);
     Instant nextPoll = faultsEnd.plus(PENDING);
     Instant repair = faultsEnd.plus(REPAIR);
@@ -233,7 +236,9 @@ public final class ScenarioRun {
         system.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
     if (after > events) {
       findings.violated(
-          "V-quiet", system.queue().now(), "%d events in a settled world".formatted(after - events));
+          "V-quiet",
+          system.queue().now(),
+          "%d events in a settled world".formatted(after - events));
     }
     convergence
         .missing()

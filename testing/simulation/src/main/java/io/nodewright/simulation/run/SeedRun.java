@@ -39,7 +39,8 @@ public final class SeedRun {
 
   /// Runs the scenario, followed by only the [StatusComparison].
   static Result once(Scenario scenario, Safeguards safeguards, RunObserver observer) {
-    ScenarioRun.Outcome outcome = ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), observer);
+    ScenarioRun.Outcome outcome =
+        ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), observer);
     Findings compared = new Findings();
     StatusComparison.compare(outcome, safeguards, compared);
     return new Result(scenario.seed(), outcome.findings(), compared, outcome.faults());

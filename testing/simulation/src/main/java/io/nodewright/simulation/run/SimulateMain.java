@@ -1,8 +1,8 @@
 package io.nodewright.simulation.run;
 
 import io.nodewright.simulation.mutant.Safeguard;
-import io.nodewright.simulation.scenario.ScenarioKind;
 import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.ScenarioKind;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -114,7 +114,9 @@ public final class SimulateMain {
       report.lines().forEach(out::println);
     }
     boolean meetsAll =
-        tally.seeds() >= COVERAGE_THRESHOLD && options.mutant() == null && options.mix().hasEverything();
+        tally.seeds() >= COVERAGE_THRESHOLD
+            && options.mutant() == null
+            && options.mix().hasEverything();
     List<String> zeros = meetsAll ? report.gaps() : List.of();
     tally
         .failuresByInvariant()

@@ -30,7 +30,8 @@ public final class Simulator {
   ///
   /// @param mostViolations the number of failing seeds after which no more are started
   /// @param watcher called concurrently with each result, on the thread that ran the seed
-  public SeedResults run(long from, long count, int mostViolations, Consumer<SeedRun.Result> watcher) {
+  public SeedResults run(
+      long from, long count, int mostViolations, Consumer<SeedRun.Result> watcher) {
     SeedQueue seedQueue = new SeedQueue(mix, from, count);
     AtomicLong failed = new AtomicLong();
     SeedResults all = new SeedResults();

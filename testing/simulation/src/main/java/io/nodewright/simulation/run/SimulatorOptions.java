@@ -31,7 +31,8 @@ record SimulatorOptions(
   ///
   /// @throws IllegalArgumentException with a message that names the invalid argument
   static SimulatorOptions of(List<String> arguments) {
-    SimulatorOptions options = new SimulatorOptions(200, 0, -1, Set.of(), false, 5, null, ScenarioKind.ALL);
+    SimulatorOptions options =
+        new SimulatorOptions(200, 0, -1, Set.of(), false, 5, null, ScenarioKind.ALL);
     for (int i = 0; i < arguments.size(); i++) {
       String name = arguments.get(i);
       if (name.equals("--report")) {
@@ -61,10 +62,13 @@ record SimulatorOptions(
       case "--from" ->
           new SimulatorOptions(seeds, number(name, value), one, without, report, most, mutant, mix);
       case "--seed" ->
-          new SimulatorOptions(seeds, from, number(name, value), without, report, most, mutant, mix);
-      case "--without" -> new SimulatorOptions(seeds, from, one, ids(value), report, most, mutant, mix);
+          new SimulatorOptions(
+              seeds, from, number(name, value), without, report, most, mutant, mix);
+      case "--without" ->
+          new SimulatorOptions(seeds, from, one, ids(value), report, most, mutant, mix);
       case "--most" ->
-          new SimulatorOptions(seeds, from, one, without, report, (int) number(name, value), mutant, mix);
+          new SimulatorOptions(
+              seeds, from, one, without, report, (int) number(name, value), mutant, mix);
       case "--mutant" ->
           new SimulatorOptions(
               seeds,
@@ -77,7 +81,9 @@ record SimulatorOptions(
                   .orElseThrow(
                       () -> new IllegalArgumentException("--mutant: unknown name " + value)),
               mix);
-      case "--only" -> new SimulatorOptions(seeds, from, one, without, report, most, mutant, ScenarioKind.of(value));
+      case "--only" ->
+          new SimulatorOptions(
+              seeds, from, one, without, report, most, mutant, ScenarioKind.of(value));
       default -> throw new IllegalArgumentException(name + ": no such option");
     };
   }

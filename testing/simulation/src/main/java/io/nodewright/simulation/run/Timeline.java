@@ -4,8 +4,8 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.scenario.Disturbance;
-import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.DurationFormat;
+import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 import java.util.HashMap;
@@ -91,6 +91,8 @@ public final class Timeline extends RunObserver {
 
   private void line(Instant at, String who, String about, String what) {
     lines.accept(
-        "%s  %-24s %-40s %s".formatted(DurationFormat.span(since(at)), who, about, what).stripTrailing());
+        "%s  %-24s %-40s %s"
+            .formatted(DurationFormat.span(since(at)), who, about, what)
+            .stripTrailing());
   }
 }

@@ -50,7 +50,8 @@ final class BudgetGenerator {
     for (Scenario.NodePlan node : nodes) {
       if (random.roll(3, "tainted", node.name()) > 0) {
         Duration from =
-            random.between(Duration.ofSeconds(1), base.faultsEnd().dividedBy(2), "from", node.name());
+            random.between(
+                Duration.ofSeconds(1), base.faultsEnd().dividedBy(2), "from", node.name());
         all.add(new Disturbance.TimedAction(++id, from, new UserAction.Taint(node.name(), true)));
         all.add(
             new Disturbance.TimedAction(

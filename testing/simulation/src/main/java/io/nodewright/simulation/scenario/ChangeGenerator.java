@@ -81,7 +81,9 @@ final class ChangeGenerator {
       return MaintenanceSetup.NONE;
     }
     return new MaintenanceSetup(
-        random.roll(4, "scheduled") == 0 ? MaintenanceCalendar.SPRING_FORWARD : MaintenanceCalendar.ORDINARY,
+        random.roll(4, "scheduled") == 0
+            ? MaintenanceCalendar.SPRING_FORWARD
+            : MaintenanceCalendar.ORDINARY,
         List.of(
             new MaintenanceSetup.Limit(
                     "all",
@@ -98,8 +100,10 @@ final class ChangeGenerator {
     String node = random.pick(base.nodes(), "unhealthy").name();
     Duration from = random.between(Duration.ofSeconds(1), Duration.ofSeconds(20), "fails");
     Duration to = random.between(from, base.faultsEnd(), "recovers");
-    disturbances.add(new Disturbance.TimedAction(id, from, new UserAction.FailHealthCheck(node, true)));
-    disturbances.add(new Disturbance.TimedAction(id + 1, to, new UserAction.FailHealthCheck(node, false)));
+    disturbances.add(
+        new Disturbance.TimedAction(id, from, new UserAction.FailHealthCheck(node, true)));
+    disturbances.add(
+        new Disturbance.TimedAction(id + 1, to, new UserAction.FailHealthCheck(node, false)));
   }
 
   private NodeWright configured(NodeWright from) {

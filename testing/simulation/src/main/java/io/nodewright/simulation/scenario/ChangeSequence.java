@@ -120,7 +120,8 @@ final class ChangeSequence {
       now = now.plus(between(20, 90));
     }
     if (roll(2) == 0) {
-      Fault.StepFailure how = pick(List.of(Fault.StepFailure.WORK_FAILS, Fault.StepFailure.CHECK_FAILS));
+      Fault.StepFailure how =
+          pick(List.of(Fault.StepFailure.WORK_FAILS, Fault.StepFailure.CHECK_FAILS));
       Fault fails = new Fault.StepGoesWrong(nodeWright, name, "upgrade", "", 1_000, how);
       all.add(new Disturbance.FaultWindow(nextId++, from, now, fails));
     }

@@ -29,7 +29,8 @@ public sealed interface Disturbance {
   record FaultWindow(int id, Duration from, Duration to, Fault fault) implements Disturbance {
     @Override
     public String toString() {
-      return "#%d from %s to %s: %s".formatted(id, DurationFormat.span(from), DurationFormat.span(to), fault);
+      return "#%d from %s to %s: %s"
+          .formatted(id, DurationFormat.span(from), DurationFormat.span(to), fault);
     }
   }
 }

@@ -191,7 +191,9 @@ final class InterruptGenerator {
             ? List.of()
             : List.copyOf(nodeWright.getSpec().packages().keySet());
     Fault.StepFailure how =
-        random.roll(3, "hangs") == 0 ? Fault.StepFailure.INTERRUPT_HANGS : Fault.StepFailure.INTERRUPT_FAILS;
+        random.roll(3, "hangs") == 0
+            ? Fault.StepFailure.INTERRUPT_HANGS
+            : Fault.StepFailure.INTERRUPT_FAILS;
     return new Disturbance.FaultWindow(
         id,
         Duration.ZERO,

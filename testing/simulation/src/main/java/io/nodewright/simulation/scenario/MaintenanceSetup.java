@@ -6,7 +6,8 @@ import java.util.List;
 /// The MaintenancePolicies of a scenario. All of them use the windows of `night`.
 public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
   /// No policies.
-  public static final MaintenanceSetup NONE = new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of());
+  public static final MaintenanceSetup NONE =
+      new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of());
 
   /// One MaintenancePolicy.
   ///

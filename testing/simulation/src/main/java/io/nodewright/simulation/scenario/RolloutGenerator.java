@@ -110,7 +110,10 @@ final class RolloutGenerator {
     if (batches < 3) {
       spec =
           NodeWrightSpecs.withRollout(
-              spec, null, random.pick(POLICIES, "policy", name), options(name)); // the most common case
+              spec,
+              null,
+              random.pick(POLICIES, "policy", name),
+              options(name)); // the most common case
     } else if (batches == 3) {
       spec =
           NodeWrightSpecs.withRollout(

@@ -2,14 +2,14 @@ package io.nodewright.simulation.scenario;
 
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
-import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.PodAdmission;
+import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.RequestFacts;
 import io.nodewright.simulation.fault.RequestOutcome;
 import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepOutcome;
-import io.nodewright.simulation.fault.WatchFacts;
 import io.nodewright.simulation.fault.WatchDelivery;
+import io.nodewright.simulation.fault.WatchFacts;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
@@ -225,7 +225,8 @@ public class ScenarioFaults implements FaultPlan {
         && isFor(wrong.node(), step.node());
   }
 
-  private static Optional<StepOutcome> outcome(Fault.StepFailure how, StepFacts.Step step, Duration takes) {
+  private static Optional<StepOutcome> outcome(
+      Fault.StepFailure how, StepFacts.Step step, Duration takes) {
     return switch (how) {
       case WORK_FAILS -> only(step, StepFacts.Step.WORK, new StepOutcome.Exits(takes, 1));
       case INTERRUPT_FAILS -> only(step, StepFacts.Step.INTERRUPT, new StepOutcome.Exits(takes, 1));

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Generates a scenario from a seed. Most are small ([ScenarioSize]), because small ones find most bugs and
-/// are cheap to run. Most have several disturbances at once, and some have none.
+/// Generates a scenario from a seed. Most are small ([ScenarioSize]), because small ones find most
+/// bugs and are cheap to run. Most have several disturbances at once, and some have none.
 public final class ScenarioGenerator {
 
   /// One in this many scenarios gets a combination of faults from [RaceGenerator].
@@ -138,7 +138,8 @@ public final class ScenarioGenerator {
     for (int i = 0; i < faults; i++) {
       Duration from = random.between(Duration.ZERO, of.faultsEnd(), "from", i);
       Duration lasts = random.between(Duration.ofSeconds(2), Duration.ofMinutes(2), "lasts", i);
-      Duration to = from.plus(lasts).compareTo(of.faultsEnd()) > 0 ? of.faultsEnd() : from.plus(lasts);
+      Duration to =
+          from.plus(lasts).compareTo(of.faultsEnd()) > 0 ? of.faultsEnd() : from.plus(lasts);
       all.add(new Disturbance.FaultWindow(all.size(), from, to, faultGenerator.fault(i)));
     }
     if (random.roll(WITH_RACE, "storm") == 0) {

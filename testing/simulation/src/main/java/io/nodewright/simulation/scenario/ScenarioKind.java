@@ -69,7 +69,8 @@ public enum ScenarioKind {
     if (this == CHANGES && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }
-    return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE) && size == ScenarioSize.LARGE
+    return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE)
+            && size == ScenarioSize.LARGE
         ? ScenarioSize.MEDIUM
         : size;
   }

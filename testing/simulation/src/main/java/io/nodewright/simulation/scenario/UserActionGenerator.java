@@ -63,7 +63,8 @@ final class UserActionGenerator {
       case 7 ->
           List.of(
               new ScheduledAction(at, new UserAction.RemovePackage(nodeWright, name)),
-              new ScheduledAction(later(number, at, 90), new UserAction.AddPackage(nodeWright, name)));
+              new ScheduledAction(
+                  later(number, at, 90), new UserAction.AddPackage(nodeWright, name)));
       default ->
           random.roll(3, "cancel", number) == 0
               ? one(at, new UserAction.AskUninstall(nodeWright, name, true))
@@ -81,7 +82,8 @@ final class UserActionGenerator {
       case 1 ->
           List.of(
               new ScheduledAction(at, new UserAction.DeleteNodeWright(nodeWright)),
-              new ScheduledAction(later(number, at, 60), new UserAction.CreateNodeWright(nodeWright)));
+              new ScheduledAction(
+                  later(number, at, 60), new UserAction.CreateNodeWright(nodeWright)));
       case 2, 3 ->
           List.of(
               new ScheduledAction(at, new UserAction.Pause(nodeWright, true)),
@@ -89,11 +91,13 @@ final class UserActionGenerator {
       case 4 ->
           List.of(
               new ScheduledAction(at, new UserAction.Disable(nodeWright, true)),
-              new ScheduledAction(later(number, at, 60), new UserAction.Disable(nodeWright, false)));
+              new ScheduledAction(
+                  later(number, at, 60), new UserAction.Disable(nodeWright, false)));
       default ->
           List.of(
               new ScheduledAction(at, new UserAction.DeletePolicy(FleetGenerator.POLICY)),
-              new ScheduledAction(later(number, at, 60), new UserAction.CreatePolicy(FleetGenerator.POLICY)));
+              new ScheduledAction(
+                  later(number, at, 60), new UserAction.CreatePolicy(FleetGenerator.POLICY)));
     };
   }
 

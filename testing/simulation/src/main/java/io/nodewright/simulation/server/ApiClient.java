@@ -74,7 +74,8 @@ public final class ApiClient {
   ///
   /// @return the object if finalizers or a grace period keep it; empty if it is gone
   /// @throws ApiFailure 404; 409 if the UID precondition fails
-  public <T extends HasMetadata> Optional<T> delete(Kind<T> kind, String name, DeleteRequest deletion) {
+  public <T extends HasMetadata> Optional<T> delete(
+      Kind<T> kind, String name, DeleteRequest deletion) {
     return writes.delete(who, kind, name, deletion);
   }
 

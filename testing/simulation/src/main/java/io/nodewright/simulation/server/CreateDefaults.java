@@ -19,7 +19,8 @@ final class CreateDefaults {
   static <T extends HasMetadata> void prepare(Kind<T> kind, T created) {
     if (created instanceof Job job) {
       job.setStatus(new JobStatus());
-      job.setSpec(withDefaults(job.getSpec() == null ? new JobSpec() : ShallowCopies.copy(job.getSpec())));
+      job.setSpec(
+          withDefaults(job.getSpec() == null ? new JobSpec() : ShallowCopies.copy(job.getSpec())));
     } else if (created instanceof Pod pod) {
       PodStatus status = new PodStatus();
       status.setPhase("Pending");

@@ -24,7 +24,9 @@ final class MergePatch {
       return patch;
     }
     ObjectNode merged =
-        target instanceof ObjectNode object ? object.deepCopy() : PatchableField.JSON.createObjectNode();
+        target instanceof ObjectNode object
+            ? object.deepCopy()
+            : PatchableField.JSON.createObjectNode();
     for (Map.Entry<String, JsonNode> change : changes.properties()) {
       String name = change.getKey();
       JsonNode value = change.getValue();

@@ -61,9 +61,13 @@ record PatchableField<T>(
 
   private static final List<PatchableField<Node>> NODE =
       List.of(
-          member("spec/unschedulable", each -> spec(each).getUnschedulable(), PatchableField::cordon),
+          member(
+              "spec/unschedulable", each -> spec(each).getUnschedulable(), PatchableField::cordon),
           member("spec/taints", each -> listOrNull(spec(each).getTaints()), PatchableField::taint),
-          member("status/conditions", each -> status(each).getConditions(), PatchableField::setConditions));
+          member(
+              "status/conditions",
+              each -> status(each).getConditions(),
+              PatchableField::setConditions));
 
   private static final List<PatchableField<Job>> JOB =
       List.of(

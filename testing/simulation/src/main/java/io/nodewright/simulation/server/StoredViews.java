@@ -23,7 +23,8 @@ public final class StoredViews {
               known == null
                   ? NodeWrightViews.of(stored)
                   : NodeWrightViews.of(stored, known.object, known.view));
-  private final ViewCache<Job, Optional<JobFacts>> jobs = new ViewCache<>((job, _) -> JobViews.of(job));
+  private final ViewCache<Job, Optional<JobFacts>> jobs =
+      new ViewCache<>((job, _) -> JobViews.of(job));
 
   StoredViews() {}
 
@@ -58,7 +59,8 @@ public final class StoredViews {
         return known.before.view;
       }
       V view = codec.apply(stored, newest);
-      byUid.put(stored.getMetadata().getUid(), new RecentVersions<>(new Decoded<>(stored, view), newest));
+      byUid.put(
+          stored.getMetadata().getUid(), new RecentVersions<>(new Decoded<>(stored, view), newest));
       return view;
     }
   }

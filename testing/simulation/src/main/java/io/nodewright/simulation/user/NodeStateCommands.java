@@ -55,7 +55,8 @@ final class NodeStateCommands {
       return false;
     }
     if (rerun.stage().isEmpty()) {
-      return removeEntries(node.get(), rerun.nodeWright(), rerun.name(), NodeStateCommands::keepOrder);
+      return removeEntries(
+          node.get(), rerun.nodeWright(), rerun.name(), NodeStateCommands::keepOrder);
     }
     PackageSpec spec = view.get().spec().packages().get(rerun.name());
     SortedMap<PackageRef, PackageRecord> entries =
@@ -123,7 +124,9 @@ final class NodeStateCommands {
     }
     Optional<NodeWrightView> view = nodeWright(nodeWright);
     UnaryOperator<RolloutRecord> order =
-        onNode.isEmpty() ? restartOrder(nodes, nodeWright, _ -> true) : NodeStateCommands::keepOrder;
+        onNode.isEmpty()
+            ? restartOrder(nodes, nodeWright, _ -> true)
+            : NodeStateCommands::keepOrder;
     List<String> keys =
         List.of(
             Keys.nodeState(nodeWright),

@@ -63,7 +63,8 @@ final class NodeUserActions {
         node,
         spec -> {
           List<Taint> taints = new ArrayList<>(NullDefaults.list(spec.getTaints()));
-          taints.removeIf(taint -> taint.getKey().equals(RuntimeRequiredTaints.CONFIGURED.getKey()));
+          taints.removeIf(
+              taint -> taint.getKey().equals(RuntimeRequiredTaints.CONFIGURED.getKey()));
           taints.add(RuntimeRequiredTaints.CONFIGURED);
           spec.setTaints(taints);
         });
@@ -250,7 +251,8 @@ final class NodeUserActions {
     edit(
         node,
         stored -> {
-          NodeSpec spec = stored.getSpec() == null ? new NodeSpec() : ShallowCopies.copy(stored.getSpec());
+          NodeSpec spec =
+              stored.getSpec() == null ? new NodeSpec() : ShallowCopies.copy(stored.getSpec());
           change.accept(spec);
           stored.setSpec(spec);
         });

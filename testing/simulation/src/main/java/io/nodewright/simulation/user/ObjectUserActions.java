@@ -92,7 +92,8 @@ final class ObjectUserActions {
 
   void deletePod(String node, String nodeWright) {
     pod(node, nodeWright)
-        .ifPresent(pod -> client.delete(Kind.POD, pod.getMetadata().getName(), DeleteRequest.PLAIN));
+        .ifPresent(
+            pod -> client.delete(Kind.POD, pod.getMetadata().getName(), DeleteRequest.PLAIN));
   }
 
   void evictPod(String node, String nodeWright) {
@@ -103,7 +104,8 @@ final class ObjectUserActions {
   void deleteConfigMap(String nodeWright, String name) {
     configMap(nodeWright, name)
         .ifPresent(
-            map -> client.delete(Kind.CONFIG_MAP, map.getMetadata().getName(), DeleteRequest.PLAIN));
+            map ->
+                client.delete(Kind.CONFIG_MAP, map.getMetadata().getName(), DeleteRequest.PLAIN));
   }
 
   void editConfigMap(String nodeWright, String name) {

@@ -8,9 +8,9 @@ import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.DeleteRequest;
@@ -180,7 +180,9 @@ final class SpecEdits {
   }
 
   void setOrder(UserAction.SetOrder edit) {
-    spec(edit.nodeWright(), from -> NodeWrightSpecs.withOrder(from, edit.priority(), edit.sequencing()));
+    spec(
+        edit.nodeWright(),
+        from -> NodeWrightSpecs.withOrder(from, edit.priority(), edit.sequencing()));
   }
 
   void setRuntimeRequired(UserAction.SetGate edit) {

@@ -33,37 +33,57 @@ final class ApiServerCases {
 
   static final List<ConformanceCase> ALL =
       List.of(
-          new ConformanceCase("a JSON Patch whose test fails changes nothing: 422", ApiServerCases::testFails),
-          new ConformanceCase("a JSON Patch may test that a key is absent", ApiServerCases::testAbsent),
-          new ConformanceCase("a JSON Patch test of a key in an absent map fails: 422", ApiServerCases::testBelowAbsent),
+          new ConformanceCase(
+              "a JSON Patch whose test fails changes nothing: 422", ApiServerCases::testFails),
+          new ConformanceCase(
+              "a JSON Patch may test that a key is absent", ApiServerCases::testAbsent),
+          new ConformanceCase(
+              "a JSON Patch test of a key in an absent map fails: 422",
+              ApiServerCases::testBelowAbsent),
           new ConformanceCase(
               "removing an absent key fails with 422, but replacing it adds it",
               ApiServerCases::removeMissing),
-          new ConformanceCase("a JSON Patch on an older resource version fails: 422", ApiServerCases::oldVersion),
-          new ConformanceCase("a merge patch with another UID is rejected: 422", ApiServerCases::otherUid),
+          new ConformanceCase(
+              "a JSON Patch on an older resource version fails: 422", ApiServerCases::oldVersion),
+          new ConformanceCase(
+              "a merge patch with another UID is rejected: 422", ApiServerCases::otherUid),
           new ConformanceCase(
               "a merge patch with another resourceVersion is a conflict: 409",
               ApiServerCases::otherVersion),
           new ConformanceCase(
-              "node conditions merge by type, and a patch with another UID is rejected", ApiServerCases::conditions),
-          new ConformanceCase("a patch that changes nothing keeps the resourceVersion", ApiServerCases::noChange),
-          new ConformanceCase("a deletion with another UID as its precondition is a conflict: 409", ApiServerCases::deleteOther),
-          new ConformanceCase("creating an object whose name is taken fails: 409 AlreadyExists", ApiServerCases::taken),
-          new ConformanceCase("a deleted object is removed when its last finalizer is", ApiServerCases::finalizer),
+              "node conditions merge by type, and a patch with another UID is rejected",
+              ApiServerCases::conditions),
+          new ConformanceCase(
+              "a patch that changes nothing keeps the resourceVersion", ApiServerCases::noChange),
+          new ConformanceCase(
+              "a deletion with another UID as its precondition is a conflict: 409",
+              ApiServerCases::deleteOther),
+          new ConformanceCase(
+              "creating an object whose name is taken fails: 409 AlreadyExists",
+              ApiServerCases::taken),
+          new ConformanceCase(
+              "a deleted object is removed when its last finalizer is", ApiServerCases::finalizer),
           new ConformanceCase(
               "generation counts spec changes and the deletion, not metadata or status",
               ApiServerCases::generation),
           new ConformanceCase(
-              "a status write does not change the spec, nor an object write the status", ApiServerCases::parts),
-          new ConformanceCase("a label value of 64 characters is rejected: 422", ApiServerCases::longLabel),
+              "a status write does not change the spec, nor an object write the status",
+              ApiServerCases::parts),
+          new ConformanceCase(
+              "a label value of 64 characters is rejected: 422", ApiServerCases::longLabel),
           new ConformanceCase(
               "annotations of more than 256 KiB are rejected: 422",
               ApiServerCases::largeAnnotations),
-          new ConformanceCase("a ConfigMap key with a slash is rejected: 422", ApiServerCases::badKey),
-          new ConformanceCase("a ConfigMap of more than 1 MiB is rejected: 422", ApiServerCases::largeConfigMap),
-          new ConformanceCase("a status that exceeds etcd's size limit is rejected", ApiServerCases::largeStatus),
-          new ConformanceCase("patching or deleting a missing object fails: 404", ApiServerCases::missing),
-          new ConformanceCase("a field that is not in the schema is pruned", ApiServerCases::pruned));
+          new ConformanceCase(
+              "a ConfigMap key with a slash is rejected: 422", ApiServerCases::badKey),
+          new ConformanceCase(
+              "a ConfigMap of more than 1 MiB is rejected: 422", ApiServerCases::largeConfigMap),
+          new ConformanceCase(
+              "a status that exceeds etcd's size limit is rejected", ApiServerCases::largeStatus),
+          new ConformanceCase(
+              "patching or deleting a missing object fails: 404", ApiServerCases::missing),
+          new ConformanceCase(
+              "a field that is not in the schema is pruned", ApiServerCases::pruned));
 
   private static void testFails(ClusterFixture cluster) {
     String node = cluster.silentNode();
@@ -218,7 +238,8 @@ final class ApiServerCases {
   private static void deleteOther(ClusterFixture cluster) {
     String name = cluster.name("delete");
     cluster.create(aConfigMap(name, Map.of()));
-    assertEquals(CONFLICT, cluster.delete(ConfigMap.class, name, DeleteRequest.of(OTHER_UID)).code());
+    assertEquals(
+        CONFLICT, cluster.delete(ConfigMap.class, name, DeleteRequest.of(OTHER_UID)).code());
     assertTrue(cluster.get(ConfigMap.class, name).isPresent());
   }
 
@@ -333,7 +354,8 @@ final class ApiServerCases {
   private static void missing(ClusterFixture cluster) {
     assertEquals(
         404, merge(cluster, ConfigMap.class, cluster.name("none"), "{'data':{'a':'b'}}").code());
-    assertEquals(404, cluster.delete(ConfigMap.class, cluster.name("none"), DeleteRequest.PLAIN).code());
+    assertEquals(
+        404, cluster.delete(ConfigMap.class, cluster.name("none"), DeleteRequest.PLAIN).code());
   }
 
   private static void pruned(ClusterFixture cluster) {
@@ -341,7 +363,8 @@ final class ApiServerCases {
     cluster.create(aNodeWright(name, "1.0.0"));
     assertEquals(
         Response.DONE,
-        status(cluster, name, "{'status':'in_progress','nodeStatus':{'n':'complete'},'nobodys':1}"));
+        status(
+            cluster, name, "{'status':'in_progress','nodeStatus':{'n':'complete'},'nobodys':1}"));
     assertEquals(Map.of("n", "complete"), stored(cluster, name).getStatus().nodeStatus());
   }
 
@@ -370,7 +393,10 @@ final class ApiServerCases {
 
   private static Response annotate(ClusterFixture cluster, String node, String key, String value) {
     return merge(
-        cluster, Node.class, node, "{'metadata':{'annotations':{'%s':'%s'}}}".formatted(key, value));
+        cluster,
+        Node.class,
+        node,
+        "{'metadata':{'annotations':{'%s':'%s'}}}".formatted(key, value));
   }
 
   private static String quoted(String body) {

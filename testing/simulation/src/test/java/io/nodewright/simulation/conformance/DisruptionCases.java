@@ -37,7 +37,8 @@ final class DisruptionCases {
           new ConformanceCase(
               "an evicted Pod is disrupted, replaced and not counted", DisruptionCases::evicted),
           new ConformanceCase(
-              "a Pod that a user deletes counts as failed and is replaced", DisruptionCases::deletedByHand),
+              "a Pod that a user deletes counts as failed and is replaced",
+              DisruptionCases::deletedByHand),
           new ConformanceCase(
               "with podReplacementPolicy Failed, no Pod is created while another is terminating",
               DisruptionCases::replacedWhenFailed),
@@ -46,17 +47,25 @@ final class DisruptionCases {
               DisruptionCases::suspendedReleases),
           new ConformanceCase(
               "a NoExecute taint that is not tolerated disrupts the Pod", DisruptionCases::taint),
-          new ConformanceCase("a Pod is disrupted when its tolerationSeconds expire", DisruptionCases::finiteToleration),
+          new ConformanceCase(
+              "a Pod is disrupted when its tolerationSeconds expire",
+              DisruptionCases::finiteToleration),
           new ConformanceCase(
               "a Job deleted in the foreground keeps its name until its Pods are gone",
               DisruptionCases::foreground),
-          new ConformanceCase("foreground deletion terminates the running Pod", DisruptionCases::foregroundRunning),
+          new ConformanceCase(
+              "foreground deletion terminates the running Pod", DisruptionCases::foregroundRunning),
           new ConformanceCase(
               "a Job deleted in the background frees its name at once",
               DisruptionCases::background),
-          new ConformanceCase("deleting a Job with orphan propagation keeps its Pod", DisruptionCases::orphaned),
-          new ConformanceCase("deleting the Pod of an earlier failed attempt changes no count", DisruptionCases::archiveDeleted),
-          new ConformanceCase("the dependents of a deleted NodeWright are garbage-collected", DisruptionCases::ownerDeleted),
+          new ConformanceCase(
+              "deleting a Job with orphan propagation keeps its Pod", DisruptionCases::orphaned),
+          new ConformanceCase(
+              "deleting the Pod of an earlier failed attempt changes no count",
+              DisruptionCases::archiveDeleted),
+          new ConformanceCase(
+              "the dependents of a deleted NodeWright are garbage-collected",
+              DisruptionCases::ownerDeleted),
           new ConformanceCase(
               "an object created for a deleted owner is garbage-collected",
               DisruptionCases::ownerGoneBefore),
@@ -82,7 +91,8 @@ final class DisruptionCases {
     assertEquals(0, job.failed());
     assertEquals(1, job.pods().size());
     // The disrupted Pod counts towards the back-off, but not towards backoffLimit.
-    long gap = Duration.between(JobUnderTest.created(pod), JobUnderTest.created(job.pod(0))).toSeconds();
+    long gap =
+        Duration.between(JobUnderTest.created(pod), JobUnderTest.created(job.pod(0))).toSeconds();
     assertBetween(10, 15, gap);
   }
 
@@ -90,7 +100,8 @@ final class DisruptionCases {
     JobUnderTest job = hanging(cluster, "byhand", 1);
     Pod pod = job.untilRuns(0);
     cluster.script(job.name(), ScriptedRun.succeeds());
-    assertEquals(Response.DONE, cluster.delete(Pod.class, pod.getMetadata().getName(), DeleteRequest.PLAIN));
+    assertEquals(
+        Response.DONE, cluster.delete(Pod.class, pod.getMetadata().getName(), DeleteRequest.PLAIN));
     job.untilIs("Complete");
     assertEquals(1, job.failed());
     assertEquals(1, job.pods().size());
@@ -102,7 +113,8 @@ final class DisruptionCases {
             cluster, aJob(cluster.name("replaced"), aPod(cluster.silentNode()).build(), 3).build());
     job.untilPods(1);
     Pod pod = job.pod(0);
-    assertEquals(Response.DONE, cluster.delete(Pod.class, pod.getMetadata().getName(), DeleteRequest.PLAIN));
+    assertEquals(
+        Response.DONE, cluster.delete(Pod.class, pod.getMetadata().getName(), DeleteRequest.PLAIN));
     cluster.until("it is seen terminating", JobUnderTest.TIMEOUT, () -> job.terminating() == 1);
     cluster.pass(Duration.ofSeconds(3));
     assertEquals(1, job.pods().size());
@@ -191,9 +203,11 @@ final class DisruptionCases {
     job.untilPods(1);
     Pod pod = job.pod(0);
     String uid = job.job().getMetadata().getUid();
-    assertEquals(Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.of(uid).foreground()));
+    assertEquals(
+        Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.of(uid).foreground()));
     assertTrue(job.job().getMetadata().getDeletionTimestamp() != null);
-    job.untilPod(0, "is deleted", each -> JobUnderTest.deleting(each) && !JobUnderTest.tracked(each));
+    job.untilPod(
+        0, "is deleted", each -> JobUnderTest.deleting(each) && !JobUnderTest.tracked(each));
     cluster.pass(Duration.ofSeconds(2));
     assertEquals(409, cluster.create(wanted).code());
     job.force(pod);
@@ -204,7 +218,8 @@ final class DisruptionCases {
   private static void foregroundRunning(ClusterFixture cluster) {
     JobUnderTest job = hanging(cluster, "running", 3);
     job.untilRuns(0);
-    assertEquals(Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.PLAIN.foreground()));
+    assertEquals(
+        Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.PLAIN.foreground()));
     job.untilGone();
     assertTrue(job.pods().isEmpty());
   }
@@ -212,12 +227,14 @@ final class DisruptionCases {
   private static void background(ClusterFixture cluster) {
     JobUnderTest job =
         JobUnderTest.create(
-            cluster, aJob(cluster.name("background"), aPod(cluster.silentNode()).build(), 3).build());
+            cluster,
+            aJob(cluster.name("background"), aPod(cluster.silentNode()).build(), 3).build());
     job.untilPods(1);
     Pod pod = job.pod(0);
     assertEquals(Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.PLAIN));
     assertTrue(job.find().isEmpty());
-    job.untilPod(0, "is collected", each -> JobUnderTest.deleting(each) && !JobUnderTest.tracked(each));
+    job.untilPod(
+        0, "is collected", each -> JobUnderTest.deleting(each) && !JobUnderTest.tracked(each));
     job.force(pod);
     cluster.until("it goes", JobUnderTest.TIMEOUT, () -> job.pods().isEmpty());
   }
@@ -237,7 +254,8 @@ final class DisruptionCases {
   private static void archiveDeleted(ClusterFixture cluster) {
     String name = cluster.name("archive");
     cluster.script(name, ScriptedRun.fails(), ScriptedRun.hangs());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 3).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 3).build());
     job.untilRuns(1);
     Pod first = job.pod(0);
     assertEquals("Failed", first.getStatus().getPhase());
@@ -254,7 +272,8 @@ final class DisruptionCases {
     OwnerReference owner = owner(stored);
     String name = cluster.name("owned");
     JobUnderTest job =
-        JobUnderTest.create(cluster, owned(aJob(name, aPod(cluster.node()).build(), 1).build(), owner));
+        JobUnderTest.create(
+            cluster, owned(aJob(name, aPod(cluster.node()).build(), 1).build(), owner));
     ConfigMap map = aConfigMap(name, Map.of("a", "b"));
     map.getMetadata().setOwnerReferences(List.of(owner));
     assertEquals(Response.DONE, cluster.create(map));
@@ -275,7 +294,9 @@ final class DisruptionCases {
     JobUnderTest job =
         JobUnderTest.create(
             cluster,
-            owned(aJob(cluster.name("late"), aPod(cluster.node()).build(), 1).build(), owner(stored)));
+            owned(
+                aJob(cluster.name("late"), aPod(cluster.node()).build(), 1).build(),
+                owner(stored)));
     job.untilGone();
   }
 
@@ -297,13 +318,16 @@ final class DisruptionCases {
     assertTrue(job.find().isPresent());
     job.force(pod);
     cluster.until(
-        "the owner is gone", JobUnderTest.TIMEOUT, () -> cluster.get(NodeWright.class, name).isEmpty());
+        "the owner is gone",
+        JobUnderTest.TIMEOUT,
+        () -> cluster.get(NodeWright.class, name).isEmpty());
     assertTrue(job.find().isEmpty());
   }
 
   private static void nodeDeleted(ClusterFixture cluster) {
     String node = cluster.silentNode();
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(cluster.name("lost"), aPod(node).build(), 0).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(cluster.name("lost"), aPod(node).build(), 0).build());
     job.untilPods(1);
     Pod pod = job.pod(0);
     assertEquals(Response.DONE, cluster.delete(Node.class, node, DeleteRequest.PLAIN));

@@ -28,36 +28,55 @@ final class JobCases {
   static final List<ConformanceCase> ALL =
       List.of(
           new ConformanceCase(
-              "a Job whose Pod succeeds gets SuccessCriteriaMet, then Complete", JobCases::completes),
-          new ConformanceCase("a Job that exhausts its retries fails with BackoffLimitExceeded", JobCases::fails),
+              "a Job whose Pod succeeds gets SuccessCriteriaMet, then Complete",
+              JobCases::completes),
+          new ConformanceCase(
+              "a Job that exhausts its retries fails with BackoffLimitExceeded", JobCases::fails),
           new ConformanceCase("the back-off between attempts is 10 s, then 20 s", JobCases::pauses),
           new ConformanceCase(
               "after an init container fails, the back-off counts from the start of the attempt",
               JobCases::pauseOfLongRun),
           new ConformanceCase(
-              "a Pod that exceeds its own deadline fails, is kept and is retried", JobCases::podDeadline),
+              "a Pod that exceeds its own deadline fails, is kept and is retried",
+              JobCases::podDeadline),
           new ConformanceCase(
               "a Job that exceeds its deadline deletes its Pod and fails with DeadlineExceeded",
               JobCases::jobDeadline),
-          new ConformanceCase("a failing Job is FailureTarget until its Pods are gone", JobCases::failureTarget),
-          new ConformanceCase("an interrupt is restarted in place until it succeeds", JobCases::restartsInPlace),
-          new ConformanceCase("lowering backoffLimit to the restart count fails the Job", JobCases::endedByRestarts),
-          new ConformanceCase("with backoffLimit 0, the first restart fails the Job", JobCases::endedByFirstRestart),
-          new ConformanceCase("Pods that the kubelet rejects count towards backoffLimit", JobCases::refused),
-          new ConformanceCase("suspending a Job deletes its Pods and counts no failure", JobCases::suspend),
+          new ConformanceCase(
+              "a failing Job is FailureTarget until its Pods are gone", JobCases::failureTarget),
+          new ConformanceCase(
+              "an interrupt is restarted in place until it succeeds", JobCases::restartsInPlace),
+          new ConformanceCase(
+              "lowering backoffLimit to the restart count fails the Job",
+              JobCases::endedByRestarts),
+          new ConformanceCase(
+              "with backoffLimit 0, the first restart fails the Job",
+              JobCases::endedByFirstRestart),
+          new ConformanceCase(
+              "Pods that the kubelet rejects count towards backoffLimit", JobCases::refused),
+          new ConformanceCase(
+              "suspending a Job deletes its Pods and counts no failure", JobCases::suspend),
           new ConformanceCase("resuming a Job resets its startTime", JobCases::resumeClock),
-          new ConformanceCase("a Job created suspended has no Pod and no startTime", JobCases::createdSuspended),
-          new ConformanceCase("the failure count survives a suspension", JobCases::budgetSurvivesPause),
-          new ConformanceCase("a finished Job is deleted when its TTL expires", JobCases::timeToLive),
-          new ConformanceCase("a TTL that is set later counts from when the Job finished", JobCases::lateTimeToLive),
+          new ConformanceCase(
+              "a Job created suspended has no Pod and no startTime", JobCases::createdSuspended),
+          new ConformanceCase(
+              "the failure count survives a suspension", JobCases::budgetSurvivesPause),
+          new ConformanceCase(
+              "a finished Job is deleted when its TTL expires", JobCases::timeToLive),
+          new ConformanceCase(
+              "a TTL that is set later counts from when the Job finished",
+              JobCases::lateTimeToLive),
           new ConformanceCase(
               "suspend, TTL and backoffLimit can be changed, the template cannot",
               JobCases::mutable),
-          new ConformanceCase("a Job's generation increases with spec changes and deletion, not with annotations", JobCases::generation));
+          new ConformanceCase(
+              "a Job's generation increases with spec changes and deletion, not with annotations",
+              JobCases::generation));
 
   private static void completes(ClusterFixture cluster) {
     JobUnderTest job =
-        JobUnderTest.create(cluster, aJob(cluster.name("ok"), aPod(cluster.node()).build(), 3).build());
+        JobUnderTest.create(
+            cluster, aJob(cluster.name("ok"), aPod(cluster.node()).build(), 3).build());
     job.untilIs("Complete");
     assertTrue(job.is("SuccessCriteriaMet"));
     assertEquals(1, job.status().getSucceeded());
@@ -74,7 +93,8 @@ final class JobCases {
   private static void fails(ClusterFixture cluster) {
     String name = cluster.name("fails");
     cluster.script(name, ScriptedRun.fails());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilIs("Failed");
     assertEquals("BackoffLimitExceeded", job.reason("Failed"));
     assertTrue(job.is("FailureTarget"));
@@ -86,7 +106,8 @@ final class JobCases {
   private static void pauses(ClusterFixture cluster) {
     String name = cluster.name("pauses");
     cluster.script(name, ScriptedRun.fails());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 2).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 2).build());
     job.untilIs("Failed");
     assertBetween(10, 14, job.gap(0));
     assertBetween(20, 24, job.gap(1));
@@ -95,7 +116,8 @@ final class JobCases {
   private static void pauseOfLongRun(ClusterFixture cluster) {
     String name = cluster.name("long");
     cluster.script(name, new ScriptedRun(Duration.ofSeconds(12), 1));
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilPods(2);
     assertBetween(12, 16, job.gap(0));
   }
@@ -105,7 +127,8 @@ final class JobCases {
     cluster.script(name, ScriptedRun.hangs(), ScriptedRun.succeeds());
     JobUnderTest job =
         JobUnderTest.create(
-            cluster, aJob(name, aPod(cluster.node()).withActiveDeadlineSeconds(2L).build(), 2).build());
+            cluster,
+            aJob(name, aPod(cluster.node()).withActiveDeadlineSeconds(2L).build(), 2).build());
     job.untilIs("Complete");
     Pod first = job.pod(0);
     assertEquals("Failed", first.getStatus().getPhase());
@@ -155,7 +178,8 @@ final class JobCases {
   private static void restartsInPlace(ClusterFixture cluster) {
     String name = cluster.name("restarts");
     cluster.script(name, ScriptedRun.fails(), ScriptedRun.fails(), ScriptedRun.succeeds());
-    JobUnderTest job = JobUnderTest.create(cluster, aRestartedJob(name, aPod(cluster.node())).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aRestartedJob(name, aPod(cluster.node())).build());
     job.untilIs("Complete");
     assertEquals(1, job.pods().size());
     assertEquals(0, job.failed());
@@ -165,7 +189,8 @@ final class JobCases {
   private static void endedByRestarts(ClusterFixture cluster) {
     String name = cluster.name("ended");
     cluster.script(name, ScriptedRun.fails(), ScriptedRun.fails(), ScriptedRun.hangs());
-    JobUnderTest job = JobUnderTest.create(cluster, aRestartedJob(name, aPod(cluster.node())).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aRestartedJob(name, aPod(cluster.node())).build());
     job.untilPod(0, "was restarted twice", pod -> restarts(pod) == 2);
     assertFalse(job.is("FailureTarget"));
     patch(cluster, name, "{\"spec\":{\"backoffLimit\":2}}");
@@ -187,7 +212,8 @@ final class JobCases {
   private static void refused(ClusterFixture cluster) {
     String name = cluster.name("refused");
     cluster.refuse(name, "OutOfcpu");
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilIs("Failed");
     assertEquals("BackoffLimitExceeded", job.reason("Failed"));
     assertEquals(2, job.failed());
@@ -199,11 +225,13 @@ final class JobCases {
   private static void suspend(ClusterFixture cluster) {
     String name = cluster.name("suspend");
     cluster.script(name, ScriptedRun.hangs());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilRuns(0);
     patch(cluster, name, "{\"spec\":{\"suspend\":true}}");
     cluster.until("its Pod is gone", JobUnderTest.TIMEOUT, () -> job.pods().isEmpty());
-    cluster.until("it says so", JobUnderTest.TIMEOUT, () -> job.is("Suspended") && job.active() == 0);
+    cluster.until(
+        "it says so", JobUnderTest.TIMEOUT, () -> job.is("Suspended") && job.active() == 0);
     cluster.pass(Duration.ofSeconds(3));
     assertEquals(0, job.failed());
     assertTrue(job.pods().isEmpty());
@@ -217,7 +245,8 @@ final class JobCases {
   private static void resumeClock(ClusterFixture cluster) {
     String name = cluster.name("clock");
     cluster.script(name, ScriptedRun.hangs());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilRuns(0);
     Instant first = started(job);
     patch(cluster, name, "{\"spec\":{\"suspend\":true}}");
@@ -246,7 +275,8 @@ final class JobCases {
   private static void budgetSurvivesPause(ClusterFixture cluster) {
     String name = cluster.name("budget");
     cluster.script(name, ScriptedRun.fails(), ScriptedRun.hangs(), ScriptedRun.fails());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilRuns(1);
     patch(cluster, name, "{\"spec\":{\"suspend\":true}}");
     cluster.until("one Pod is left", JobUnderTest.TIMEOUT, () -> job.pods().size() == 1);
@@ -273,7 +303,8 @@ final class JobCases {
 
   private static void lateTimeToLive(ClusterFixture cluster) {
     JobUnderTest job =
-        JobUnderTest.create(cluster, aJob(cluster.name("latettl"), aPod(cluster.node()).build(), 1).build());
+        JobUnderTest.create(
+            cluster, aJob(cluster.name("latettl"), aPod(cluster.node()).build(), 1).build());
     job.untilIs("Complete");
     cluster.pass(Duration.ofSeconds(4));
     Instant set = cluster.now();
@@ -285,7 +316,8 @@ final class JobCases {
   private static void mutable(ClusterFixture cluster) {
     String name = cluster.name("mutable");
     cluster.script(name, ScriptedRun.hangs());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     patch(
         cluster,
         name,
@@ -297,7 +329,8 @@ final class JobCases {
   private static void generation(ClusterFixture cluster) {
     String name = cluster.name("generation");
     cluster.script(name, ScriptedRun.hangs());
-    JobUnderTest job = JobUnderTest.create(cluster, aJob(name, aPod(cluster.silentNode()).build(), 1).build());
+    JobUnderTest job =
+        JobUnderTest.create(cluster, aJob(name, aPod(cluster.silentNode()).build(), 1).build());
     assertEquals(1, job.job().getMetadata().getGeneration());
     patch(cluster, name, "{\"metadata\":{\"annotations\":{\"a\":\"b\"}}}");
     assertEquals(1, job.job().getMetadata().getGeneration());
@@ -308,7 +341,8 @@ final class JobCases {
   }
 
   static void patch(ClusterFixture cluster, String job, String body) {
-    assertEquals(Response.DONE, cluster.patch(Job.class, job, PatchKind.MERGE, body, ObjectPart.OBJECT));
+    assertEquals(
+        Response.DONE, cluster.patch(Job.class, job, PatchKind.MERGE, body, ObjectPart.OBJECT));
   }
 
   private static Instant started(JobUnderTest job) {

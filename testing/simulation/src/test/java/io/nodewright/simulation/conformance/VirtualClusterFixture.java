@@ -7,8 +7,8 @@ import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.controller.Disruptions;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
-import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.PodAdmission;
+import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.server.Admission;
@@ -101,7 +101,11 @@ final class VirtualClusterFixture implements ClusterFixture {
 
   @Override
   public Response patch(
-      Class<? extends HasMetadata> kind, String name, PatchKind form, String body, ObjectPart part) {
+      Class<? extends HasMetadata> kind,
+      String name,
+      PatchKind form,
+      String body,
+      ObjectPart part) {
     return answer(() -> client.patch(kind(kind), name, form, body, part));
   }
 
@@ -168,7 +172,8 @@ final class VirtualClusterFixture implements ClusterFixture {
 
     @Override
     public StepOutcome step(StepFacts step) {
-      List<ScriptedRun> script = scripts.getOrDefault(step.pod().job(), List.of(ScriptedRun.succeeds()));
+      List<ScriptedRun> script =
+          scripts.getOrDefault(step.pod().job(), List.of(ScriptedRun.succeeds()));
       int earlier = runs.merge(step.pod().job(), 1, Integer::sum) - 1;
       ScriptedRun run = script.get(Math.min(earlier, script.size() - 1));
       return new StepOutcome.Exits(run.takes(), run.code());

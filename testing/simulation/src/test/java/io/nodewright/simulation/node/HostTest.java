@@ -28,7 +28,12 @@ class HostTest {
 
   @BeforeEach
   void installed() {
-    complete("1.0.0", "first", PackageStep.INSTALL_PAYLOAD, PackageStep.INSTALL_LINKS, PackageStep.CONFIGURE);
+    complete(
+        "1.0.0",
+        "first",
+        PackageStep.INSTALL_PAYLOAD,
+        PackageStep.INSTALL_LINKS,
+        PackageStep.CONFIGURE);
     host.checked(run("1.0.0", "first"));
   }
 

@@ -38,7 +38,8 @@ class MachineTest {
     cluster.until(() -> cluster.phase("p").equals("Failed"));
     cluster.until(() -> !cluster.bootId().equals(before));
     assertEquals(
-        List.of("work ended 255 Unknown", "done waits PodInitializing"), cluster.containerStates("p"));
+        List.of("work ended 255 Unknown", "done waits PodInitializing"),
+        cluster.containerStates("p"));
   }
 
   @Test
@@ -243,7 +244,8 @@ class MachineTest {
     cluster.client().delete(Kind.POD, "p", DeleteRequest.PLAIN.withGrace(5));
     cluster.until(() -> cluster.find("p").isEmpty());
     assertTrue(
-        cluster.lastContainerStates.contains("work ended 137 Error"), () -> cluster.lastContainerStates.toString());
+        cluster.lastContainerStates.contains("work ended 137 Error"),
+        () -> cluster.lastContainerStates.toString());
   }
 
   @Test

@@ -12,8 +12,8 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
-import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.PodAdmission;
+import io.nodewright.simulation.fault.PodFacts;
 import io.nodewright.simulation.fault.StepFacts;
 import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.server.Admission;
@@ -198,7 +198,9 @@ final class TestCluster implements FaultPlan {
 
   void untilRuns(String pod) {
     until(
-        () -> find(pod).isPresent() && containerStates(pod).stream().anyMatch(each -> each.endsWith("runs")));
+        () ->
+            find(pod).isPresent()
+                && containerStates(pod).stream().anyMatch(each -> each.endsWith("runs")));
   }
 
   void until(BooleanSupplier holds) {

@@ -123,7 +123,9 @@ enum NamedScenario {
       nodes(3)
           .budget(2)
           .at(45, new UserAction.Taint("n2", true))
-          .from(45, new Fault.StepGoesWrong("alpha", "aide", "uninstall", "", 1, Fault.StepFailure.HANGS))
+          .from(
+              45,
+              new Fault.StepGoesWrong("alpha", "aide", "uninstall", "", 1, Fault.StepFailure.HANGS))
           .at(50, new UserAction.DeleteNodeWright("alpha"))
           .at(90, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
   PACKAGE_RETURNS_WITH_OTHER_CONFIG_BEFORE_POST_INTERRUPT(
@@ -137,7 +139,8 @@ enum NamedScenario {
           .at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))
           .from(
               30,
-              new Fault.StepGoesWrong("alpha", "aide", "post-interrupt", "", 9, Fault.StepFailure.HANGS))
+              new Fault.StepGoesWrong(
+                  "alpha", "aide", "post-interrupt", "", 9, Fault.StepFailure.HANGS))
           .at(55, new UserAction.RemovePackage("alpha", "aide"))
           .at(60, new UserAction.Taint("n0", true))
           .at(70, new UserAction.AddPackage("alpha", "aide"))),
@@ -155,7 +158,9 @@ enum NamedScenario {
       nodes(2)
           .interrupt("service")
           .from(
-              0, new Fault.StepGoesWrong("alpha", "aide", "", "", 1, Fault.StepFailure.INTERRUPT_FAILS))),
+              0,
+              new Fault.StepGoesWrong(
+                  "alpha", "aide", "", "", 1, Fault.StepFailure.INTERRUPT_FAILS))),
   CORDONED_NODE_GETS_A_FOREIGN_TAINT(
       nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true))),
   TWO_NODEWRIGHTS_IN_ORDER(nodes(3).budget(1).thenBeta("all")),

@@ -3,8 +3,8 @@ package io.nodewright.simulation.run;
 import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.MaintenanceCalendar;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.List;

@@ -12,11 +12,11 @@ import io.nodewright.api.v1alpha1.PolicyStrategy;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.MaintenanceCalendar;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
-import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +107,8 @@ final class ScenarioBuilder {
   }
 
   ScenarioBuilder runtimeRequired() {
-    specs.replaceAll((_, spec) -> NodeWrightSpecs.withRuntimeRequired(spec, null, true, true, false));
+    specs.replaceAll(
+        (_, spec) -> NodeWrightSpecs.withRuntimeRequired(spec, null, true, true, false));
     return this;
   }
 
@@ -134,7 +135,8 @@ final class ScenarioBuilder {
   }
 
   ScenarioBuilder at(int second, UserAction action) {
-    disturbances.add(new Disturbance.TimedAction(disturbances.size(), Duration.ofSeconds(second), action));
+    disturbances.add(
+        new Disturbance.TimedAction(disturbances.size(), Duration.ofSeconds(second), action));
     return this;
   }
 

@@ -41,7 +41,8 @@ class ApiServerTest {
   void everyChangeGetsTheNextVersionAndIsReportedInOrder() {
     List<String> reported = new ArrayList<>();
     server.observe(
-        change -> reported.add("%s %s by %s".formatted(change.type(), change.name(), change.who())));
+        change ->
+            reported.add("%s %s by %s".formatted(change.type(), change.name(), change.who())));
     long before = server.version();
     ConfigMap a = client.create(Kind.CONFIG_MAP, aConfigMap("a"));
     Node n = client.create(Kind.NODE, aNode("n"));
@@ -115,7 +116,8 @@ class ApiServerTest {
     ConfigMap read = server.get(Kind.CONFIG_MAP, "a").orElseThrow();
     merge(Kind.CONFIG_MAP, "a", "{\"data\":{\"k\":\"w\"}}");
     ApiFailure failure =
-        assertThrows(ApiFailure.class, () -> client.replace(Kind.CONFIG_MAP, read, ObjectPart.OBJECT));
+        assertThrows(
+            ApiFailure.class, () -> client.replace(Kind.CONFIG_MAP, read, ObjectPart.OBJECT));
     assertEquals(409, failure.code());
   }
 

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
-import io.nodewright.simulation.fault.WatchFacts;
 import io.nodewright.simulation.fault.WatchDelivery;
+import io.nodewright.simulation.fault.WatchFacts;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +79,8 @@ class WatchStreamTest implements FaultPlan {
     label("a", "2");
     all();
     assertEquals(
-        List.of("list [a]", "MODIFIED a=1", "MODIFIED a=2", "MODIFIED a=1", "MODIFIED a=2"), received);
+        List.of("list [a]", "MODIFIED a=1", "MODIFIED a=2", "MODIFIED a=1", "MODIFIED a=2"),
+        received);
   }
 
   @Test
@@ -128,7 +129,8 @@ class WatchStreamTest implements FaultPlan {
           @Override
           public void changed(Change<Node> change) {
             String label = change.object().getMetadata().getLabels().getOrDefault("l", "");
-            received.add(change.type() + " " + change.name() + (label.isEmpty() ? "" : "=" + label));
+            received.add(
+                change.type() + " " + change.name() + (label.isEmpty() ? "" : "=" + label));
           }
         });
   }

@@ -17,6 +17,7 @@ import io.nodewright.operator.settings.PrometheusSettings;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,8 +46,7 @@ final class AdmissionCluster implements AutoCloseable {
   record Replica(Webhooks webhooks, KubernetesClient client) {}
 
   AdmissionCluster() throws IOException {
-    sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
-    sandbox.installCrds();
+    sandbox = TestSandboxes.start(SandboxOptions.in(folder.path()));
     sandbox.createNamespace(NAMESPACE);
     service(SERVICE);
   }

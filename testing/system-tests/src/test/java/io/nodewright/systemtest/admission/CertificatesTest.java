@@ -91,14 +91,19 @@ class CertificatesTest {
                 !first.webhooks().certificate().equals(before)
                     && first.webhooks().certificate().equals(second.webhooks().certificate()));
         long responses = load.correctResponses();
-        until("writes continue", () -> load.correctResponses() > responses + 20 || !load.failures().isEmpty());
+        until(
+            "writes continue",
+            () -> load.correctResponses() > responses + 20 || !load.failures().isEmpty());
         assertEquals(List.of(), load.failures());
       }
       until("the old CA is removed from the bundle", () -> trusted().size() == 1);
       long responses = load.correctResponses();
-      until("writes continue", () -> load.correctResponses() > responses + 20 || !load.failures().isEmpty());
+      until(
+          "writes continue",
+          () -> load.correctResponses() > responses + 20 || !load.failures().isEmpty());
       assertEquals(List.of(), load.failures());
-      System.out.println(rotations + " rotations, " + load.correctResponses() + " writes, none failed");
+      System.out.println(
+          rotations + " rotations, " + load.correctResponses() + " writes, none failed");
     }
   }
 
@@ -119,10 +124,14 @@ class CertificatesTest {
         each.webhooks().drain();
         cluster.balancer().remove(each.webhooks().port());
         long responses = load.correctResponses();
-        until("writes continue", () -> load.correctResponses() > responses + 200 || !load.failures().isEmpty());
+        until(
+            "writes continue",
+            () -> load.correctResponses() > responses + 200 || !load.failures().isEmpty());
         cluster.stop(each);
         long after = load.correctResponses();
-        until("writes continue", () -> load.correctResponses() > after + 200 || !load.failures().isEmpty());
+        until(
+            "writes continue",
+            () -> load.correctResponses() > after + 200 || !load.failures().isEmpty());
       }
       assertEquals(List.of(), load.failures());
     }

@@ -45,7 +45,8 @@ final class ChartInstallation implements AutoCloseable {
     sandbox.createNamespace(namespace);
     StringBuilder yaml = new StringBuilder();
     for (JsonNode each : objects) {
-      if (!each.at("/metadata/annotations").toString().contains("helm.sh/hook\"") && !skipped(each)) {
+      if (!each.at("/metadata/annotations").toString().contains("helm.sh/hook\"")
+          && !skipped(each)) {
         yaml.append("---\n").append(each).append('\n');
       }
     }
@@ -56,7 +57,8 @@ final class ChartInstallation implements AutoCloseable {
     environment.put("PROBE_PORT", OperatorProcess.freeAddress());
     environment.put("WEBHOOK_PORT", webhooks);
     environment.put("DEFAULT_INTERVAL", "1m");
-    environment.put("KUBECONFIG", ServiceAccountKubeconfig.write(sandbox, namespace, ACCOUNT).toString());
+    environment.put(
+        "KUBECONFIG", ServiceAccountKubeconfig.write(sandbox, namespace, ACCOUNT).toString());
     OperatorProcess operator =
         OperatorProcess.replica(sandbox, "operator-" + namespace, AGENT, environment);
     ChartInstallation installed = new ChartInstallation(sandbox, namespace, operator);

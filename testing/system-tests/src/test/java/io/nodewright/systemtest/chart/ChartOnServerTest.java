@@ -95,7 +95,8 @@ class ChartOnServerTest {
     "update, nodewrights.nodewright.nvidia.com, nodewright, no",
     "delete, nodewrights.nodewright.nvidia.com, nodewright, no",
     "get, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
-    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes", // to mirror legacy Skyhook policies
+    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes", // to mirror legacy Skyhook
+    // policies
     "delete, deploymentpolicies.nodewright.nvidia.com, nodewright, no",
     "update, jobs.batch, nodewright, no",
     "update, secrets/webhook-cert, nodewright, yes",
@@ -105,7 +106,8 @@ class ChartOnServerTest {
     "delete, leases.coordination.k8s.io/3c22c1ae.nvidia.com, nodewright, no",
     "get, configmaps, default, no"
   })
-  void operatorPermission(String verb, String what, String namespace, String answer) throws IOException {
+  void operatorPermission(String verb, String what, String namespace, String answer)
+      throws IOException {
     List<String> asked = new ArrayList<>(List.of("auth", "can-i", verb));
     asked.addAll(List.of(what.split(" ", -1)));
     asked.addAll(List.of("-n", namespace, OPERATOR));

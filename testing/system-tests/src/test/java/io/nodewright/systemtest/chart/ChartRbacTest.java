@@ -38,7 +38,8 @@ class ChartRbacTest {
         "webhook.certManager.enabled=true",
         "webhook.secretName=own"
       })
-  void grantsExactlyTheRequiredPermissions(String value) throws IOException, InvalidSettingsException {
+  void grantsExactlyTheRequiredPermissions(String value)
+      throws IOException, InvalidSettingsException {
     List<JsonNode> objects =
         new Helm(folder.resolve("helm")).objects("nodewright", "ns", List.of("--set=" + value));
     OperatorSettings settings = OperatorSettings.from(ChartInstallation.environment(objects));

@@ -99,7 +99,8 @@ class ChartValuesTest {
         List.of(Helm.tree("[{name: a}, {name: b}, {name: c}]")),
         pods.stream().map(pod -> pod.at("/spec/imagePullSecrets")).distinct().toList());
     assertEquals(
-        "a,b,c", OperatorSettings.from(ChartInstallation.environment(objects)).jobs().imagePullSecret());
+        "a,b,c",
+        OperatorSettings.from(ChartInstallation.environment(objects)).jobs().imagePullSecret());
     assertEquals("-Xss1m", ChartInstallation.environment(objects).get("JAVA_TOOL_OPTIONS"));
     JsonNode operator =
         pods.stream()

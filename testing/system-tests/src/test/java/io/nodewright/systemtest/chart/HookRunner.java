@@ -133,7 +133,8 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
           .environment()
           .put(
               "KUBECONFIG",
-              ServiceAccountKubeconfig.write(sandbox, namespace, pod.getSpec().getServiceAccountName())
+              ServiceAccountKubeconfig.write(
+                      sandbox, namespace, pod.getSpec().getServiceAccountName())
                   .toString());
       Process process = builder.start();
       running.put(name, process);

@@ -186,8 +186,7 @@ class HooksTest {
 
   @Test
   @Order(6)
-  @DisplayName(
-      "a cleanup timeout fails the uninstall and names the resource and its finalizer")
+  @DisplayName("a cleanup timeout fails the uninstall and names the resource and its finalizer")
   void deadline() throws IOException {
     helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=20");
     hooks.makeAvailable(NAMESPACE, NAME);
@@ -229,7 +228,8 @@ class HooksTest {
     int policies = output.indexOf("deploymentpolicies.nodewright.nvidia.com: all gone");
     assertTrue(nodeWrights >= 0 && policies > nodeWrights, output);
     assertTrue(
-        output.indexOf("maintenancepolicies.nodewright.nvidia.com: all gone") > nodeWrights, output);
+        output.indexOf("maintenancepolicies.nodewright.nvidia.com: all gone") > nodeWrights,
+        output);
     for (String account : List.of("skyhook-cleanup", "webhook-cleanup", "selector-migration")) {
       AuditLog audit =
           AuditLog.of(sandbox, ServiceAccountKubeconfig.user(NAMESPACE, "nodewright-" + account));
@@ -318,7 +318,8 @@ class HooksTest {
   private void helm(String command, String... arguments) throws IOException {
     Helm.Result result = run(command, arguments);
     assertEquals(0, result.status(), () -> result.out() + result.err() + selectorHook());
-    String service = ChartInstallation.environment(rendered()).getOrDefault("WEBHOOK_SERVICE_NAME", "");
+    String service =
+        ChartInstallation.environment(rendered()).getOrDefault("WEBHOOK_SERVICE_NAME", "");
     var services = sandbox.client().services().inNamespace(NAMESPACE);
     services.withName(service).delete();
     until("the Service is gone", () -> services.withName(service).get() == null);
@@ -348,7 +349,8 @@ class HooksTest {
     environment.put("METRICS_PORT", "0");
     environment.put("PROBE_PORT", OperatorProcess.freeAddress());
     environment.put("WEBHOOK_PORT", webhooks);
-    environment.put("KUBECONFIG", ServiceAccountKubeconfig.write(sandbox, NAMESPACE, NAME).toString());
+    environment.put(
+        "KUBECONFIG", ServiceAccountKubeconfig.write(sandbox, NAMESPACE, NAME).toString());
     return OperatorProcess.replica(sandbox, "operator", ChartInstallation.AGENT, environment);
   }
 

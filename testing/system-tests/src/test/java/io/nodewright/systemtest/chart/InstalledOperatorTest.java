@@ -112,7 +112,8 @@ class InstalledOperatorTest {
 
   @Test
   @Order(1)
-  @DisplayName("the chart's RBAC rules suffice for a rollout with webhooks, a drain and an interrupt")
+  @DisplayName(
+      "the chart's RBAC rules suffice for a rollout with webhooks, a drain and an interrupt")
   void nothingIsForbidden() {
     assertTrue(installed.audit().count() > 100, "hardly any request was seen");
     assertEquals(List.of(), installed.audit().forbidden());

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
 import io.nodewright.simulation.conformance.ClusterFixture.Response;
@@ -33,12 +34,11 @@ final class RealCluster implements AutoCloseable {
 
   RealCluster(int nodes) throws IOException {
     sandbox =
-        Sandbox.start(
+        TestSandboxes.start(
             SandboxOptions.in(folder.path())
                 .withHollowNodes(nodes)
                 .withBackOffScale(BACK_OFF_SCALE)
                 .withHollow(this::runs, Reporting.EVERY_CHANGE));
-    sandbox.installCrds();
   }
 
   Sandbox sandbox() {
@@ -66,7 +66,9 @@ final class RealCluster implements AutoCloseable {
     try {
       HttpResponse<String> response =
           http.sendAsync(request, String.class).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      return response.isSuccessful() ? Response.DONE : new Response(response.code(), response.body());
+      return response.isSuccessful()
+          ? Response.DONE
+          : new Response(response.code(), response.body());
     } catch (ExecutionException | TimeoutException e) {
       throw new AssertionError(e);
     } catch (InterruptedException e) {

@@ -106,7 +106,11 @@ final class RealClusterFixture implements ClusterFixture {
 
   @Override
   public Response patch(
-      Class<? extends HasMetadata> kind, String name, PatchKind form, String body, ObjectPart part) {
+      Class<? extends HasMetadata> kind,
+      String name,
+      PatchKind form,
+      String body,
+      ObjectPart part) {
     String type =
         switch (form) {
           case JSON -> "application/json-patch+json";

@@ -1,7 +1,7 @@
 package io.nodewright.systemtest.conformance;
 
-import io.nodewright.simulation.conformance.ConformanceSuite;
 import io.nodewright.simulation.conformance.ConformanceCase;
+import io.nodewright.simulation.conformance.ConformanceSuite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -50,7 +50,8 @@ final class DrillPackages {
   private static String script(String name) {
     String wait =
         name.equals("slow")
-            ? "[ \"$1\" != uninstall ] || while [ ! -e %s ]; do sleep 0.1; done\n".formatted(UNBLOCK_FILE)
+            ? "[ \"$1\" != uninstall ] || while [ ! -e %s ]; do sleep 0.1; done\n"
+                .formatted(UNBLOCK_FILE)
             : "";
     return "#!/bin/bash\nmkdir -p %s\n%secho \"$*\" >>%s/%s\n"
         .formatted(TRACES, wait, TRACES, name);

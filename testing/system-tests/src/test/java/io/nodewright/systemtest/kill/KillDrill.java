@@ -15,6 +15,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
@@ -62,16 +63,16 @@ final class KillDrill implements AutoCloseable {
 
   KillDrill() throws IOException {
     sandbox =
-        Sandbox.start(
+        TestSandboxes.startForOperator(
             SandboxOptions.in(folder.path()).withNodes(NODES.size()).withBackOffScale(0.05));
-    sandbox.installCrds();
     sandbox.images().addAgent(AGENT);
     proxy = new WriteProxy(sandbox.clientConfig(), kills);
     Path kubeconfig = folder.resolve("proxied-kubeconfig");
     Files.writeString(kubeconfig, proxy.kubeconfig());
     operator = OperatorProcess.start(sandbox, AGENT, Map.of("KUBECONFIG", kubeconfig.toString()));
-    operator.trainStarts();
-    NODES.forEach(node -> Edits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
+
+    NODES.forEach(
+        node -> Edits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
     DrillPackages packages = new DrillPackages(sandbox, folder);
     for (String version : List.of("1.0.0", "2.0.0")) {
       packages.add("base", version).add("tool", version).add("slow", version);
@@ -128,7 +129,8 @@ final class KillDrill implements AutoCloseable {
     switch (step.action()) {
       case Scenario.UserAction.Apply(String packages) -> sandbox.apply(nodeWright(packages));
       case Scenario.UserAction.Delete _ -> resource().delete();
-      case Scenario.UserAction.Rerun(String name) -> NODES.forEach(node -> removePackageState(node, name));
+      case Scenario.UserAction.Rerun(String name) ->
+          NODES.forEach(node -> removePackageState(node, name));
     }
     kills.resetIdleTimer(); // give the operator time to see the change
     Instant end = Instant.now().plus(TIMEOUT);

@@ -3,10 +3,10 @@ package io.nodewright.systemtest.kill;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.systemtest.kill.Scenario.Step;
 import io.nodewright.systemtest.kill.Scenario.UserAction.Apply;
 import io.nodewright.systemtest.kill.Scenario.UserAction.Delete;
 import io.nodewright.systemtest.kill.Scenario.UserAction.Rerun;
-import io.nodewright.systemtest.kill.Scenario.Step;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -65,7 +65,9 @@ class KillDrillTest {
             new Step(new Apply(configured("2")), INSTALLED)),
         new Scenario(
             "a package is uninstalled",
-            List.of(new Step(new Apply(BASE.formatted("") + ", " + tool(UNINSTALL_ENABLED)), INSTALLED)),
+            List.of(
+                new Step(
+                    new Apply(BASE.formatted("") + ", " + tool(UNINSTALL_ENABLED)), INSTALLED)),
             new Step(
                 new Apply(BASE.formatted("") + ", " + tool(UNINSTALL_APPLIED)),
                 List.of("base|1.0.0 config complete"))),
@@ -73,7 +75,9 @@ class KillDrillTest {
             "an uninstall is cancelled while it runs",
             List.of(
                 new Step(new Apply(slow(UNINSTALL_ENABLED)), List.of("slow|1.0.0 config complete")),
-                new Step(new Apply(slow(UNINSTALL_APPLIED)), List.of("slow|1.0.0 uninstall in_progress"))),
+                new Step(
+                    new Apply(slow(UNINSTALL_APPLIED)),
+                    List.of("slow|1.0.0 uninstall in_progress"))),
             new Step(new Apply(slow(UNINSTALL_ENABLED)), List.of("slow|1.0.0 config complete"))),
         new Scenario(
             "the resource is deleted, with a package that is uninstalled first",

@@ -205,7 +205,8 @@ final class KillSchedule implements WriteInterceptor {
   }
 
   private WriteAction nextAction(WriteRequest write) {
-    Set<WriteAction> had = deaths.computeIfAbsent(write.identity(), _ -> EnumSet.noneOf(WriteAction.class));
+    Set<WriteAction> had =
+        deaths.computeIfAbsent(write.identity(), _ -> EnumSet.noneOf(WriteAction.class));
     if (!had.contains(WriteAction.DIES_BEFORE)) {
       return WriteAction.DIES_BEFORE;
     }

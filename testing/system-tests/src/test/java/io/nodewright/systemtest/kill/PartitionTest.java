@@ -10,6 +10,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.systemtest.rollout.StepCounts;
 import java.io.IOException;
@@ -56,8 +57,7 @@ class PartitionTest {
 
   PartitionTest() throws IOException {
     SandboxOptions options = SandboxOptions.in(folder.path()).withHollowNodes(NODES);
-    sandbox = Sandbox.start(options.withHollow(counts, options.hollowReporting()));
-    sandbox.installCrds();
+    sandbox = TestSandboxes.startForOperator(options.withHollow(counts, options.hollowReporting()));
     proxy = new WriteProxy(sandbox.clientConfig(), partition);
   }
 
@@ -70,8 +70,7 @@ class PartitionTest {
   }
 
   @Test
-  @DisplayName(
-      "a leader that cannot renew its lease stops writing, even after the partition heals")
+  @DisplayName("a leader that cannot renew its lease stops writing, even after the partition heals")
   void fenced() throws IOException {
     Path kubeconfig = Files.writeString(folder.resolve("proxied-kubeconfig"), proxy.kubeconfig());
     try (OperatorProcess old =
@@ -116,13 +115,16 @@ class PartitionTest {
             .max()
             .orElseThrow();
     List<NetworkPartition.Attempt> held =
-        partition.attempts().stream().filter(each -> !each.passed() && each.isRolloutWrite()).toList();
+        partition.attempts().stream()
+            .filter(each -> !each.passed() && each.isRolloutWrite())
+            .toList();
     assertFalse(held.isEmpty(), "it did not try to write at all");
     Duration last = held.getLast().after(renewed);
     System.out.printf(
         "last renewal, then the last write %d ms later, and another leader %d ms later%n",
         last.toMillis(), Duration.ofNanos(taken - renewed).toMillis());
-    assertTrue(last.compareTo(RENEW_DEADLINE.plus(IN_FLIGHT_TOLERANCE)) < 0, () -> "began after " + last);
+    assertTrue(
+        last.compareTo(RENEW_DEADLINE.plus(IN_FLIGHT_TOLERANCE)) < 0, () -> "began after " + last);
     // The old leader's last request must have timed out before the new leader took over.
     assertTrue(
         Duration.ofNanos(taken - renewed).compareTo(RENEW_DEADLINE.plus(REQUEST)) > 0,

@@ -32,7 +32,11 @@ record WriteRequest(String method, String path, String body) {
     if (method.equals("POST")) {
       return method + " " + path + "/" + sent.at("/metadata/name").asString();
     }
-    return method + " " + path + " " + maskVolatileValues(sent.isArray() ? changes(sent) : sent.toString());
+    return method
+        + " "
+        + path
+        + " "
+        + maskVolatileValues(sent.isArray() ? changes(sent) : sent.toString());
   }
 
   /// The operations of a JSON Patch, without its `test` preconditions.

@@ -8,6 +8,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +43,7 @@ class OperatorMetricsTest {
       """;
 
   private final TestFolder folder = new TestFolder();
-  private final Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder.path()));
+  private final Sandbox sandbox = TestSandboxes.startForOperator(SandboxOptions.in(folder.path()));
 
   OperatorMetricsTest() throws IOException {}
 
@@ -55,7 +56,6 @@ class OperatorMetricsTest {
   @Test
   @DisplayName("scraping requires the reader role, and a NodeWright's series come and go with it")
   void scraped() throws Exception {
-    sandbox.installCrds();
     String token = MetricsReaderAccount.token(sandbox);
     String address = OperatorProcess.freeAddress();
     try (OperatorProcess operator = operator(address);
@@ -100,7 +100,6 @@ class OperatorMetricsTest {
   @Tag("slow")
   @DisplayName("promtool accepts a scrape, except for the metric names inherited from upstream")
   void acceptable() throws Exception {
-    sandbox.installCrds();
     sandbox.apply(IDLE);
     String token = MetricsReaderAccount.token(sandbox);
     sandbox.apply(MetricsReaderAccount.ROLE);
@@ -132,7 +131,9 @@ class OperatorMetricsTest {
   }
 
   private static boolean gone(Scraper.Response answer) {
-    return answer.status() == 200 && !answer.hasSeries("nodewright_") && !answer.hasSeries("skyhook_");
+    return answer.status() == 200
+        && !answer.hasSeries("nodewright_")
+        && !answer.hasSeries("skyhook_");
   }
 
   private static void until(String what, BooleanSupplier holds) {

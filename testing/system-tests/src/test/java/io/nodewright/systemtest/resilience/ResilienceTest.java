@@ -23,6 +23,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.net.URI;
@@ -49,14 +50,12 @@ class ResilienceTest {
 
   private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox =
-      Sandbox.start(SandboxOptions.in(folder.path()).withHollowNodes(1));
+      TestSandboxes.startForOperator(SandboxOptions.in(folder.path()).withHollowNodes(1));
   private final KubernetesClient client =
       Connection.builder(sandbox.clientConfig(), TIMEOUT).build();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  ResilienceTest() throws IOException {
-    sandbox.installCrds();
-  }
+  ResilienceTest() throws IOException {}
 
   @AfterAll
   void close() {
@@ -142,7 +141,9 @@ class ResilienceTest {
         applyNodeWright("after-wedge");
 
         Await.until(
-            "the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "after-wedge"));
+            "the rollout completes",
+            TIMEOUT,
+            () -> OperatorChecks.complete(sandbox, "after-wedge"));
         assertTrue(leads("standby"));
         assertEquals(500, OperatorChecks.liveness(leader));
         assertEquals(200, OperatorChecks.liveness(standby));
@@ -167,7 +168,9 @@ class ResilienceTest {
         sandbox.startApiServer();
       }
       Await.until(
-          "the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "during-outage"));
+          "the rollout completes",
+          TIMEOUT,
+          () -> OperatorChecks.complete(sandbox, "during-outage"));
     }
   }
 

@@ -13,6 +13,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.systemtest.metrics.MetricsReaderAccount;
 import io.nodewright.systemtest.metrics.Scraper;
@@ -74,7 +75,7 @@ class StressTest {
 
   StressTest() throws IOException {
     SandboxOptions options = SandboxOptions.in(folder.path()).withHollowNodes(NODES);
-    sandbox = Sandbox.start(options.withHollow(steps, options.hollowReporting()));
+    sandbox = TestSandboxes.startForOperator(options.withHollow(steps, options.hollowReporting()));
   }
 
   @AfterEach
@@ -107,7 +108,8 @@ class StressTest {
         each.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       }
 
-      Await.until("the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "rollout"));
+      Await.until(
+          "the rollout completes", TIMEOUT, () -> OperatorChecks.complete(sandbox, "rollout"));
       assertEquals(Set.of(1), Set.copyOf(steps.all().values()), "runs of each step");
       Await.until(
           "no node is cordoned",

@@ -77,7 +77,8 @@ class DrainingRolloutTest {
 
         assertTrue(watch.minHealthy() >= MIN_HEALTHY, () -> "healthy: " + watch.minHealthy());
         assertTrue(watch.minHealthy() < REPLICAS, "nothing was drained");
-        assertTrue(watch.maxCordoned() <= MAX_CORDONED, () -> "cordoned at once: " + watch.maxCordoned());
+        assertTrue(
+            watch.maxCordoned() <= MAX_CORDONED, () -> "cordoned at once: " + watch.maxCordoned());
       }
       rebootedOnce(cluster, boots);
       everyPodHadItsGrace(cluster);
@@ -85,7 +86,8 @@ class DrainingRolloutTest {
     }
   }
 
-  private static void rebootedOnce(RolloutCluster cluster, Map<String, String> before) throws IOException {
+  private static void rebootedOnce(RolloutCluster cluster, Map<String, String> before)
+      throws IOException {
     Map<String, String> now = boots(cluster);
     for (String node : before.keySet()) {
       assertNotEquals(before.get(node), now.get(node), node);
@@ -114,7 +116,9 @@ class DrainingRolloutTest {
                 .equals(List.of(FOREIGN)));
     assertEquals(
         List.of(),
-        cluster.client().nodes().list().getItems().stream().filter(RolloutWatch::cordonedByNodeWright).toList());
+        cluster.client().nodes().list().getItems().stream()
+            .filter(RolloutWatch::cordonedByNodeWright)
+            .toList());
   }
 
   private static long complete(RolloutCluster cluster) {

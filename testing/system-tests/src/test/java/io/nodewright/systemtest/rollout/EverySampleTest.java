@@ -57,16 +57,20 @@ class EverySampleTest {
       SortedMap<String, String> before = etc(cluster);
       cluster
           .label(NODE, "samples", "yes")
-          .apply(Files.readString(RolloutCluster.project().resolve("samples/resources/every-sample.yaml")))
+          .apply(
+              Files.readString(
+                  RolloutCluster.project().resolve("samples/resources/every-sample.yaml")))
           .await(NAME, Status.COMPLETE);
-      assertEquals(INSTALLED_FILES, INSTALLED_FILES.stream().filter(path -> exists(cluster, path)).toList());
+      assertEquals(
+          INSTALLED_FILES, INSTALLED_FILES.stream().filter(path -> exists(cluster, path)).toList());
 
       cluster.client().resources(NodeWright.class).withName(NAME).delete();
       cluster.until(
           "the samples are uninstalled",
           () -> cluster.client().resources(NodeWright.class).withName(NAME).get() == null);
       assertEquals(before, etc(cluster));
-      assertEquals(List.of(), INSTALLED_FILES.stream().filter(path -> exists(cluster, path)).toList());
+      assertEquals(
+          List.of(), INSTALLED_FILES.stream().filter(path -> exists(cluster, path)).toList());
     }
   }
 

@@ -48,8 +48,7 @@ class FailoverTest {
       """;
 
   @Test
-  @DisplayName(
-      "no stage is lost or repeated when the leader is terminated once and killed once")
+  @DisplayName("no stage is lost or repeated when the leader is terminated once and killed once")
   void killedAndReplaced() throws IOException {
     drill(10, 2, 3);
   }

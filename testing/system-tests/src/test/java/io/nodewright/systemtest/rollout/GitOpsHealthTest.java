@@ -31,7 +31,8 @@ class GitOpsHealthTest {
       throws IOException, InterruptedException {
     List<NodeWright> seen = new ArrayList<>();
     try (RolloutCluster cluster =
-        new RolloutCluster(options -> options.withNodes(0).withHollowNodes(1).withWorkloads(), Map.of())) {
+        new RolloutCluster(
+            options -> options.withNodes(0).withHollowNodes(1).withWorkloads(), Map.of())) {
       Supplier<NodeWright> stored =
           cluster.client().resources(NodeWright.class).withName("nw")::get;
       seen.add(apply(cluster, 0, "1.0.0"));
@@ -74,7 +75,8 @@ class GitOpsHealthTest {
 
   private List<String> healthOf(List<NodeWright> objects, Path folder)
       throws IOException, InterruptedException {
-    String patch = Files.readString(RolloutCluster.project().resolve("samples/gitops/argocd-health.yaml"));
+    String patch =
+        Files.readString(RolloutCluster.project().resolve("samples/gitops/argocd-health.yaml"));
     String lua =
         serialization
             .unmarshal(patch, ConfigMap.class)

@@ -75,7 +75,8 @@ class InterruptFaultsTest {
 
   @Test
   @Tag("slow")
-  @DisplayName("a reboot that never takes effect fails at its deadline, and the node keeps its slot")
+  @DisplayName(
+      "a reboot that never takes effect fails at its deadline, and the node keeps its slot")
   void aRebootWithoutEffectEndsAtItsDeadline() throws IOException {
     cluster.sandbox().node("node-1").ignoreReboots();
     cluster.apply(nodeWright("ignored", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
@@ -120,7 +121,9 @@ class InterruptFaultsTest {
   private void awaitWaitReason(String nodeWright, String node, String cause) {
     FleetSnapshotReader fleet =
         new FleetSnapshotReader(
-            cluster.client(), "nodewright", EngineSettings.standard(RolloutCluster.AGENT, "v0.21.0"));
+            cluster.client(),
+            "nodewright",
+            EngineSettings.standard(RolloutCluster.AGENT, "v0.21.0"));
     cluster.until(
         "the verdict on " + node + " names package, stage and " + cause,
         () ->

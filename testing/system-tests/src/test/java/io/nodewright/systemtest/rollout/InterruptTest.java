@@ -37,7 +37,8 @@ class InterruptTest {
       """;
 
   @Test
-  @DisplayName("a drain waits for protected pods and budgets, and the node is uncordoned afterwards")
+  @DisplayName(
+      "a drain waits for protected pods and budgets, and the node is uncordoned afterwards")
   void aWholeInterrupt() throws IOException {
     try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(2), Map.of())) {
       cluster.sample("motd", "1.0.0");

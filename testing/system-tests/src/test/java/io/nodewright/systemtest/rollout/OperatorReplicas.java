@@ -9,6 +9,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,14 +34,11 @@ final class OperatorReplicas implements AutoCloseable {
   /// @param nodes the number of hollow nodes
   OperatorReplicas(int nodes, StepCounts counts) throws IOException {
     SandboxOptions options = SandboxOptions.in(folder.path()).withHollowNodes(nodes);
-    sandbox = Sandbox.start(options.withHollow(counts, options.hollowReporting()));
-    sandbox.installCrds();
+    sandbox = TestSandboxes.startForOperator(options.withHollow(counts, options.hollowReporting()));
     for (String name : new String[] {"a", "b"}) {
-      OperatorProcess operator = OperatorProcess.replica(sandbox, name, RolloutCluster.AGENT, Map.of());
+      OperatorProcess operator =
+          OperatorProcess.replica(sandbox, name, RolloutCluster.AGENT, Map.of());
       byName.put(name, operator);
-      if (name.equals("a")) {
-        operator.trainStarts(); // the tests restart the replicas often
-      }
     }
     until("both are ready", () -> byName.values().stream().allMatch(OperatorProcess::ready));
     until("one leads", () -> !holder().isEmpty());
@@ -93,7 +91,9 @@ final class OperatorReplicas implements AutoCloseable {
       Await.until(what, TIMEOUT, () -> answered(holds));
     } catch (IllegalStateException e) {
       throw new AssertionError(
-          "%s\n%s%s".formatted(e.getMessage(), new UnfinishedWork(sandbox.client()).describe(), logs()), e);
+          "%s\n%s%s"
+              .formatted(e.getMessage(), new UnfinishedWork(sandbox.client()).describe(), logs()),
+          e);
     }
   }
 

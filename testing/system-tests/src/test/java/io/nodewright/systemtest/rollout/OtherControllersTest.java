@@ -55,7 +55,8 @@ class OtherControllersTest {
 
   OtherControllersTest() throws IOException {
     cluster =
-        new RolloutCluster(options -> options.withNodes(0).withHollowNodes(2).withWorkloads(), Map.of());
+        new RolloutCluster(
+            options -> options.withNodes(0).withHollowNodes(2).withWorkloads(), Map.of());
   }
 
   @AfterAll

@@ -14,6 +14,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,9 +40,9 @@ final class RolloutCluster implements AutoCloseable {
   /// Starts the sandbox and the operator.
   ///
   /// @param settings additional environment variables for the operator
-  RolloutCluster(UnaryOperator<SandboxOptions> options, Map<String, String> settings) throws IOException {
-    sandbox = Sandbox.start(options.apply(SandboxOptions.in(folder.path())));
-    sandbox.installCrds();
+  RolloutCluster(UnaryOperator<SandboxOptions> options, Map<String, String> settings)
+      throws IOException {
+    sandbox = TestSandboxes.startForOperator(options.apply(SandboxOptions.in(folder.path())));
     sandbox.images().addAgent(AGENT);
     operator = OperatorProcess.start(sandbox, AGENT, settings);
   }
@@ -136,7 +137,12 @@ final class RolloutCluster implements AutoCloseable {
       Await.until(what, TIMEOUT, () -> answered(holds));
     } catch (IllegalStateException e) {
       throw new AssertionError(
-          e.getMessage() + "\n" + new UnfinishedWork(client()).describe() + "operator:\n" + logTail(), e);
+          e.getMessage()
+              + "\n"
+              + new UnfinishedWork(client()).describe()
+              + "operator:\n"
+              + logTail(),
+          e);
     }
   }
 

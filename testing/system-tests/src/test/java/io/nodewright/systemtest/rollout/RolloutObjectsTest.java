@@ -39,7 +39,9 @@ class RolloutObjectsTest {
         .sample("kernel-modules", "1.0.0")
         .sample("sysctl-lite", "2.0.0")
         .sample("motd", "1.0.0")
-        .apply(Files.readString(RolloutCluster.project().resolve("samples/resources/host-basics.yaml")))
+        .apply(
+            Files.readString(
+                RolloutCluster.project().resolve("samples/resources/host-basics.yaml")))
         .await("host-basics", Status.COMPLETE);
   }
 
@@ -140,7 +142,9 @@ class RolloutObjectsTest {
 
   private static void assertMatchesGolden(String golden, String actual) throws IOException {
     Path file =
-        RolloutCluster.project().resolve("testing/system-tests/src/test/resources/golden").resolve(golden);
+        RolloutCluster.project()
+            .resolve("testing/system-tests/src/test/resources/golden")
+            .resolve(golden);
     if (System.getProperty("golden.update") != null) {
       Files.writeString(file, actual);
     }

@@ -30,7 +30,10 @@ public final class RolloutWatch implements AutoCloseable {
             .inNamespace("default")
             .withLabel("app", app)
             .inform(new MatchingNames<>(healthy, RolloutWatch::serves));
-    nodes = client.nodes().inform(new MatchingNames<>(cordonedByNodeWright, RolloutWatch::cordonedByNodeWright));
+    nodes =
+        client
+            .nodes()
+            .inform(new MatchingNames<>(cordonedByNodeWright, RolloutWatch::cordonedByNodeWright));
   }
 
   /// Resets the minimum and maximum to the current values.

@@ -83,7 +83,9 @@ class SurvivalTest {
         .sample("kernel-modules", "1.0.0")
         .sample("sysctl-lite", "2.0.0")
         .sample("motd", "1.0.0")
-        .apply(Files.readString(RolloutCluster.project().resolve("samples/resources/host-basics.yaml")));
+        .apply(
+            Files.readString(
+                RolloutCluster.project().resolve("samples/resources/host-basics.yaml")));
   }
 
   /// Waits for `time`, or until the rollout is complete.

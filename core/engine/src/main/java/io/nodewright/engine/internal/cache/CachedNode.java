@@ -21,9 +21,17 @@ record CachedNode(
     RolloutNode rollout,
     NodeAdmission admission,
     NodePlan plan) {
-  static CachedNode of(NodeContext node, RolloutNode rollout, NodeAdmission admission, NodePlan plan) {
+  static CachedNode of(
+      NodeContext node, RolloutNode rollout, NodeAdmission admission, NodePlan plan) {
     return new CachedNode(
-        node.node(), node.jobs(), node.order(), node.member(), node.facts(), rollout, admission, plan);
+        node.node(),
+        node.jobs(),
+        node.order(),
+        node.member(),
+        node.facts(),
+        rollout,
+        admission,
+        plan);
   }
 
   /// Whether the entry was derived from the same inputs as `now`. The caller also checks the node's

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.cache;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.index.NodeIndex;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
@@ -123,11 +123,18 @@ public final class CachingPlanner {
   }
 
   private static NodePlan planIndividually(
-      Entry entry, NodeAdmission admission, SharedPlanState shared, ByName.Builder<CachedNode> reusable) {
+      Entry entry,
+      NodeAdmission admission,
+      SharedPlanState shared,
+      ByName.Builder<CachedNode> reusable) {
     NodeContext node = entry.node();
     CachedNode cached = entry.cached();
-    if (cached == null || !shared.configDelivery().upToDate() || !cached.admission().equals(admission)) {
-      cached = CachedNode.of(node, entry.rollout(), admission, NodePlanner.plan(node, admission, shared));
+    if (cached == null
+        || !shared.configDelivery().upToDate()
+        || !cached.admission().equals(admission)) {
+      cached =
+          CachedNode.of(
+              node, entry.rollout(), admission, NodePlanner.plan(node, admission, shared));
     }
     if (shared.configDelivery().upToDate() && CachedNode.reusable(node, cached.plan())) {
       reusable.add(node.name(), cached);

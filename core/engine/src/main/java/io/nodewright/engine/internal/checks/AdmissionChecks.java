@@ -4,12 +4,12 @@ import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
-import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.maintenance.MaintenanceCheck;
 import io.nodewright.engine.internal.maintenance.NewNodePodsCheck;
 import io.nodewright.engine.internal.maintenance.OrderBypass;
+import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
 import io.nodewright.engine.internal.scheduling.Admission;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
@@ -174,7 +174,8 @@ public final class AdmissionChecks {
         scope.context().view().deletingDependents()
             ? "waiting for foreground deletion to remove the NodeWright's Jobs and ConfigMaps"
             : "";
-    String cause = new DeletionReadiness(scope).hold().map(DeletionHold::message).orElse(collecting);
+    String cause =
+        new DeletionReadiness(scope).hold().map(DeletionHold::message).orElse(collecting);
     return cause.isEmpty()
         ? Admission.OPEN
         : new Held(Effect.DELAY, Reason.BEING_DELETED, cause, "");

@@ -14,8 +14,8 @@ public final class DisruptiveWork {
 
   /// Whether the node's next work needs permission from the policies that select it.
   ///
-  /// @param representative a node with identical facts, which is queried instead to avoid deriving them
-  ///   again
+  /// @param representative a node with identical facts, which is queried instead to avoid deriving
+  ///   them again
   public static boolean governed(NodeContext node, NodeContext representative) {
     return (node.member() ? representative.drain().needed() : upcoming(representative))
         && !PolicyExemption.applies(node);

@@ -69,7 +69,8 @@ public final class DrainReadiness {
     }
     List<PodView> pods =
         new ArrayList<>(context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()));
-    watchedProtectedPods().ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
+    watchedProtectedPods()
+        .ifPresent(seen -> pods.addAll(seen.onNodes().getOrDefault(node.name(), List.of())));
     return ProtectedPods.holding(selector, pods);
   }
 
@@ -94,7 +95,8 @@ public final class DrainReadiness {
       return new QuietStep.Held(heldBy);
     }
     List<PodView> pods = context.snapshot().pods().onNodes().get(node.name());
-    boolean guardKnown = context.view().spec().protectedPods().empty() || watchedProtectedPods().isPresent();
+    boolean guardKnown =
+        context.view().spec().protectedPods().empty() || watchedProtectedPods().isPresent();
     if (pods == null || !guardKnown) {
       return new QuietStep.Unseen();
     }
@@ -123,7 +125,8 @@ public final class DrainReadiness {
             context.snapshot().pods().refused().getOrDefault(node.name(), List.of()));
     DrainSettings settings = context.view().spec().drain();
     DrainStep drain = DrainStep.of(facts, context.name(), settings, context.now());
-    return drain instanceof DrainStep.Drained && waitingPackages.stream().anyMatch(this::needsReboot)
+    return drain instanceof DrainStep.Drained
+            && waitingPackages.stream().anyMatch(this::needsReboot)
         ? TolerantPods.step(facts, context.name(), settings, context.now())
         : drain;
   }

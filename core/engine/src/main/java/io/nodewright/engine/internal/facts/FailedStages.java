@@ -27,8 +27,8 @@ public final class FailedStages {
     return Optional.empty();
   }
 
-  /// Whether the record's stage has failed permanently. Unlike [#failedJob], this also counts a failed
-  /// Job that is only being processed in this reconcile.
+  /// Whether the record's stage has failed permanently. Unlike [#failedJob], this also counts a
+  /// failed Job that is only being processed in this reconcile.
   public static boolean hasFailed(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry)) {

@@ -28,7 +28,8 @@ final class InheritedRecords {
       Map<String, PackageSpec> packages) {
     if (record.managed().present()
         || stored.size() < 2
-        || !(IDLE_STATUSES.contains(record.statusText()) || IDLE_STATUSES.contains(record.statusLabel()))) {
+        || !(IDLE_STATUSES.contains(record.statusText())
+            || IDLE_STATUSES.contains(record.statusLabel()))) {
       return stored;
     }
     SortedMap<PackageRef, PackageRecord> ordered = new TreeMap<>(stored);

@@ -24,13 +24,16 @@ public record NodeScope(
     List<NodeView> outside) {
   /// The positions in `index` of the Linux nodes that the NodeWright selects, except new nodes that
   /// have yet to be tainted.
-  public static BitSet select(NodeWrightView nodeWright, NodeIndex index, RuntimeTaintRules taintRules) {
+  public static BitSet select(
+      NodeWrightView nodeWright, NodeIndex index, RuntimeTaintRules taintRules) {
     BitSet inScope = (BitSet) index.selected(nodeWright.spec().nodeSelector()).clone();
     inScope.and(index.linux());
     if (!index.anyUntouched()) {
       return inScope;
     }
-    for (int position = inScope.nextSetBit(0); position >= 0; position = inScope.nextSetBit(position + 1)) {
+    for (int position = inScope.nextSetBit(0);
+        position >= 0;
+        position = inScope.nextSetBit(position + 1)) {
       if (taintRules.awaitsTaint(index.nodes().value(position))) {
         inScope.clear(position);
       }

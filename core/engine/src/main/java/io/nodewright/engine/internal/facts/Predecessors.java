@@ -58,7 +58,9 @@ public final class Predecessors {
     BitSet evaluated = new BitSet(signatures.count());
     BitSet holding = new BitSet(signatures.count());
     BitSet incomplete = new BitSet(index.nodes().size());
-    for (int position = inScope.nextSetBit(0); position >= 0; position = inScope.nextSetBit(position + 1)) {
+    for (int position = inScope.nextSetBit(0);
+        position >= 0;
+        position = inScope.nextSetBit(position + 1)) {
       NodeSignature signature = signatures.at(position);
       if (!evaluated.get(signature.number())) {
         evaluated.set(signature.number());
@@ -85,7 +87,9 @@ public final class Predecessors {
         scope.inScope(),
         scope.incomplete(),
         first < 0 ? "" : scope.index().nodes().name(first),
-        other.spec().sequencing() == Sequencing.ALL ? firstMissingNode(other, scope.index().nodes()) : "");
+        other.spec().sequencing() == Sequencing.ALL
+            ? firstMissingNode(other, scope.index().nodes())
+            : "");
   }
 
   /// A node that is in the other NodeWright's status but missing from the cache; empty if there is

@@ -29,7 +29,8 @@ public final class RuntimeTaintRules {
   RuntimeTaintRules(FleetSnapshot snapshot) {
     this.snapshot = snapshot;
     this.taint =
-        new RuntimeTaint(snapshot.settings().runtimeRequiredTaint(), snapshot.settings().legacyEnabled());
+        new RuntimeTaint(
+            snapshot.settings().runtimeRequiredTaint(), snapshot.settings().legacyEnabled());
     this.reapplyOnReboot = snapshot.settings().reapplyOnReboot();
     this.required =
         snapshot.nodeWrights().values().stream()

@@ -180,7 +180,8 @@ public final class NodeIndex {
     }
     Cursor<NodeRecord> records = ByName.copyOf(node.records()).cursor();
     Cursor<NodeConditions> conditions = ByName.copyOf(node.conditions()).cursor();
-    signatures.forEach((name, each) -> each.compute(position, records.at(name), conditions.at(name)));
+    signatures.forEach(
+        (name, each) -> each.compute(position, records.at(name), conditions.at(name)));
     if (!node.taints().isEmpty()
         || node.ignored()
         || node.unschedulable()
@@ -253,7 +254,9 @@ public final class NodeIndex {
     }
     BitSet found = new BitSet();
     int next = 0;
-    for (int position = among.nextSetBit(0); position >= 0; position = among.nextSetBit(position + 1)) {
+    for (int position = among.nextSetBit(0);
+        position >= 0;
+        position = among.nextSetBit(position + 1)) {
       found.set(next++, all.get(position));
     }
     return found;

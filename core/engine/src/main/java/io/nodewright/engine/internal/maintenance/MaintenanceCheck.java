@@ -2,8 +2,8 @@ package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.scheduling.Admission;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
@@ -51,7 +51,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
     compartmentOf = Batches.compartmentOfEachNode(scope);
     FleetSnapshot snapshot = scope.context().snapshot();
     ControlPlaneLimit controlPlane = new ControlPlaneLimit(snapshot);
-    snapshot.maintenancePolicies()
+    snapshot
+        .maintenancePolicies()
         .values()
         .forEach(policy -> controlPlane.count(policy.status().slots()));
     ledgers =

@@ -2,8 +2,8 @@ package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.scheduling.Admission;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
@@ -47,7 +47,8 @@ public record NewNodePodsCheck(NodeScope scope) implements AdmissionCheck {
     List<NodeContext> waiting = new ArrayList<>();
     for (int i = 0; i < scope.nodes().size(); i++) {
       NodeContext node = scope.nodes().value(i);
-      if (concerns(node) && batches.holds(i).all().stream().allMatch(NewNodePodsCheck::dependsOnPods)) {
+      if (concerns(node)
+          && batches.holds(i).all().stream().allMatch(NewNodePodsCheck::dependsOnPods)) {
         if (node.member() && !node.rollout().drain().serving()) {
           requests.pods().add(node.name());
         } else {

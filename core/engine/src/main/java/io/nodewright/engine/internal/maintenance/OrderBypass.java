@@ -45,7 +45,8 @@ public final class OrderBypass {
         .filter(other -> other.place().compareTo(context.view().place()) < 0)
         .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
         .map(
-            other -> new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()))
+            other ->
+                new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()))
         .allMatch(OrderBypass::finishedHere);
   }
 

@@ -39,7 +39,8 @@ public final class SlotAllocator {
   private final SortedMap<String, SortedMap<String, Verification>> unverified = new TreeMap<>();
   private long lastTurn;
 
-  private record PolicyState(PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
+  private record PolicyState(
+      PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
 
   /// One NodeWright's waiting nodes that have the same policies.
   private record Request(String nodeWright, List<PolicyState> policies, Deque<NodeView> nodes) {
@@ -55,7 +56,8 @@ public final class SlotAllocator {
     this.snapshot = snapshot;
     this.now = now;
     SortedMap<String, ReconcileContext> nodeWrights = new TreeMap<>();
-    snapshot.nodeWrights()
+    snapshot
+        .nodeWrights()
         .forEach((name, view) -> nodeWrights.put(name, new ReconcileContext(snapshot, view, now)));
     ControlPlaneLimit controlPlane = new ControlPlaneLimit(snapshot);
     for (MaintenancePolicyView policy : snapshot.maintenancePolicies().values()) {

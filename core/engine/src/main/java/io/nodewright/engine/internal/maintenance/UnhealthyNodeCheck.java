@@ -3,9 +3,9 @@ package io.nodewright.engine.internal.maintenance;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.scheduling.Admission;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
@@ -95,7 +95,9 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         && failures(context).stream()
             .anyMatch(
                 each ->
-                    !context.now().isBefore(each.verification().since().plus(NodeHealth.FAILING_GRACE))
+                    !context
+                            .now()
+                            .isBefore(each.verification().since().plus(NodeHealth.FAILING_GRACE))
                         || !new NodeContext(context, each.node()).stagesEnded());
   }
 }

@@ -22,8 +22,8 @@ import java.util.SortedMap;
 /// @param verdicts the wait reasons of the node and its packages
 /// @param podsWanted whether the node's pods must be watched
 /// @param emittedEvents the ongoing situations for which an event was emitted
-/// @param unremarkable whether the node adds nothing to the NodeWright's conditions and depends on no
-///   pods, so that the plan can be cached
+/// @param unremarkable whether the node adds nothing to the NodeWright's conditions and depends on
+///   no pods, so that the plan can be cached
 /// @param changesAt when time alone can change the plan; [Instant#MAX] for never
 public record NodePlan(
     Optional<NodeActions> actions,

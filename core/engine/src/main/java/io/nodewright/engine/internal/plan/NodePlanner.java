@@ -215,7 +215,9 @@ public final class NodePlanner {
             : Optional.of(
                 new NodeActions(
                     node.name(), node.unfinishedJob() || !node.entries().isEmpty(), actions)),
-        recordsUnchanged() ? status : NodeStatuses.of(node, admission, node.entries(), node.complete()),
+        recordsUnchanged()
+            ? status
+            : NodeStatuses.of(node, admission, node.entries(), node.complete()),
         node.complete(),
         node.settled(),
         node.record().state().published(),

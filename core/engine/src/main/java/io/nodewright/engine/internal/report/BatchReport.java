@@ -95,7 +95,9 @@ record BatchReport(ReconcileContext context, Batches batches) {
                     compartment.matched()));
           }
         });
-    return items.isEmpty() ? "" : String.join("; ", items) + "; " + new FailureThresholdCheck(context).remedy();
+    return items.isEmpty()
+        ? ""
+        : String.join("; ", items) + "; " + new FailureThresholdCheck(context).remedy();
   }
 
   private int erroring(String compartment, ByName<NodePlan> plans) {

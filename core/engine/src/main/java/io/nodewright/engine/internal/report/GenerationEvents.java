@@ -2,8 +2,8 @@ package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -30,7 +30,9 @@ final class GenerationEvents {
       return events;
     }
     for (PackageSpec spec : context.packages().values()) {
-      configDelivery.held(spec).ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
+      configDelivery
+          .held(spec)
+          .ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
       if (context.uninstalls(spec) && !context.view().deleting()) {
         uninstall(spec, events);
       }

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.configgate.ConfigBounds;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutStep;

@@ -3,9 +3,9 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.RebootFacts;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
@@ -45,7 +45,11 @@ public final class StatusReport {
   private final ConfigDelivery configDelivery;
 
   public StatusReport(
-      NodeScope scope, OrderGate orderGate, NodePlans planned, Batches rollout, ConfigDelivery configDelivery) {
+      NodeScope scope,
+      OrderGate orderGate,
+      NodePlans planned,
+      Batches rollout,
+      ConfigDelivery configDelivery) {
     this.context = scope.context();
     this.scope = scope;
     this.orderGate = orderGate;
@@ -103,7 +107,8 @@ public final class StatusReport {
       int inProgress,
       boolean settled) {}
 
-  private PublishedStatus assemble(NodeTotals nodes, Optional<String> applied, List<Verdict> verdicts) {
+  private PublishedStatus assemble(
+      NodeTotals nodes, Optional<String> applied, List<Verdict> verdicts) {
     Readiness readiness = new Readiness(context, scope, configDelivery);
     Status status = readiness.status(nodes.rollUp());
     BatchReport batches = new BatchReport(context, rollout);

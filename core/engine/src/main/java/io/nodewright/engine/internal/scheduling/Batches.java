@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.scheduling;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.scheduling.Admission.Effect;
 import io.nodewright.engine.internal.scheduling.Admission.Held;
 import io.nodewright.engine.names.ByName;
@@ -67,7 +67,9 @@ public final class Batches {
             ? RolloutStep.unchanged(storedMembership())
             : Rollout.step(
                 withoutDisplaced(
-                    FailedBatches.restore(storedMembership(), scope, compartments, nodes), scope, nodes),
+                    FailedBatches.restore(storedMembership(), scope, compartments, nodes),
+                    scope,
+                    nodes),
                 compartments,
                 nodes,
                 scope.selection(),
@@ -98,7 +100,8 @@ public final class Batches {
 
   /// Removes the queued members that their batch has skipped. They must join a later batch, or
   /// their results would never count towards a failure threshold.
-  private Membership withoutDisplaced(Membership stored, NodeScope scope, ByName<RolloutNode> nodes) {
+  private Membership withoutDisplaced(
+      Membership stored, NodeScope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
     }

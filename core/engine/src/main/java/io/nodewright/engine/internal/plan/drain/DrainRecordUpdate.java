@@ -17,6 +17,8 @@ import java.util.Optional;
 public final class DrainRecordUpdate {
   private DrainRecordUpdate() {}
 
+  /// The record after this reconcile.
+  ///
   /// @param settled whether nothing is left to run after this reconcile
   /// @param begun whether disruptive work has begun
   public static DrainRecord next(

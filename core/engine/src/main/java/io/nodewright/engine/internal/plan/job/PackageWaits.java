@@ -134,7 +134,8 @@ public final class PackageWaits {
   /// permanently, the package waits for the retry, even to be uninstalled.
   private void sharesInterrupt(PackageSpec spec, JobFacts job) {
     String host = job.key().ref().shown();
-    boolean failed = (job.phase() instanceof JobPhase.Failed && job.processed()) || unreachable(job);
+    boolean failed =
+        (job.phase() instanceof JobPhase.Failed && job.processed()) || unreachable(job);
     String cause = failed ? causeOf(job) : "";
     report(
         spec,

@@ -40,7 +40,9 @@ public final class NodeStatuses {
         .tainted(holds.has(Effect.BLOCK))
         .waitsForOrder(holds.has(Reason.WAITS_FOR_ORDER))
         .timedOut(
-            FailedStages.anyFailed(node, entries) || node.drain().timedOut() || healthTimedOut(node))
+            FailedStages.anyFailed(node, entries)
+                || node.drain().timedOut()
+                || healthTimedOut(node))
         .policyMissing(holds.has(Reason.POLICY_MISSING))
         .begun(
             (node.stagesEnded() && node.health().pending())

@@ -18,7 +18,8 @@ public final class RolloutRecordUpdate {
   /// Call after all other rules, so that the annotation is in the patch that starts the work.
   ///
   /// @param settled whether nothing is left to run after this reconcile
-  public static void run(NodeContext node, NodeWork work, NodeAdmission admission, boolean settled) {
+  public static void run(
+      NodeContext node, NodeWork work, NodeAdmission admission, boolean settled) {
     boolean begun = work.disrupts() || DisruptiveWork.begun(node);
     work.put(
         work.rollout()
@@ -45,6 +46,8 @@ public final class RolloutRecordUpdate {
       return "";
     }
     boolean known = node.reboot().handled() && !node.node().bootId().isEmpty();
-    return known ? node.node().bootId() : RebootFacts.handledBootId(node.context().view(), node.node());
+    return known
+        ? node.node().bootId()
+        : RebootFacts.handledBootId(node.context().view(), node.node());
   }
 }

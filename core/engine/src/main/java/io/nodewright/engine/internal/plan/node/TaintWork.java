@@ -61,8 +61,7 @@ public final class TaintWork {
 
   private static void apply(NodeContext node, NodeWork work) {
     ReconcileContext context = node.context();
-    work.then(
-        new Action.TaintNode(node.node(), context.view(), context.taintRules().configured()));
+    work.then(new Action.TaintNode(node.node(), context.view(), context.taintRules().configured()));
     work.emit(EventType.TAINTED, "runtime-required taint applied");
   }
 

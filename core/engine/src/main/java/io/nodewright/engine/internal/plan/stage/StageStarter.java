@@ -40,7 +40,8 @@ public final class StageStarter {
   private final NodeOrders orders;
   private final List<StageJob> started = new ArrayList<>();
 
-  private StageStarter(NodeContext node, NodeWork work, SharedPlanState shared, Optional<Verdict> hold) {
+  private StageStarter(
+      NodeContext node, NodeWork work, SharedPlanState shared, Optional<Verdict> hold) {
     this.node = node;
     this.work = work;
     this.waits = new PackageWaits(node, work, shared.configDelivery());
@@ -242,8 +243,7 @@ public final class StageStarter {
             .heldConfig(!spec.checksum().equals(wanted.checksum()))
             .ignoreMarkers(ignoresMarkers(spec, record))
             .build());
-    waits.report(
-        spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
+    waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
   }
 
   /// Whether the agent must rerun steps that it has marked as done. Older agents keep a version's

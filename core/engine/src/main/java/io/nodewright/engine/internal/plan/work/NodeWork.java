@@ -281,7 +281,8 @@ public final class NodeWork {
     if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
       otherEdits.add(new NodeEdit.PutStatus(status));
       ReconcileContext context = node.context();
-      NodeLabels.summary(context.snapshot(), node.node(), Map.of(context.name(), status), context.now())
+      NodeLabels.summary(
+              context.snapshot(), node.node(), Map.of(context.name(), status), context.now())
           .ifPresent(otherEdits::add);
     }
     String version = node.context().settings().operatorVersion();

@@ -1,0 +1,177 @@
+package io.nodewright.sandbox;
+
+import io.fabric8.kubernetes.api.model.APIResource;
+import io.fabric8.kubernetes.api.model.APIResourceList;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Returns a cluster to the state that it had when this object was created.
+final class ClusterReset implements AutoCloseable {
+
+  private static final int MAX_ROUNDS = 10;
+
+  /// Objects that Kubernetes creates by itself, and would create again.
+  private static final Pattern SYSTEM =
+      Pattern.compile(
+          "\\w+/kube-(system|public)/.*|serviceaccounts/(default|kube-node-lease)/default|configmaps/(default|kube-node-lease)/kube-root-ca.crt");
+
+  /// Resources that only reflect others.
+  private static final Set<String> DERIVED = Set.of("apiservices", "ipaddresses", "events");
+
+  private final KubernetesClient client;
+
+  /// The generation, or else the labels, of each original object by UID.
+  private final Map<String, String> original = new HashMap<>();
+
+  private record Entry(ResourceDefinitionContext type, GenericKubernetesResource object) {
+    String uid() {
+      return object.getMetadata().getUid();
+    }
+
+    String version() {
+      ObjectMeta meta = object.getMetadata();
+      return String.valueOf(
+          type.getPlural().equals("customresourcedefinitions")
+              ? meta.getGeneration()
+              : meta.getLabels());
+    }
+
+    String path() {
+      return type.getPlural()
+          + "/"
+          + object.getMetadata().getNamespace()
+          + "/"
+          + object.getMetadata().getName();
+    }
+  }
+
+  ClusterReset(Config config) {
+    client = new KubernetesClientBuilder().withConfig(config).build();
+    list().forEach(entry -> original.put(entry.uid(), entry.version()));
+  }
+
+  /// Deletes every newer object, whatever its finalizers.
+  ///
+  /// @return false if the cluster is not reusable, because an original object has changed or is
+  ///   gone
+  boolean run() {
+    // These would reject the requests below.
+    client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
+    client.admissionRegistration().v1().mutatingWebhookConfigurations().delete();
+    client.admissionRegistration().v1().validatingAdmissionPolicyBindings().delete();
+    for (int round = 0; round < MAX_ROUNDS; round++) {
+      List<Entry> all = list();
+      List<Entry> newer = all.stream().filter(entry -> !original.containsKey(entry.uid())).toList();
+      if (newer.isEmpty()) {
+        client.v1().events().inNamespace("default").delete();
+        return all.size() == original.size()
+            && all.stream().allMatch(entry -> entry.version().equals(original.get(entry.uid())));
+      }
+      // Namespaces go first, so that nothing is created in them, and are finalized once they are
+      // empty.
+      newer.stream()
+          .sorted(Comparator.comparing(entry -> !isNamespace(entry)))
+          .forEach(this::delete);
+      if (newer.stream().noneMatch(entry -> entry.type().isNamespaceScoped())) {
+        newer.stream().filter(ClusterReset::isNamespace).forEach(this::finalizeNamespace);
+      }
+    }
+    return false;
+  }
+
+  private static boolean isNamespace(Entry entry) {
+    return entry.type().getPlural().equals("namespaces");
+  }
+
+  private void delete(Entry entry) {
+    ObjectMeta meta = entry.object().getMetadata();
+    var all = client.genericKubernetesResources(entry.type());
+    var object =
+        (entry.type().isNamespaceScoped() ? all.inNamespace(meta.getNamespace()) : all)
+            .withName(meta.getName());
+    try {
+      if (!meta.getFinalizers().isEmpty()) {
+        object.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
+      }
+      object.withGracePeriod(0).delete();
+    } catch (KubernetesClientException _) {
+      // It is gone, or the next round finds it again.
+    }
+  }
+
+  /// The namespace controller would take five seconds.
+  private void finalizeNamespace(Entry entry) {
+    String name = entry.object().getMetadata().getName();
+    try {
+      client.v1().events().inNamespace(name).delete();
+      client.raw(
+          "/api/v1/namespaces/" + name + "/finalize",
+          "PUT",
+          new NamespaceBuilder()
+              .withNewMetadata()
+              .withName(name)
+              .endMetadata()
+              .withNewSpec()
+              .endSpec()
+              .build());
+    } catch (KubernetesClientException _) {
+      // It is gone, or the next round finds it again.
+    }
+  }
+
+  private List<Entry> list() {
+    List<String> versions = new ArrayList<>(List.of("v1"));
+    client
+        .getApiGroups()
+        .getGroups()
+        .forEach(group -> versions.add(group.getPreferredVersion().getGroupVersion()));
+    List<Entry> all = new ArrayList<>();
+    for (String version : versions) {
+      try {
+        APIResourceList resources = client.getApiResources(version);
+        for (APIResource resource :
+            resources == null ? List.<APIResource>of() : resources.getResources()) {
+          if (resource.getVerbs().containsAll(List.of("list", "delete"))
+              && !DERIVED.contains(resource.getName())) {
+            ResourceDefinitionContext type =
+                ResourceDefinitionContext.fromApiResource(version, resource);
+            client
+                .genericKubernetesResources(type)
+                .inAnyNamespace()
+                .list()
+                .getItems()
+                .forEach(object -> all.add(new Entry(type, object)));
+          }
+        }
+      } catch (KubernetesClientException e) {
+        // A deleted CRD stays in discovery for a moment.
+        if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+          throw e;
+        }
+      }
+    }
+    all.removeIf(entry -> SYSTEM.matcher(entry.path()).matches());
+    return all;
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
