@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Cluster tests mostly wait. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -1,4 +1,4 @@
-# A NodeWright with every field of contract 01 §2 and §3 that can stand beside the others.
+# A NodeWright with every field that can be combined with the others.
 apiVersion: nodewright.nvidia.com/v1alpha1
 kind: NodeWright
 metadata:

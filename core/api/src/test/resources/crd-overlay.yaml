@@ -1,4 +1,4 @@
-# What the schemas say beside what the generator finds on the Java types (contract 01 §1 to §5).
+# Schema rules that the generator cannot derive from the Java types.
 # Each rule is merged into the schema at every path of `at`: objects member by member, null takes a
 # member away, anything else replaces. In a path `.x` is a property, `.*` the values of a map and
 # `[]` the items of a list; the empty path is the schema itself.
@@ -132,21 +132,20 @@ schema:
               maxLength: 316
               pattern: "^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$"
 
-    # What admission says of a single object (contract 01 section 6), as far as an expression can, so that it
-    # holds while nobody answers the webhooks. Bounds are there for the estimate of an expression's cost; no
-    # real object meets one. A rule that looks at more than the field that it is about lets be what was wrong
-    # before: an object that was stored earlier can still be changed (docs/development/design/admission.md).
+    # The admission rules that CEL can express, so that they hold while the webhooks are down. The size limits
+    # only bound the estimated cost. A rule across fields tolerates a value that was already invalid, so that
+    # an object stored earlier can still be updated (docs/development/design/admission.md).
 
     - at: [spec.priority, spec.interruptionBudget.count]
       add: {maximum: 2147483647}
 
-    - at: [spec.interruptionBudget] # V1
+    - at: [spec.interruptionBudget]
       add:
         x-kubernetes-validations:
           - rule: "!(has(self.percent) && dyn(self.percent) != null && has(self.count) && dyn(self.count) != null)"
             message: both percent and count can not be set at the same time
 
-    - at: [spec] # V2
+    - at: [spec]
       add:
         x-kubernetes-validations:
           - rule: >-
@@ -161,7 +160,7 @@ schema:
             fieldPath: .deploymentPolicy
             message: deploymentPolicy and interruptionBudget are mutually exclusive
 
-    - at: [spec.drainConfig.timeout] # V26, V3
+    - at: [spec.drainConfig.timeout]
       add:
         maxLength: 64
         x-kubernetes-validations:
@@ -171,7 +170,7 @@ schema:
           - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
             message: drainConfig.timeout must be greater than or equal to 0
 
-    - at: [spec.drainConfig.gracePeriod] # V26, V4
+    - at: [spec.drainConfig.gracePeriod]
       add:
         maxLength: 64
         x-kubernetes-validations:
@@ -191,7 +190,7 @@ schema:
           - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
             message: drainConfig.volumeDetachTimeout must be greater than or equal to 0
 
-    - at: [spec.packages.*.stageTimeout] # V26, V18
+    - at: [spec.packages.*.stageTimeout]
       add:
         maxLength: 64
         x-kubernetes-validations:
@@ -201,7 +200,7 @@ schema:
           - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
             message: stageTimeout must be greater than or equal to 0
 
-    - at: [spec.packages.*.gracefulShutdown] # V26, V27
+    - at: [spec.packages.*.gracefulShutdown]
       add:
         maxLength: 64
         x-kubernetes-validations:
@@ -224,7 +223,7 @@ schema:
                 key: {maxLength: 317}
                 operator: {maxLength: 64}
 
-    - at: [spec.podNonInterruptLabels] # V6
+    - at: [spec.podNonInterruptLabels]
       add:
         x-kubernetes-validations:
           - rule: >-
@@ -242,7 +241,7 @@ schema:
               && self.matchLabels[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$'))
             message: "pod non-interrupt labels are not valid: invalid label key or value"
 
-    - at: [spec.nodeSelectors] # V5
+    - at: [spec.nodeSelectors]
       add:
         x-kubernetes-validations:
           - rule: >-
@@ -270,14 +269,14 @@ schema:
       add:
         maxProperties: 128
         x-kubernetes-validations:
-          - rule: >- # V8
+          - rule: >-
               self.all(k, k.matches('^[a-z][-a-z0-9]{0,41}[a-z]$') || (oldSelf.hasValue() && k in oldSelf.value()))
             optionalOldSelf: true
             messageExpression: >-
               'package name [' + self.filter(k, !k.matches('^[a-z][-a-z0-9]{0,41}[a-z]$'))[0]
               + '] is not valid. must match [^[a-z][-a-z0-9]{0,41}[a-z]$]'
             message: a package name is not valid
-          - rule: >- # V13
+          - rule: >-
               self.all(k, self[k].version.matches('^v?(0|[1-9][0-9]*)([.](0|[1-9][0-9]*)([.](0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)([.](0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*)?([+][0-9a-zA-Z-]+([.][0-9a-zA-Z-]+)*)?)?)?$')
               || (oldSelf.hasValue() && k in oldSelf.value() && oldSelf.value()[k].version == self[k].version))
             optionalOldSelf: true
@@ -286,7 +285,7 @@ schema:
               + self[self.filter(k, !self[k].version.matches('^v?(0|[1-9][0-9]*)([.](0|[1-9][0-9]*)([.](0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)([.](0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*)?([+][0-9a-zA-Z-]+([.][0-9a-zA-Z-]+)*)?)?)?$'))[0]].version
               + ' (spec.packages.' + self.filter(k, !self[k].version.matches('^v?(0|[1-9][0-9]*)([.](0|[1-9][0-9]*)([.](0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)([.](0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*)?([+][0-9a-zA-Z-]+([.][0-9a-zA-Z-]+)*)?)?)?$'))[0] + '.version)'
             message: a version is not valid
-          - rule: >- # V20
+          - rule: >-
               self.all(p, !has(self[p].dependsOn) || self[p].dependsOn.all(d,
               (d in self && self[d].version == self[p].dependsOn[d])
               || (oldSelf.hasValue() && p in oldSelf.value() && has(oldSelf.value()[p].dependsOn)
@@ -299,7 +298,7 @@ schema:
               self[p].dependsOn.filter(d, !(d in self && self[d].version == self[p].dependsOn[d])).map(d,
               d + '|' + self[p].dependsOn[d])[0])[0] + ']'
             message: error graph is not valid, missing
-          - rule: >- # V21, cycles of one and two; longer ones are for the webhook
+          - rule: >- # Cycles of one or two packages; the webhook finds longer ones.
               self.all(p, !has(self[p].dependsOn) || self[p].dependsOn.all(d,
               !(d in self) || !has(self[d].dependsOn) || !(p in self[d].dependsOn)
               || (oldSelf.hasValue() && p in oldSelf.value() && has(oldSelf.value()[p].dependsOn) && d in oldSelf.value()[p].dependsOn
@@ -314,7 +313,7 @@ schema:
               : d + '|' + self[d].version + ' ' + p + '|' + self[p].version)[0])[0] + ']'
             message: error graph is not valid, cycle
 
-    - at: [spec.packages.*.dependsOn] # V19
+    - at: [spec.packages.*.dependsOn]
       add:
         maxProperties: 64
         x-kubernetes-validations:
@@ -322,7 +321,7 @@ schema:
             messageExpression: "'DependsOn version is empty for [' + self.filter(d, size(self[d]) == 0)[0] + ']'"
             message: DependsOn version is empty
 
-    - at: [spec.packages.*] # V9
+    - at: [spec.packages.*]
       add:
         properties:
           configMap: {maxProperties: 1024}
@@ -340,10 +339,10 @@ schema:
       add:
         maxLength: 1024
         x-kubernetes-validations:
-          - rule: "!self.contains('@')" # V11
+          - rule: "!self.contains('@')"
             messageExpression: "'image \"' + self + '\" contains an inline digest; move it to containerSHA'"
             message: contains an inline digest; move it to containerSHA
-          - rule: "!self.split('@')[0].matches(':[^/]*$')" # V12
+          - rule: "!self.split('@')[0].matches(':[^/]*$')"
             messageExpression: >-
               'image "' + self + "\" contains an inline tag '" + self.split('@')[0].split(':')[self.split('@')[0].split(':').size() - 1]
               + "'; remove it, because version is used as the tag"
@@ -359,7 +358,7 @@ schema:
         # No CEL rules here: before Kubernetes 1.34, maxLength does not bound the estimated cost of an
         # int-or-string field, and the API server rejects the CRD. The webhook validates quantities.
 
-    - at: [spec.packages.*.uninstall] # V17
+    - at: [spec.packages.*.uninstall]
       add:
         x-kubernetes-validations:
           - rule: "!self.apply || self.enabled"
@@ -397,12 +396,12 @@ schema:
         - spec.compartments[].strategy.exponential.failureThreshold
       add: {nullable: true}
 
-    # As for NodeWrights: what admission says of a single policy.
+    # As for NodeWrights: the admission rules that need only the policy itself.
 
     - at: [spec.default.budget]
       add:
         properties: {count: {maximum: 2147483647}}
-        x-kubernetes-validations: # V30
+        x-kubernetes-validations:
           - rule: has(self.percent) || has(self.count)
             message: "default budget: exactly one of percent or count must be set"
           - rule: "!(has(self.percent) && has(self.count))"
@@ -411,12 +410,12 @@ schema:
     - at: [spec.default]
       add:
         x-kubernetes-validations:
-          - rule: has(self.budget) # V30
+          - rule: has(self.budget)
             message: "default budget: exactly one of percent or count must be set"
 
     - at: [spec.default.strategy]
       add:
-        x-kubernetes-validations: # V31
+        x-kubernetes-validations:
           - rule: "[has(self.fixed), has(self.linear), has(self.exponential)].filter(x, x).size() == 1"
             message: "default strategy: exactly one of fixed, linear, or exponential must be set"
 
@@ -439,10 +438,10 @@ schema:
     - at: ["spec.compartments[]"]
       add:
         x-kubernetes-validations:
-          - rule: "self.name != '__default__'" # V32
+          - rule: "self.name != '__default__'"
             fieldPath: .name
             message: compartment name "__default__" is reserved and cannot be used
-          - rule: has(self.budget.percent) || has(self.budget.count) # V30
+          - rule: has(self.budget.percent) || has(self.budget.count)
             fieldPath: .budget
             messageExpression: "'compartment \"' + self.name + '\" budget: exactly one of percent or count must be set'"
             message: exactly one of percent or count must be set
@@ -450,13 +449,13 @@ schema:
             fieldPath: .budget
             messageExpression: "'compartment \"' + self.name + '\" budget: percent and count are mutually exclusive'"
             message: percent and count are mutually exclusive
-          - rule: >- # V31
+          - rule: >-
               !has(self.strategy)
               || [has(self.strategy.fixed), has(self.strategy.linear), has(self.strategy.exponential)].filter(x, x).size() == 1
             fieldPath: .strategy
             messageExpression: "'compartment \"' + self.name + '\" strategy: exactly one of fixed, linear, or exponential must be set'"
             message: exactly one of fixed, linear, or exponential must be set
-          - rule: >- # V34
+          - rule: >-
               !has(self.selector.matchExpressions) || self.selector.matchExpressions.all(e,
               e.operator in ['In', 'NotIn'] ? has(e.values) && size(e.values) > 0
               : e.operator in ['Exists', 'DoesNotExist'] && (!has(e.values) || size(e.values) == 0))
@@ -476,11 +475,11 @@ schema:
       add:
         maxItems: 64
         x-kubernetes-validations:
-          - rule: self.all(c, self.filter(d, d.name == c.name).size() == 1) # V33
+          - rule: self.all(c, self.filter(d, d.name == c.name).size() == 1)
             messageExpression: >-
               'compartment name "' + self.map(c, c.name).filter(n, self.filter(d, d.name == n).size() > 1)[0] + '" is not unique'
             message: a compartment name is not unique
-          - rule: self.all(c, self.filter(d, d.selector == c.selector).size() == 1) # V35
+          - rule: self.all(c, self.filter(d, d.selector == c.selector).size() == 1)
             messageExpression: >-
               self.map(c, self.filter(d, d.selector == c.selector).map(d, d.name)).filter(n, n.size() > 1).map(n,
               'compartment "' + n[1] + '" has identical selector to compartment "' + n[0] + '"')[0]

@@ -1,4 +1,4 @@
-# The example of contract 01 §4.2.
+# The status of a rollout in progress.
 apiVersion: nodewright.nvidia.com/v1alpha1
 kind: NodeWright
 metadata: {name: gpu-tuning, generation: 4}

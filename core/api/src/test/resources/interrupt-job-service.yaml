@@ -1,4 +1,4 @@
-# The second example of contract 03 §21, as it stands there.
+# The expected Job for a service restart.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-# The interrupt Job of contract 03 §21.
+# The expected interrupt Job.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-# The package Job of contract 03 §21.
+# The expected Job for a package stage.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-# The first example of contract 03 §21, as it stands there.
+# The expected Job for the apply stage.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,5 @@
 package io.nodewright.cli;
+import io.nodewright.sandbox.Sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -45,7 +46,7 @@ class MaintenancePolicyTest extends PolicySandbox {
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
     prometheusAddress = OperatorProcess.freeAddress();
-    sandbox = TestSandboxes.startForOperator(SandboxOptions.in(folder).withHollowNodes(10));
+    sandbox = Sandbox.start(SandboxOptions.in(folder).withHollowNodes(10));
     ChartRelease release =
         ChartRelease.install(
             sandbox,
@@ -55,6 +56,7 @@ class MaintenancePolicyTest extends PolicySandbox {
     reboot("no-crd", "no-crd", 1);
     awaitComplete("no-crd");
     assertContains(Files.readString(operator.log()), "MaintenancePolicies cannot be listed");
+    sandbox.installCrds();
   }
 
   @Test

@@ -19,10 +19,8 @@ public final class Keys {
   /// The deprecated Skyhook API group.
   public static final String LEGACY_GROUP = "skyhook.nvidia.com";
 
-  /// The prefix of all current keys.
   public static final String PREFIX = GROUP + "/";
 
-  /// The prefix of the Skyhook operator's keys.
   public static final String LEGACY_PREFIX = LEGACY_GROUP + "/";
 
   // Keys on MaintenancePolicies.
@@ -214,7 +212,6 @@ public final class Keys {
   /// Label of the Skyhook operator's node-metadata ConfigMaps: the Skyhook's name.
   public static final String LEGACY_NODE_METADATA = LEGACY_PREFIX + "skyhook-node-meta";
 
-  /// `reportingController` of our events.
   public static final String REPORTING_CONTROLLER = PREFIX + "operator";
 
   /// The only value that enables a boolean label or annotation.
@@ -289,7 +286,6 @@ public final class Keys {
     return PREFIX + nodeWright + "/Erroring";
   }
 
-  /// Whether a node with these labels is ignored.
   public static boolean ignored(Map<String, String> labels) {
     return TRUE.equals(labels.get(IGNORE)) || TRUE.equals(labels.get(LEGACY_IGNORE));
   }

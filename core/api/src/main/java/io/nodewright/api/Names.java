@@ -38,12 +38,10 @@ public final class Names {
     return replaced.length() > LABEL_MAX ? hashed(LABEL_MAX, replaced) : replaced;
   }
 
-  /// The value of the [Keys#PACKAGE] label.
   public static String packageLabel(PackageRef ref) {
     return labelValue(ref.name() + "-" + ref.version());
   }
 
-  /// Name of the Job of a package stage.
   public static String packageJob(JobKey key) {
     PackageRef ref = key.ref();
     return hashed(

@@ -18,10 +18,8 @@ import java.util.List;
 /// rebuild gives the same image.
 ///
 /// @param keep the directory in which AOT caches are kept between builds
-/// @param work a scratch directory
 record AotCacheLayer(Path keep, ImageContents files, Path work) {
 
-  /// Builds the layer for the given lower layers.
   PackedLayer of(List<PackedLayer> below) throws IOException {
     Path kept = kept(below);
     if (!Files.exists(kept)) {

@@ -8,7 +8,6 @@ import java.util.List;
 /// The outputs of an image build.
 ///
 /// @param archive the image as a tar file
-/// @param sbom the SBOM file
 /// @param layers base layer first
 /// @param plainDigest the manifest digest without the AOT cache layer, which is reproducible across
 ///   machines

@@ -14,8 +14,6 @@ import java.util.List;
 /// @param name `operator` or `agent`
 record ImageFiles(Path folder, String name) {
   /// Where a build writes the image for `platform`.
-  ///
-  /// @param images the output directory
   static ImageFiles of(Path images, Platform platform, String name) {
     return new ImageFiles(platform.isCurrent() ? images : images.resolve(own(platform)), name);
   }
@@ -29,7 +27,6 @@ record ImageFiles(Path folder, String name) {
         .toList();
   }
 
-  /// The OCI layout.
   Path layout() {
     return folder.resolve(name);
   }
@@ -39,7 +36,6 @@ record ImageFiles(Path folder, String name) {
     return folder.resolve(name + ".tar");
   }
 
-  /// The SBOM.
   Path sbom() {
     return folder.resolve(name + ".cdx.json");
   }

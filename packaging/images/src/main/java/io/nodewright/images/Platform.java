@@ -14,7 +14,6 @@ record Platform(String architecture) {
 
   private static final String SYSTEM = "linux/";
 
-  /// This machine's platform.
   static Platform current() {
     return new Platform(Architecture.current());
   }
@@ -46,7 +45,6 @@ record Platform(String architecture) {
         "--platform: unsupported platform \"%s\"; use one of %s, or all".formatted(word, known));
   }
 
-  /// Whether this is this machine's platform.
   boolean isCurrent() {
     return equals(current());
   }

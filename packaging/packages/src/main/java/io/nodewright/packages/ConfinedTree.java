@@ -50,7 +50,6 @@ public record ConfinedTree(Path root) {
     }
   }
 
-  /// Creates or replaces a regular file.
   public void file(String path, int mode, InputStream content) throws IOException {
     Path target = clear(path);
     Files.copy(content, target);

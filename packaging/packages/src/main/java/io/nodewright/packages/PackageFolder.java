@@ -15,12 +15,10 @@ import java.util.Objects;
 /// A package directory with a valid config.json.
 public record PackageFolder(Path folder, PackageConfig config) {
 
-  /// The files that belong to the package.
   public PackageContents contents() {
     return new PackageContents(folder);
   }
 
-  /// The package directory, given that directory or its config.json.
   public static Path directoryOf(Path path) {
     return Files.isDirectory(path)
         ? path

@@ -45,7 +45,6 @@ record AgentStartup(Path host) {
   /// @param residentMib the peak so far, excluding child processes
   record Cost(long cpuMillis, long wallMillis, long residentMib) {}
 
-  /// Creates the package in the given host directory.
   static AgentStartup on(Path host) throws IOException, InterruptedException {
     Path step = Files.createDirectories(host.resolve("copy/skyhook_dir")).resolve("a.sh");
     Path gate = host.resolve("gate");
@@ -58,8 +57,6 @@ record AgentStartup(Path host) {
 
   /// Runs the agent once.
   ///
-  /// @param java the Java home to use
-  /// @param flags additional JVM flags
   /// @throws IOException if the agent fails or runs no step
   Cost once(Path java, List<String> flags) throws IOException, InterruptedException {
     long began = System.nanoTime();

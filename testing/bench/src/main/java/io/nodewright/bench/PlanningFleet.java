@@ -68,7 +68,6 @@ final class PlanningFleet {
 
   /// A node's annotations for one NodeWright.
   ///
-  /// @param text the serialized state
   /// @param word the status
   private record NodeAnnotations(NodeState state, String text, String word) {
     NodeRecord record() {
@@ -78,7 +77,6 @@ final class PlanningFleet {
     }
   }
 
-  /// A node's progress for one NodeWright.
   private enum NodeProgress {
     COMPLETE,
     IN_PROGRESS,
@@ -206,8 +204,8 @@ final class PlanningFleet {
     List<Map<NodeProgress, NodeAnnotations>> records = new ArrayList<>();
     for (int k = 0; k < NODE_WRIGHTS; k++) {
       Map<NodeProgress, NodeAnnotations> each = new EnumMap<>(NodeProgress.class);
-      for (NodeProgress standing : NodeProgress.values()) {
-        each.put(standing, annotations(k, standing, restarts));
+      for (NodeProgress progress : NodeProgress.values()) {
+        each.put(progress, annotations(k, progress, restarts));
       }
       records.add(each);
     }
@@ -222,21 +220,21 @@ final class PlanningFleet {
     SortedMap<String, NodeRecord> records = new TreeMap<>();
     SortedMap<String, NodeView.NodeConditions> conditions = new TreeMap<>();
     for (int k = 0; k < NODE_WRIGHTS; k++) {
-      NodeProgress standing = NodeProgress.of(i, k);
-      records.put(NAMES.get(k), Objects.requireNonNull(all.get(k).get(standing)).record());
+      NodeProgress progress = NodeProgress.of(i, k);
+      records.put(NAMES.get(k), Objects.requireNonNull(all.get(k).get(progress)).record());
       conditions.put(
           NAMES.get(k),
-          new NodeView.NodeConditions(true, standing != NodeProgress.COMPLETE, NOW, false, NOW));
+          new NodeView.NodeConditions(true, progress != NodeProgress.COMPLETE, NOW, false, NOW));
     }
     return new NodeView(
         name, "uid-" + name, "1", labels, List.of(), false, false, "boot", records, conditions);
   }
 
-  private static NodeAnnotations annotations(int k, NodeProgress standing, int restarts) {
-    boolean complete = standing == NodeProgress.COMPLETE;
+  private static NodeAnnotations annotations(int k, NodeProgress progress, int restarts) {
+    boolean complete = progress == NodeProgress.COMPLETE;
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
     for (int which = 0; which < 2; which++) {
-      if (complete || (standing == NodeProgress.IN_PROGRESS && which == 0)) {
+      if (complete || (progress == NodeProgress.IN_PROGRESS && which == 0)) {
         entries.put(
             ref(k, which),
             new PackageRecord(
@@ -253,7 +251,7 @@ final class PlanningFleet {
     }
     NodeState state = new NodeState.Known(entries);
     String word =
-        switch (standing) {
+        switch (progress) {
           case COMPLETE -> "complete";
           case IN_PROGRESS -> "in_progress";
           case WAITING -> "waiting";
@@ -264,26 +262,8 @@ final class PlanningFleet {
 
   private static JobFacts job(String node, int k, int failedAttempts) {
     PackageSpec spec = spec(k, 0, new TreeMap<>());
-    return new JobFacts(
-        new JobKey(name(k), spec.ref(), Stage.APPLY, node),
-        name(k) + "-apply-" + node,
-        "job-" + node,
-        "uid-" + name(k),
-        NOW.minusSeconds(30),
-        NOW.minusSeconds(30),
-        new JobPhase.Unfinished(),
-        false,
-        false,
-        false,
-        false,
-        failedAttempts,
-        JobTemplate.of(spec, Stage.APPLY, SETTINGS.agentImage(), new TreeSet<>()),
-        new TreeSet<>(),
-        -1,
-        false,
-        new TreeSet<>(),
-        InterruptRun.NONE,
-        List.of());
+    JobKey key = new JobKey(name(k), spec.ref(), Stage.APPLY, node);
+return JobFacts.builder(key, name(k) + "-apply-" + node, "job-" + node, NOW.minusSeconds(30)).ownerUid("uid-" + name(k)).failedAttempts(failedAttempts).template(JobTemplate.of(spec, Stage.APPLY, SETTINGS.agentImage(), new TreeSet<>())).build();
   }
 
   private static PackageSpec spec(int k, int which, SortedMap<String, String> dependsOn) {

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 
 /// The operator, run as a child process that a test can kill and restart at any time.
 public final class OperatorProcess implements AutoCloseable {
-  /// The operator's default namespace in a sandbox.
   public static final String NAMESPACE = "nodewright";
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -92,7 +91,6 @@ public final class OperatorProcess implements AutoCloseable {
     return new OperatorProcess(sandbox.folder(), sandbox.kubeconfig(), name, environment, command);
   }
 
-  /// Whether the process is running.
   public synchronized boolean alive() {
     return process.isAlive();
   }

@@ -32,7 +32,6 @@ final class OperatorProgram {
 
   private final Map<String, String> environment;
 
-  /// @param folder the sandbox directory
   OperatorProgram(Path folder, Map<String, String> environment) {
     this.folder = folder;
     this.environment = environment;

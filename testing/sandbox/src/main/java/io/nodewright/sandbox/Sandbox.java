@@ -113,7 +113,6 @@ public final class Sandbox implements AutoCloseable {
     return client;
   }
 
-  /// The images available to pods.
   public ImageStore images() {
     return local.images();
   }
@@ -130,7 +129,6 @@ public final class Sandbox implements AutoCloseable {
     return workloads;
   }
 
-  /// Injects kubelet faults on all nodes.
   public KubeletFaults faults() {
     return faults;
   }

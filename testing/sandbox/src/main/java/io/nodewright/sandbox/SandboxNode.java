@@ -18,7 +18,6 @@ public final class SandboxNode {
     this.host = host;
   }
 
-  /// The name of the Node object.
   public String name() {
     return name;
   }
@@ -50,7 +49,6 @@ public final class SandboxNode {
     host.ignoreReboots(true);
   }
 
-  /// Undoes [#ignoreReboots].
   public void heedReboots() throws IOException {
     host.ignoreReboots(false);
   }

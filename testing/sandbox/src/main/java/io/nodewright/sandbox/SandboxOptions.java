@@ -27,7 +27,6 @@ import java.util.TreeMap;
 /// @param hollowReporting which pod status changes hollow nodes report
 /// @param audit whether the API server logs each request to `logs/audit.log`
 /// @param workloads whether to run kube-scheduler, so that ordinary workloads are scheduled
-/// @param kubernetes the version of the control plane
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record SandboxOptions(
@@ -130,7 +129,6 @@ public record SandboxOptions(
     return toBuilder().workloads(true).build();
   }
 
-  /// With a control plane of this version.
   public SandboxOptions withKubernetes(KubernetesVersion version) {
     return toBuilder().kubernetes(version).build();
   }

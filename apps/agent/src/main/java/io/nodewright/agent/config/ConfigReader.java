@@ -57,7 +57,6 @@ public final class ConfigReader {
     return examine(object, files, document.doubledKeys());
   }
 
-  /// The finding for a duplicate JSON key.
   public static Finding duplicateKey(Finding.Level level, String pointer) {
     return new Finding(
         level, FindingCode.DUPLICATE_KEY, pointer, "duplicate key; the last value is used");

@@ -32,7 +32,6 @@ final class Findings {
     return found.stream().filter(finding -> finding.level() == Finding.Level.ERROR).toList();
   }
 
-  /// Joins all errors into one line.
   static String errorLine(List<Finding> findings) {
     List<String> lines = new ArrayList<>();
     for (Finding finding : findings) {

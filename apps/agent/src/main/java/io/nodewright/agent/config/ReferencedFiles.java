@@ -9,7 +9,6 @@ import java.util.List;
 /// if the document violates the schema.
 ///
 /// @param steps step paths, in mode order
-/// @param expected `expected_config_files`
 /// @param everyStep whether every mode is known and every step has a path
 public record ReferencedFiles(
     List<FileReference> steps, List<FileReference> expected, boolean everyStep) {

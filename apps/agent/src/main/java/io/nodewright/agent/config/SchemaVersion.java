@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 /// the list of known versions.
 ///
 /// @param name the value of `schema_version`
-/// @param check reports schema violations
 /// @param toNext migrates a document to the next version; the identity for the latest
 record SchemaVersion(
     String name, BiConsumer<Json.Obj, Findings> check, UnaryOperator<Json.Obj> toNext) {

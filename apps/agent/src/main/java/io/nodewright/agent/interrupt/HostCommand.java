@@ -25,7 +25,6 @@ public record HostCommand(String program, List<String> arguments, List<LogField>
         "systemctl", List.of("restart", unit), List.of(LogField.of("unit", unit)));
   }
 
-  /// The command line, for messages.
   public String line() {
     List<String> words = new ArrayList<>();
     words.add(program);

@@ -22,7 +22,6 @@ record HostCommandRunner(String type, StepContext context, AgentLog messages) {
 
   private static final String STAGE = "interrupt";
 
-  /// Runs the command and waits for it to exit.
   StepOutcome run(HostCommand command, StepLog log) {
     String searchPath = context.stepEnvironment().getOrDefault("PATH", "");
     Optional<HostExecutable> found =

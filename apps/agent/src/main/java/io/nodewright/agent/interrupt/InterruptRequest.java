@@ -40,7 +40,6 @@ public sealed interface InterruptRequest {
     };
   }
 
-  /// The commands to run on the host, in order.
   default List<HostCommand> commands() {
     return switch (this) {
       case NodeRestart _ -> List.of(HostCommand.of("reboot"));

@@ -209,7 +209,6 @@ final class LibC {
                     "the C library has no \"" + name + "\": glibc 2.34 or newer is needed"));
   }
 
-  /// A view of the memory in native byte order.
   static ByteBuffer view(MemorySegment memory) {
     return memory.asByteBuffer().order(ByteOrder.nativeOrder());
   }

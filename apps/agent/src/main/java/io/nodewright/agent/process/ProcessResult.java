@@ -5,7 +5,6 @@ public record ProcessResult(ExitStatus exitStatus, OutputCapture capture) {
 
   public sealed interface OutputCapture {
 
-    /// All output was captured.
     record Complete() implements OutputCapture {}
 
     /// Capture stopped early, because a background process of the child kept a pipe open.

@@ -26,7 +26,6 @@ public record InterruptMarkers(
   /// The content of the `.pending` marker of a reboot.
   public sealed interface PendingReboot {
 
-    /// No reboot is pending.
     record None() implements PendingReboot {}
 
     /// A reboot was requested, or was about to be, while the host had this boot ID.
@@ -80,7 +79,6 @@ public record InterruptMarkers(
     set(type, "interrupt \"" + type + "\"");
   }
 
-  /// Reads the `.pending` marker.
   public PendingReboot pending() throws AgentFailure {
     Optional<byte[]> bytes;
     try {
@@ -97,8 +95,6 @@ public record InterruptMarkers(
   }
 
   /// Durably records that a reboot is about to be requested.
-  ///
-  /// @param bootId the current boot ID
   public void setPending(String bootId) throws AgentFailure {
     try {
       state.write(pendingFile(), (BOOT_ID + bootId + "\n").getBytes(StandardCharsets.UTF_8));

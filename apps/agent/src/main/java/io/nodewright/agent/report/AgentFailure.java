@@ -16,7 +16,6 @@ public final class AgentFailure extends Exception {
     this.details = List.copyOf(details);
   }
 
-  /// A failure with this exact message.
   public static AgentFailure of(String text) {
     return new AgentFailure(text, List.of());
   }
@@ -32,7 +31,6 @@ public final class AgentFailure extends Exception {
     return new AgentFailure("interrupt \"" + type + "\": " + text, details);
   }
 
-  /// The one-line message.
   public String text() {
     return text;
   }

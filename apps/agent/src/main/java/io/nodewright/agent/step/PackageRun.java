@@ -18,8 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs one mode of a validated package and records the result.
-///
-/// @param alwaysRun `OVERLAY_ALWAYS_RUN_STEP`
 public record PackageRun(
     Mode mode,
     PackageConfig config,

@@ -24,7 +24,6 @@ public record StepFile(String hostPath, Path file, Path copy) {
           PosixFilePermission.GROUP_EXECUTE,
           PosixFilePermission.OTHERS_EXECUTE);
 
-  /// The file cannot be run as a step.
   public static final class InvalidStepException extends Exception {
 
     private static final long serialVersionUID = 1L;

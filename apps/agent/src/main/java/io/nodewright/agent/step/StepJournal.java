@@ -43,8 +43,6 @@ public final class StepJournal {
   }
 
   /// Whether to run or skip a step. Not for check modes.
-  ///
-  /// @param alwaysRun `OVERLAY_ALWAYS_RUN_STEP`
   public StepDecision decide(Step step, boolean alwaysRun) throws AgentFailure {
     StepDecision decision = StepDecision.of(markers.present(step), alwaysRun, mode, step);
     if (decision == StepDecision.SKIP) {

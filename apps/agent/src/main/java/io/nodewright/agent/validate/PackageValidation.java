@@ -43,7 +43,6 @@ public final class PackageValidation {
     return List.copyOf(validation.findings);
   }
 
-  /// Whether Kubernetes accepts `name` as a key of a ConfigMap.
   public static boolean isConfigMapKey(String name) {
     return CONFIG_MAP_KEY.matcher(name).matches() && !name.equals(".") && !name.startsWith("..");
   }

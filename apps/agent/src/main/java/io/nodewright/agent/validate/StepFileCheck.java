@@ -16,10 +16,8 @@ import java.util.Optional;
 
 /// Checks that a host could execute one step.
 ///
-/// @param directory the package directory
 /// @param path the step's path below `skyhook_dir`
 /// @param pointer where config.json names the step
-/// @param findings receives the findings
 record StepFileCheck(Path directory, String path, String pointer, List<Finding> findings) {
 
   private static final int HEAD = 256;

@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 
 /// The console, global flags and environment that the package authoring commands share.
 ///
-/// @param format the value of `--output`
 /// @param interactive whether a terminal is attached, so that the user can be prompted
 public record AuthoringContext(
     Console console,

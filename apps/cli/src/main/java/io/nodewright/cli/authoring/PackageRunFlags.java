@@ -89,7 +89,6 @@ final class PackageRunFlags {
       description = "Copy this directory's files to the trial host's / first; repeatable.")
   private List<Path> seeds = new ArrayList<>();
 
-  /// Loads the package in a directory.
   interface Loader {
     PackageFolder load(Path folder) throws IOException;
   }

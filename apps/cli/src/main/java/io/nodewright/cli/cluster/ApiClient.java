@@ -72,7 +72,6 @@ public final class ApiClient implements Lister, AutoCloseable {
 
   /// Creates a client. No request is sent yet, but a credential plugin may be run.
   ///
-  /// @param timeout the timeout of each request
   /// @param detail receives the lines that `--verbose` shows
   /// @throws Failure if there is no usable kubeconfig
   public static ApiClient connect(
@@ -111,7 +110,6 @@ public final class ApiClient implements Lister, AutoCloseable {
     return send(request(path).build(), "GET " + path);
   }
 
-  /// Waits for the response and returns its body.
   byte[] awaitBody(PendingRequest pending) {
     HttpResponse<byte[]> answer = await(pending.response, pending.what);
     byte[] body = answer.body() == null ? new byte[0] : answer.body();
@@ -341,7 +339,6 @@ public final class ApiClient implements Lister, AutoCloseable {
     return URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
 
-  /// The name of the kubeconfig context.
   public String context() {
     return connection.context();
   }

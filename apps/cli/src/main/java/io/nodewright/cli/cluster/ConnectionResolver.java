@@ -52,12 +52,8 @@ final class ConnectionResolver {
   private ConnectionResolver() {}
 
   /// The settings for connecting to a cluster.
-  ///
-  /// @param context the name of the kubeconfig context
-  /// @param server the API server's URL
   record ConnectionSettings(Config config, String context, String server, Transport transport) {}
 
-  /// @param timeout the timeout of each request
   /// @throws Failure if a kubeconfig file or the context is missing or unusable
   static ConnectionSettings find(
       KubeconfigOverrides target, String userAgent, Duration timeout, Map<String, String> env) {

@@ -27,7 +27,6 @@ record Kubeconfig(List<KubeconfigFile> files) {
     }
   }
 
-  /// The selected context, with its cluster and user.
   record SelectedContext(String context, Entry<Cluster> cluster, Entry<AuthInfo> user) {}
 
   /// @throws Failure if an entry is missing or malformed

@@ -66,7 +66,6 @@ public final class LogPrinter {
     return incomplete;
   }
 
-  /// Prints the logs as they are now.
   public void print(List<PackagePod> pods) {
     List<ContainerLog> streams = startedLogs(pods);
     reportProblems(pods, new HashSet<>());

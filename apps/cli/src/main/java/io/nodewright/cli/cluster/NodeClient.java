@@ -72,7 +72,6 @@ public final class NodeClient {
     }
   }
 
-  /// Passes the name of every node to `each`.
   public void names(Consumer<String> each) {
     api.names(PATH, each);
   }

@@ -25,7 +25,6 @@ final class NodePage {
     return next;
   }
 
-  /// The list's resourceVersion.
   String version() {
     return version;
   }

@@ -34,7 +34,6 @@ public record NodeSummary(
     return annotations.containsKey(Keys.nodeState(nodeWright));
   }
 
-  /// The state of this NodeWright's packages on the node.
   public NodeState state(String nodeWright) {
     String text = annotations.get(Keys.nodeState(nodeWright));
     return text == null ? NodeState.EMPTY : NodeStates.read(text);

@@ -91,12 +91,10 @@ public final class NodeWrightClient {
     return stored(name).status();
   }
 
-  /// Passes the name of every NodeWright to `each`.
   public void names(Consumer<String> each) {
     api.names(PATH, each);
   }
 
-  /// Passes the name of every package in the NodeWright to `each`.
   public void packages(String name, Consumer<String> each) {
     JsonNode whole = api.json(PATH + "/" + ApiClient.encoded(name));
     whole.path("spec").path("packages").propertyNames().forEach(each);
@@ -130,7 +128,6 @@ public final class NodeWrightClient {
     merge(PATH + "/" + ApiClient.encoded(name), name, patch);
   }
 
-  /// Sends a merge patch to the status subresource.
   public void mergeStatus(String name, JsonNode patch) {
     merge(PATH + "/" + ApiClient.encoded(name) + "/status", name, patch);
   }

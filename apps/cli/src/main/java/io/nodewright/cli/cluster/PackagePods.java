@@ -20,7 +20,6 @@ public final class PackagePods {
   private final String namespace;
   private final boolean everyContainer;
 
-  /// @param namespace the operator's namespace
   /// @param everyContainer whether to also show containers that run no step
   public PackagePods(ApiClient api, String namespace, boolean everyContainer) {
     this.api = api;

@@ -19,7 +19,6 @@ final class AuthoringCommands {
 
   private AuthoringCommands() {}
 
-  /// Factories for the commands, by name.
   static Map<String, Supplier<Object>> commands(Session session) {
     AuthoringContext context =
         new AuthoringContext(

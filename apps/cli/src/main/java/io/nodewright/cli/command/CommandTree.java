@@ -17,7 +17,6 @@ public final class CommandTree {
   /// time. Builds all of them for help, or if no command is named.
   ///
   /// @param name the program name to show in help
-  /// @param words the command-line arguments
   public static CommandLine of(Session session, String name, List<String> words) {
     CommandLine root = new CommandLine(new RootCommand(session));
     root.setCommandName(name);

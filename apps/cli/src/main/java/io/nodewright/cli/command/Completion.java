@@ -35,7 +35,6 @@ final class Completion {
   private final List<String> completeWords;
   private final String partialWord;
 
-  /// @param name the program name
   /// @param words the command line so far; the last word may be partial or empty
   Completion(Session session, String name, List<String> words) {
     this.console = session.console();

@@ -27,7 +27,6 @@ enum LifecycleVerb {
     return commandName;
   }
 
-  /// The annotation's key.
   String key() {
     return key;
   }
@@ -55,7 +54,6 @@ enum LifecycleVerb {
     };
   }
 
-  /// Whether the NodeWright is already in the requested state.
   boolean alreadyApplied(NodeWrightView nodeWright) {
     return switch (this) {
       case PAUSE -> nodeWright.paused();

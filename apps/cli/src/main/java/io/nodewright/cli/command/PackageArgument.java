@@ -31,7 +31,6 @@ record PackageArgument(String name, String version) {
     };
   }
 
-  /// Whether the node state has an entry that matches the name and version.
   boolean matchesEntryIn(NodeState state) {
     return switch (state) {
       case NodeState.Known known ->

@@ -68,7 +68,6 @@ final class StageArguments {
                 .formatted(packageName, version, nodeWright, nodeWright, shown));
   }
 
-  /// The names of all stages, sorted.
   static List<String> stages() {
     return Arrays.stream(Stage.values()).map(Stage::word).sorted().toList();
   }

@@ -25,7 +25,6 @@ public final class Console {
     this.in = in;
   }
 
-  /// Enables the output of [#detail].
   public void enableVerbose() {
     verbose = true;
   }

@@ -8,7 +8,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Builds the status patch that resets a NodeWright's batch state.
 ///
-/// @param status the current status
 /// @param order whether to reset the node order too
 public record BatchReset(JsonNode status, boolean order) {
 
@@ -27,7 +26,6 @@ public record BatchReset(JsonNode status, boolean order) {
     return names.stream().sorted().toList();
   }
 
-  /// Whether there is anything to reset.
   public boolean needed() {
     return !compartments().isEmpty() || (order && ordered());
   }

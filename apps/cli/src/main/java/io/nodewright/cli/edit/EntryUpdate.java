@@ -17,7 +17,6 @@ import java.util.TreeMap;
 
 /// Sets a package's stage and state on a node, for `update-state`.
 ///
-/// @param selector the NodeWright's node selector
 /// @param add true to add only missing entries, false to replace only existing ones
 public record EntryUpdate(
     String nodeWright,

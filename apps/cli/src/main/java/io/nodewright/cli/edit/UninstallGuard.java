@@ -33,7 +33,6 @@ public final class UninstallGuard {
 
   /// @param packageName the only package to check; empty for all
   /// @param version the only version to check; empty for all
-  /// @param abandon whether `--abandon-uninstall` was given
   public UninstallGuard(
       String nodeWright, Lookup lookup, String packageName, String version, boolean abandon) {
     this.nodeWright = nodeWright;

@@ -98,7 +98,6 @@ public final class Explanation {
     return Optional.ofNullable(seen.nodeWrights().get(name));
   }
 
-  /// The wait reasons of a NodeWright and its nodes.
   public List<Finding> of(String nodeWright, Instant now) {
     Optional<Verdict> hold = nodeWright(nodeWright).flatMap(MigrationHold::waitReason);
     if (hold.isPresent()) {

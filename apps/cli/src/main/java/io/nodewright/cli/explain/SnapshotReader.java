@@ -65,7 +65,6 @@ final class SnapshotReader {
   private final String namespace;
   private final Function<String, EngineSettings> settings;
 
-  /// @param namespace the operator's namespace
   /// @param settings builds the engine's settings from a fallback agent image
   SnapshotReader(Lister api, String namespace, Function<String, EngineSettings> settings) {
     this.api = api;

@@ -36,18 +36,15 @@ public record MigrationReport(List<Row> objects, List<String> blockers, List<Str
   static final String MIRRORED = "Mirrored";
   static final String DELETED = "deleted";
 
-  /// Whether nothing blocks the migration.
   public boolean ready() {
     return blockers.isEmpty();
   }
 
-  /// The report for JSON or YAML output.
   public JsonNode document() {
     ObjectNode report = JsonMapper.shared().valueToTree(this);
     return report.put("ready", ready());
   }
 
-  /// Prints the report as a table and a summary.
   public void print(Console console) {
     Table table =
         new Table(List.of("KIND", "NAME", "STATUS", "PHASE", "NODES ADOPTED", "ADOPTED AT"));

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /// One node's state for one NodeWright, from which a table row is built.
 ///
-/// @param name the NodeWright's name
 /// @param nodeWright null if it does not exist or was not read
 record NodeRow(
     NodeSummary node, String name, @Nullable NodeWrightView nodeWright, NodeState state) {

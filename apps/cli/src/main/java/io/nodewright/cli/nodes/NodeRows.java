@@ -61,7 +61,6 @@ public final class NodeRows {
     return rows.stream().map(NodeRow::warning).filter(each -> !each.isEmpty()).toList();
   }
 
-  /// The table of `node list`.
   public Table list(boolean wide) {
     List<String> headings = new ArrayList<>(List.of("NODE", "STATUS", "PACKAGES"));
     if (wide) {
@@ -99,7 +98,6 @@ public final class NodeRows {
     return document;
   }
 
-  /// The table of `node status`.
   public Table status() {
     Table table =
         new Table(

@@ -11,7 +11,6 @@ final class NodeStateCache {
 
   private final Map<String, NodeState> byText = new HashMap<>();
 
-  /// The state of this NodeWright's packages on the node.
   NodeState of(NodeSummary node, String nodeWright) {
     String text = node.annotations().get(Keys.nodeState(nodeWright));
     if (text == null) {

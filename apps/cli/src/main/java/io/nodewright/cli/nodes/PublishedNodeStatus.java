@@ -13,16 +13,12 @@ public final class PublishedNodeStatus {
   private PublishedNodeStatus() {}
 
   /// The status for the current spec.
-  ///
-  /// @param annotation the node's status annotation
-  /// @param state its package state
   public static Status of(NodeWrightView nodeWright, String annotation, NodeState state) {
     Status status = Status.of(annotation).orElse(Status.WAITING);
     // After a spec change, a node still says "complete" until the operator reaches it.
     return status == Status.COMPLETE && !complete(nodeWright, state) ? Status.WAITING : status;
   }
 
-  /// Whether this node state is complete for the current spec.
   public static boolean complete(NodeWrightView nodeWright, NodeState state) {
     return PackageProgress.nodeComplete(
         state, nodeWright.spec().packages(), nodeWright.deleting(), Map.of());

@@ -26,7 +26,6 @@ final class JobModel {
     return byNode.all();
   }
 
-  /// Adds or replaces a Job.
   void put(JobFacts job) {
     List<JobFacts> jobs = others(job);
     if (!job.deleting() && !(job.processed() && job.phase() instanceof JobPhase.Complete)) {
@@ -70,7 +69,6 @@ final class JobModel {
             .build());
   }
 
-  /// Completes the running Jobs and returns them.
   List<JobFacts> complete(Instant now) {
     List<JobFacts> running =
         all().values().stream()

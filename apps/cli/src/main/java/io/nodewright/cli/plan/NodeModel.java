@@ -63,7 +63,6 @@ final class NodeModel {
     return selected;
   }
 
-  /// The number of nodes that the operator has cordoned.
   int cordoned() {
     return cordoned.size();
   }

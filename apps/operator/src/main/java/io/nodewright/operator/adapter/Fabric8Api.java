@@ -29,8 +29,6 @@ public final class Fabric8Api implements KubeApi {
   private final KubernetesClient watches;
   private final FencedClient requests;
 
-  /// @param watches the client for informers
-  /// @param requests the client for everything else
   public Fabric8Api(KubernetesClient watches, FencedClient requests) {
     this.watches = watches;
     this.requests = requests;

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 /// The dependencies of the webhooks on the rest of the operator.
 ///
-/// @param nodes all cached nodes
 /// @param probe evaluates a MaintenancePolicy's `node` health checks
 public record AdmissionContext(
     Supplier<Collection<NodeView>> nodes, EngineSettings settings, HealthProbe probe) {}

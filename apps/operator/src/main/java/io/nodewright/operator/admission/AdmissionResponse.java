@@ -45,7 +45,6 @@ record AdmissionResponse(
         refusal, Stream.concat(warnings.stream(), more.stream()).toList(), additions);
   }
 
-  /// Serializes this response as an AdmissionReview.
   byte[] json(String uid) {
     Map<String, Object> response = new LinkedHashMap<>();
     response.put("uid", uid);

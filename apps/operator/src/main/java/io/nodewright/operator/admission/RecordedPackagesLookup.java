@@ -10,8 +10,6 @@ import java.util.function.Supplier;
 
 /// Reads a NodeWright's package state from the nodes that it selects. Its status is only a fallback
 /// for nodes that are not cached, because a status can be stale, truncated or lost.
-///
-/// @param nodes all cached nodes
 public record RecordedPackagesLookup(Supplier<Collection<NodeView>> nodes)
     implements Function<NodeWright, RecordedPackages> {
 

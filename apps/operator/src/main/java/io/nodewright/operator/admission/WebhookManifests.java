@@ -13,8 +13,6 @@ public final class WebhookManifests {
   /// Both configurations as YAML, without a `caBundle`.
   ///
   /// @param fullname the prefix of the configurations' names
-  /// @param namespace the webhook Service's namespace
-  /// @param service the webhook Service's name
   public static String yaml(String fullname, String namespace, String service) {
     try (InputStream template = WebhookManifests.class.getResourceAsStream("/webhooks.yaml")) {
       if (template == null) {

@@ -74,7 +74,6 @@ public final class Webhooks implements AutoCloseable {
     return keeper.ready();
   }
 
-  /// The number of successful certificate reconciles.
   public long certificateReconciles() {
     return keeper.reconciles();
   }

@@ -6,9 +6,6 @@ import java.util.TreeSet;
 
 /// Where the webhook certificate is stored, and which Service it is for.
 ///
-/// @param namespace the operator's namespace
-/// @param secret name of the Secret that holds the certificate
-/// @param service name of the webhook Service
 /// @param names DNS names that the certificate must cover
 public record CertificateIdentity(
     String namespace, String secret, String service, SortedSet<String> names) {
@@ -22,7 +19,6 @@ public record CertificateIdentity(
 
   /// An identity with the Service's standard DNS names.
   ///
-  /// @param domain the cluster's DNS domain
   /// @param legacy whether to also cover the Skyhook chart's Service
   public static CertificateIdentity of(
       String namespace, String secret, String service, String domain, boolean legacy) {

@@ -49,7 +49,6 @@ public final class CertificateKeeper implements AutoCloseable {
   private String lastFailure = "";
 
   /// @param client for Secrets and webhook configurations; its writes do not require leadership
-  /// @param served receives each certificate to serve
   public CertificateKeeper(
       KubernetesClient client,
       CertificateIdentity identity,

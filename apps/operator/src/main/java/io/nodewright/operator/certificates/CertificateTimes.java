@@ -13,7 +13,6 @@ import java.time.Duration;
 public record CertificateTimes(
     Duration lifetime, Duration overlap, Duration settle, Duration resyncInterval) {
 
-  /// The production values.
   public static final CertificateTimes STANDARD =
       new CertificateTimes(
           Duration.ofDays(365),

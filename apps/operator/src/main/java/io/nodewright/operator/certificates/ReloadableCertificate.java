@@ -22,7 +22,6 @@ public final class ReloadableCertificate {
   private final AtomicReference<CurrentAndPrevious> held =
       new AtomicReference<>(new CurrentAndPrevious(null, null));
 
-  /// @param current the certificate for new handshakes
   /// @param previous kept for handshakes in progress, which fetch the chain and the key in separate
   ///   calls
   private record CurrentAndPrevious(

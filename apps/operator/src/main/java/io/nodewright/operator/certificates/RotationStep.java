@@ -11,8 +11,6 @@ sealed interface RotationStep {
   record Keep() implements RotationStep {}
 
   /// Issue a new certificate.
-  ///
-  /// @param why the reason to log
   record Issue(String why) implements RotationStep {}
 
   /// Remove the CAs of earlier certificates from the bundle.
@@ -23,8 +21,6 @@ sealed interface RotationStep {
   /// Chooses the step for a certificate that was parsed successfully.
   ///
   /// @param madeFor the Service that it was issued for
-  /// @param service the configured webhook Service
-  /// @param names the required DNS names
   static RotationStep of(
       ServingCertificate stored,
       String madeFor,

@@ -42,7 +42,6 @@ final class EvaluationTracer implements CelEvaluationListener {
     }
   }
 
-  /// Thrown to abort the evaluation.
   static final class EvaluationAbortedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

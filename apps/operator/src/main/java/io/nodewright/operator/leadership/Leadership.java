@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 /// instead of exiting.
 public final class Leadership implements LeaderElection {
 
-  /// The name of the Lease object.
   public static final String LEASE = "3c22c1ae.nvidia.com";
 
   /// How long a lease lasts after its last renewal.
@@ -50,7 +49,6 @@ public final class Leadership implements LeaderElection {
       Thread.ofPlatform().daemon().name("leadership").unstarted(this::compete);
 
   /// @param client a client whose connections are shared
-  /// @param namespace the Lease's namespace
   /// @param identity unique to this process
   /// @param fence opened by each renewal; must be created with [#RENEW_DEADLINE]
   /// @param healthy the lease is neither acquired nor renewed while this is false

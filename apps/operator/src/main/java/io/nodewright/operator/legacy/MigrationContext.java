@@ -14,7 +14,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The migration's dependencies on the rest of the operator.
 ///
-/// @param client for reads and watches
 /// @param writes for writes, which only the leader may make
 /// @param caches receive the result of every write, so that no reconcile sees older state
 /// @param instance this replica's name in events

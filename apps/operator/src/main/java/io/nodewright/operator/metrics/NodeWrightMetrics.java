@@ -29,7 +29,6 @@ final class NodeWrightMetrics implements MultiCollector {
   private final Map<String, MetricSamples> byName = new ConcurrentSkipListMap<>();
 
   /// @param older whether to also export the deprecated `skyhook_` aliases
-  /// @param leads whether this replica is the leader
   /// @param exists whether a NodeWright of that name exists
   NodeWrightMetrics(boolean older, BooleanSupplier leads, Predicate<String> exists) {
     this.older = older;

@@ -42,7 +42,6 @@ public final class OperatorMetrics {
           .build();
 
   /// @param legacy whether to also export the deprecated `skyhook_` aliases
-  /// @param leads whether this replica is the leader
   /// @param exists whether a NodeWright of that name exists
   /// @param lease the name of the leader election Lease
   public OperatorMetrics(
@@ -98,7 +97,6 @@ public final class OperatorMetrics {
     nodeWrights.forget();
   }
 
-  /// Records the duration of a reconcile.
   public void recordReconcile(Duration duration) {
     reconcileDurations.observe(duration.toNanos() / NANOS);
   }

@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 /// The address that one of the operator's servers listens on, if it is enabled.
 public sealed interface ListenAddress {
 
-  /// The server is disabled.
   record Disabled() implements ListenAddress {}
 
   /// The server listens on this host and port.

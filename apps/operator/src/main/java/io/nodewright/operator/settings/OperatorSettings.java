@@ -14,12 +14,9 @@ import java.util.SortedMap;
 /// The operator's configuration, read once from environment variables at startup.
 ///
 /// @param namespace where Jobs, ConfigMaps and the Lease are created
-/// @param webhookSecret name of the webhook certificate's Secret
-/// @param webhookService name of the webhook Service
 /// @param imagePullSecret comma-separated pull Secrets of package pods; empty for none
 /// @param agentImage the agent image for packages that do not override it
 /// @param copyDirRoot host directory that packages are copied to
-/// @param agentLogRoot host directory of the agent's logs
 /// @param reapplyOnReboot whether a reboot resets a node's package state
 /// @param legacyCleanupDelay how long a migrated Skyhook's state is kept for a rollback
 /// @param ttlSucceeded how long a complete Job is kept

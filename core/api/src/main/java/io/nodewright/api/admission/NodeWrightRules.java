@@ -37,13 +37,11 @@ public final class NodeWrightRules {
           NameRules::fitsIntoKeys,
           new ConfigSizeRule());
 
-  /// The rules for updates, in reporting order.
   private static final List<NodeWrightRule> UPDATE_RULES =
       List.of(new RemovalRule(), new DowngradeRules());
 
   private NodeWrightRules() {}
 
-  /// Validates a create.
   public static Review onCreate(NodeWright created, Surroundings context) {
     return review(new NodeWrightWrite(null, created, context));
   }

@@ -1,4 +1,5 @@
 package io.nodewright.api.admission;
+import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
@@ -18,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeWrightWrite {
 
   private static final NodeWrightSpec EMPTY_SPEC =
-      new NodeWrightSpec(
-          null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+      NodeWrightSpecBuilder.builder().build();
 
   private final @Nullable NodeWright before;
   private final NodeWright after;

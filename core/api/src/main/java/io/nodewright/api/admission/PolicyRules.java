@@ -23,7 +23,6 @@ public final class PolicyRules {
 
   private PolicyRules() {}
 
-  /// Validates a create.
   public static Review onCreate(DeploymentPolicy created) {
     return new PolicyRules().review(created);
   }

@@ -33,7 +33,6 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
 
   private static final Set<Stage> LAST_STAGES = Set.of(Stage.CONFIG, Stage.POST_INTERRUPT);
 
-  /// The package state of one node.
   public sealed interface OnNode {
 
     /// Package state that was parsed successfully.

@@ -74,7 +74,6 @@ public final class SelectorProblem {
         .map(value -> field + "\"" + value + "\" is not a label value");
   }
 
-  /// Whether the text is a valid label key.
   public static boolean isKey(@Nullable String text) {
     String key = NullDefaults.text(text);
     int slash = key.indexOf('/');

@@ -33,7 +33,6 @@ public final class JobLayout {
   /// Makes the agent rerun steps that it has flagged as done. Set after [#OPERATOR_VARIABLES].
   static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
 
-  /// The init container of an interrupt Job.
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 
   /// The main container of stage and interrupt pods. It exits at once; init containers do the work.
@@ -45,7 +44,6 @@ public final class JobLayout {
   /// The package's directory in its image. Config files and node metadata are mounted below it.
   public static final String PACKAGE_PATH = "/skyhook-package";
 
-  /// Where node metadata is mounted.
   public static final String METADATA_MOUNT_PATH = PACKAGE_PATH + "/node-metadata";
 
   /// Where config files are mounted, with one mount per key.

@@ -19,7 +19,6 @@ public final class JobPatches {
 
   private JobPatches() {}
 
-  /// Sets `spec.suspend`.
   public static String suspend(Action.SuspendJob action) {
     return Patches.merge(
         action.seen().uid(), Map.of(), Map.of("spec", Map.of("suspend", action.suspend())));
@@ -51,8 +50,6 @@ public final class JobPatches {
   }
 
   /// As [#note(Action.NoteOnJob)], adding why the Job's pod is rejected.
-  ///
-  /// @param events the Job's `FailedCreate` events
   public static String note(Action.NoteOnJob action, List<Event> events) {
     // Strip the pod name, which differs on each attempt and would make an unchanged cause look new.
     String message =

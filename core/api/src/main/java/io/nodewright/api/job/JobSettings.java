@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 /// @param namespace where they are created
 /// @param agentImage the agent image for packages that do not override it
 /// @param copyDirRoot host directory that packages are copied to
-/// @param agentLogRoot host directory of the agent's logs
 /// @param imagePullSecret the pull Secrets of package Pods, separated by commas; empty for none
 /// @param interruptMemory memory of an interrupt's container, as a Kubernetes quantity
 /// @param legacyEnabled whether Skyhook's runtime-required taint is also tolerated

@@ -62,7 +62,6 @@ public final class LegacyConfigMaps {
             Map.of()));
   }
 
-  /// Removes the legacy labels.
   public static Optional<String> prune(ConfigMap configMap) {
     ObjectMeta meta = configMap.getMetadata();
     Map<String, ?> labels = LegacyKeys.removals(meta.getLabels(), LABELS);

@@ -52,7 +52,6 @@ public record LegacyNodeState(String name) {
         LegacyKeys.copies(meta.getAnnotations(), annotations));
   }
 
-  /// Removes the legacy conditions.
   public Optional<String> pruneConditions(Node node) {
     return conditionsPatch(
         node,

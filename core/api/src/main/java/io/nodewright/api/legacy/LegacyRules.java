@@ -35,7 +35,6 @@ public record LegacyRules(
   /// The longest name that fits into the operator's node annotation keys.
   private static final int MAX_NAME_LENGTH = 50;
 
-  /// Validates a create.
   public Review onCreate(JsonNode object) {
     String name = Conversion.name(object);
     Review converted = validate(object);

@@ -19,7 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class SpecFingerprint {
   private SpecFingerprint() {}
 
-  /// The fingerprint of the spec of a legacy object or of its target.
   static String of(LegacyKind kind, JsonNode object) {
     Fingerprint fingerprint = new Fingerprint();
     fingerprint.add(meaning(kind, Conversion.spec(object)));

@@ -13,7 +13,6 @@ public final class SeenRecords {
 
   /// Whether the NodeWright's `nodeState` annotation is unchanged.
   ///
-  /// @param now the current node
   /// @param seen the view that the decision was based on
   public static boolean same(Node now, NodeView seen, String nodeWright) {
     String text =

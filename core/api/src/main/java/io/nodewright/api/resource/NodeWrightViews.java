@@ -1,4 +1,5 @@
 package io.nodewright.api.resource;
+import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
@@ -30,8 +31,7 @@ public final class NodeWrightViews {
   private static final int DEFAULT_PRIORITY = 200;
 
   private static final NodeWrightSpec EMPTY_SPEC =
-      new NodeWrightSpec(
-          null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+      NodeWrightSpecBuilder.builder().build();
 
   private NodeWrightViews() {}
 

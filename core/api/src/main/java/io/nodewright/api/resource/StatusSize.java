@@ -9,7 +9,6 @@ import io.nodewright.engine.status.StatusLimit;
 @Deprecated
 public final class StatusSize {
 
-  /// The default limit in bytes.
   public static final int LIMIT = 1 << 20;
 
   private final StatusLimit limit;

@@ -1,4 +1,5 @@
 package io.nodewright.api.resource;
+import io.nodewright.api.v1alpha1.NodeWrightStatusBuilder;
 
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
@@ -29,8 +30,7 @@ public final class Statuses {
 
   /// The status that CRD defaulting produces when none was written.
   private static final NodeWrightStatus DEFAULTED =
-      new NodeWrightStatus(
-          null, 0L, null, null, 0, "0/0", "", null, null, null, null, null, null, null);
+      NodeWrightStatusBuilder.builder().observedGeneration(0L).nodesInProgress(0).completeNodes("0/0").packageList("").build();
 
   private Statuses() {}
 

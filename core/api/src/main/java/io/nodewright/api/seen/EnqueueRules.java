@@ -75,7 +75,6 @@ public class EnqueueRules {
     }
   }
 
-  /// Enqueues the ConfigMap's NodeWright.
   public void configMap(ViewChange<ConfigMapView> change, Origin origin) {
     if (origin == Origin.WATCHED) {
       queue.enqueue(

@@ -59,7 +59,6 @@ public final class JobsByNode {
     }
   }
 
-  /// Applies a change to one of the Jobs' Pods.
   public synchronized void attemptChanged(ViewChange<OwnedAttempt> change) {
     switch (change) {
       case ViewChange.Appeared<OwnedAttempt>(OwnedAttempt now) -> add(now);

@@ -28,12 +28,9 @@ public interface LiveReadRequests {
     return !seen.alive();
   }
 
-  /// Requests a live read of a NodeWright that disappeared.
   void nodeWright(NodeWrightView lost);
 
-  /// Requests a live read of a Job that disappeared.
   void job(JobFacts lost);
 
-  /// Requests a live read of a Pod that disappeared.
   void attempt(OwnedAttempt lost);
 }

@@ -11,6 +11,5 @@ public interface PodWatch {
 
   List<PodView> pods();
 
-  /// Stops the watch.
   void close();
 }

@@ -77,7 +77,6 @@ public record MaintenancePolicySpec(
       @JsonPropertyDescription("A query to the Prometheus server in the operator's settings.")
           @Nullable PrometheusCheck prometheus) {}
 
-  /// The `prometheus` field of a health check.
   @LenientJson
   public record PrometheusCheck(
       @JsonPropertyDescription("PromQL instant query. Any result or error holds new nodes.")

@@ -11,17 +11,14 @@ public class NullDefaults {
 
   NullDefaults() {}
 
-  /// The string, or an empty one if it is null.
   public static String text(@Nullable String stored) {
     return Objects.requireNonNullElse(stored, "");
   }
 
-  /// The list, or an empty one if it is null.
   public static <T> List<T> list(@Nullable List<T> stored) {
     return stored == null ? List.of() : stored;
   }
 
-  /// The map, or an empty one if it is null.
   public static <V> Map<String, V> map(@Nullable Map<String, V> stored) {
     return stored == null ? Map.of() : stored;
   }

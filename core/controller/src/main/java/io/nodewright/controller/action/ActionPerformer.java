@@ -23,7 +23,6 @@ public final class ActionPerformer implements Performer {
   private final EventWriter events;
 
   /// @param watched receives the results of evictions
-  /// @param refusals receives rejected creates
   public ActionPerformer(
       KubeApi api,
       InstantSource clock,

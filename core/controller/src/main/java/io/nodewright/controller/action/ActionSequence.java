@@ -120,7 +120,6 @@ final class ActionSequence {
     return left.compareTo(right) > 0 ? left : right;
   }
 
-  /// How a sequence ended.
   sealed interface Result {
     /// Every action succeeded.
     ///

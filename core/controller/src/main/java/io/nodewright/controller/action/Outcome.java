@@ -9,8 +9,6 @@ sealed interface Outcome {
   record Done(boolean changed) implements Outcome {}
 
   /// The action cannot proceed yet, so its sequence ends.
-  ///
-  /// @param why the reason to log
   record Deferred(String why) implements Outcome {}
 
   /// Success, and the action changed something.

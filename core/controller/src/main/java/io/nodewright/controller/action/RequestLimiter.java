@@ -55,7 +55,6 @@ final class RequestLimiter {
     }
   }
 
-  /// Releases the permit.
   void release() {
     synchronized (this) {
       free++;

@@ -26,7 +26,6 @@ final class SequenceContext {
     return Optional.ofNullable(node);
   }
 
-  /// The key of the first stage Job that the sequence creates.
   Optional<JobKey> firstStageJob() {
     for (Action action : actions) {
       if (action instanceof Action.CreateStageJob(var job)) {

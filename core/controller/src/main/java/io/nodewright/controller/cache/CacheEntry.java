@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 /// What a [TrimmedCache] holds for one key.
 ///
 /// @param uid of the newest known object
-/// @param version its resourceVersion
 /// @param watchedUid of the object that the watch delivered last; empty if none
 /// @param watchedVersion that object's resourceVersion
 /// @param confirmedGone whether the API server confirmed the deletion

@@ -117,12 +117,10 @@ public final class Caches {
     return nodeWrights;
   }
 
-  /// The DeploymentPolicies.
   public TrimmedCache<DeploymentPolicy, PolicyView> policies() {
     return policies;
   }
 
-  /// The Jobs that the operator created.
   public TrimmedCache<Job, JobFacts> jobs() {
     return jobs;
   }

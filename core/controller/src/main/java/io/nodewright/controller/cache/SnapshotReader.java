@@ -30,7 +30,6 @@ public final class SnapshotReader {
   ///
   /// @param busyNodes must be read before this call, so that the snapshot has all writes to the
   ///   other nodes
-  /// @param refusals rejected creates
   /// @param emittedEvents by NodeWright, the events that its last decision had already emitted
   public FleetSnapshot read(
       SortedMap<String, String> busyNodes,

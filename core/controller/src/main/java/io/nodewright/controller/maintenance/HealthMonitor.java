@@ -92,7 +92,6 @@ public final class HealthMonitor {
     }
   }
 
-  /// The latest results, by policy name.
   Map<String, HealthFacts> results(Collection<MaintenancePolicyView> policies) {
     return policies.stream().collect(Collectors.toMap(MaintenancePolicyView::name, this::facts));
   }

@@ -6,10 +6,8 @@ import java.util.Optional;
 /// Evaluates the health checks of MaintenancePolicies. Each method returns a failure message, or
 /// empty on success.
 public interface HealthProbe {
-  /// Compiles a CEL expression.
   Optional<String> validate(String expression);
 
-  /// Evaluates a CEL expression on a node.
   Optional<String> evaluate(String expression, Node node);
 
   /// Runs a Prometheus query, blocking for a bounded time.

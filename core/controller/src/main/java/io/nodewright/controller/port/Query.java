@@ -20,17 +20,14 @@ public record Query<T extends HasMetadata>(
     fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
   }
 
-  /// All objects of a kind.
   public static <T extends HasMetadata> Query<T> all(Class<T> type) {
     return in("", type);
   }
 
-  /// All objects of a kind in one namespace.
   public static <T extends HasMetadata> Query<T> in(String namespace, Class<T> type) {
     return new Query<>(type, namespace, LabelSelector.EVERYTHING, new TreeMap<>());
   }
 
-  /// Replaces the label selector.
   public Query<T> matching(LabelSelector selector) {
     return new Query<>(type, namespace, selector, fields);
   }

@@ -35,7 +35,6 @@ public record Ref<T extends HasMetadata>(
     return new Ref<>(ConfigMap.class, namespace, name, "");
   }
 
-  /// This object's status subresource.
   public Ref<T> status() {
     return new Ref<>(type, namespace, name, "status");
   }

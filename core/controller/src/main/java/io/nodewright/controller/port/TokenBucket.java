@@ -13,9 +13,6 @@ public final class TokenBucket {
   private double tokens;
   private long filledAt;
 
-  /// @param nanoTime a monotonic clock
-  /// @param perSecond the sustained rate
-  /// @param burst the capacity of the bucket
   public TokenBucket(LongSupplier nanoTime, double perSecond, double burst) {
     this.nanoTime = nanoTime;
     this.perSecond = perSecond;

@@ -42,7 +42,6 @@ final class ReconcileThrottle {
     taken = 0;
   }
 
-  /// Adds a reconcile's duration to the round.
   synchronized void reconcileTook(Duration duration) {
     taken += duration.toNanos();
   }

@@ -20,7 +20,6 @@ public final class Watchdog {
   private final AtomicLong runningSince = new AtomicLong(NEVER);
   private final AtomicBoolean reported = new AtomicBoolean();
 
-  /// @param nanoTime a monotonic clock
   /// @param timeout how long the loop may go without progress
   public Watchdog(LongSupplier nanoTime, Duration timeout) {
     this.nanoTime = nanoTime;

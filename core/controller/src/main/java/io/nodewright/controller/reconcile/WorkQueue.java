@@ -43,9 +43,7 @@ public final class WorkQueue implements Enqueuer {
 
   /// Connects the queue to the reconciler.
   ///
-  /// @param names all NodeWrights
   /// @param enqueue requests a reconcile of one of them
-  /// @param executor the executor that runs reconciles
   public void connect(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {
     target = new Target(names, enqueue, executor);
   }

@@ -139,8 +139,6 @@ public sealed interface Action {
   record CheckEviction(PodRef pod, NodeView node, NodeWrightView nodeWright) implements Action {}
 
   /// Deletes a Job with foreground propagation. Precondition: its UID.
-  ///
-  /// @param why the reason to log
   record DeleteJob(JobFacts seen, String why) implements Action {}
 
   /// Suspends or resumes a Job. Precondition: its UID.
@@ -175,7 +173,6 @@ public sealed interface Action {
   /// Deletes a failed pod of a Job that is still retrying. Precondition: the pod's UID.
   record PruneAttempt(String pod, String uid) implements Action {}
 
-  /// Creates a package's ConfigMap with the data from the spec.
   record CreateConfigMap(NodeWrightView owner, PackageSpec spec) implements Action {}
 
   /// Records on a package's ConfigMap which node gets `SKYHOOK_NODE_ORDER` 0. Precondition: the

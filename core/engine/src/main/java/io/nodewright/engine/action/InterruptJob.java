@@ -18,7 +18,6 @@ import java.util.TreeSet;
 /// @param key has the hosting package, and the stage `interrupt` or `uninstall-interrupt`
 /// @param interrupt the merged interrupt of all covered packages
 /// @param covers the packages whose interrupt this Job performs, including `host`
-/// @param generation the NodeWright's generation
 /// @param host the package whose settings the Job uses
 /// @param nodeOrder the value of `SKYHOOK_NODE_ORDER`
 /// @param allowance the restart limit; negative for no limit, as for a reboot

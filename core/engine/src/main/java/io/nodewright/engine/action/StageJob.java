@@ -14,7 +14,6 @@ import java.util.TreeSet;
 /// node.
 ///
 /// @param key also determines the Job's name
-/// @param generation the NodeWright's generation
 /// @param nodeOrder the value of `SKYHOOK_NODE_ORDER`
 /// @param timeout the timeout of one attempt; zero for none
 /// @param backoffLimit retries after the first attempt

@@ -20,7 +20,6 @@ public sealed interface GateStep {
 
   /// The edit has to wait.
   ///
-  /// @param keys the changed keys
   /// @param why the cause, as a message
   /// @param release the remedy; empty if the wait ends by itself
   record Held(SortedSet<String> keys, String why, String release) implements GateStep {
@@ -49,8 +48,6 @@ public sealed interface GateStep {
   }
 
   /// Replace the ConfigMap's data, now that all nodes are back at `config`.
-  ///
-  /// @param keys the changed keys
   record Deliver(SortedSet<String> keys) implements GateStep {
     public Deliver {
       keys = new TreeSet<>(keys);
@@ -64,7 +61,6 @@ public sealed interface GateStep {
   /// @param open whether the ConfigMap is annotated as about to change
   /// @param difference the keys in which the ConfigMap differs from the spec
   /// @param stored the stored keys of the edit that is being rolled out
-  /// @param nodes the selected nodes
   record Facts(
       String holdsAll,
       String release,

@@ -30,7 +30,6 @@ public record DrainBlocker(String namespace, String name, BlockReason reason, St
         pod.namespace(), pod.name(), BlockReason.POD_DISRUPTION_BUDGET, message);
   }
 
-  /// Whether this blocker has the pod's namespace and name.
   public boolean isOf(PodRef pod) {
     return namespace.equals(pod.namespace()) && name.equals(pod.name());
   }

@@ -22,7 +22,6 @@ public sealed interface DrainStep {
   /// @param since when the drain began; now, if no start is stored yet
   /// @param evict pods to remove with the Eviction API
   /// @param delete pods to delete, bypassing their PodDisruptionBudgets
-  /// @param awaited pods that are already terminating
   /// @param by blockers that stay recorded until the new attempt has a result
   record Call(
       Instant since,
@@ -72,7 +71,6 @@ public sealed interface DrainStep {
 
   /// The drain has timed out. No more pods are evicted, but the node continues if they leave.
   ///
-  /// @param since when the drain began
   /// @param by the remaining pods that are known to block the drain
   record TimedOut(Instant since, List<PodRef> remaining, List<DrainBlocker> by)
       implements DrainStep {
@@ -109,7 +107,6 @@ public sealed interface DrainStep {
 
   /// The observed state of a node's drain.
   ///
-  /// @param pods all pods on the node
   /// @param startText the `drainStart_<nw>` annotation, which may be absent or invalid
   /// @param recorded the blockers in this NodeWright's `drainBlocked_<nw>` annotation
   /// @param refused unsuccessful evictions on this node, by any NodeWright

@@ -4,7 +4,6 @@ package io.nodewright.engine.drain;
 /// runtime-required taint is removed. The operator never lifts it.
 public sealed interface PersistentCordon {
 
-  /// No change.
   record Nothing() implements PersistentCordon {}
 
   /// Cordon and annotate the node, in the patch that removes the taint.

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 ///   `kubernetes.io/config.mirror` or an owner of kind `Node`
 /// @param staysOnCordoned whether it tolerates the cordon's taint; see [#tolerateCordon]
 /// @param ofPackage whether it is a package pod, judging by its namespace and labels
-/// @param terminating whether it has a deletion timestamp
 /// @param emptyDir whether it has an `emptyDir` volume
 /// @param controllerUid empty if it has no controller
 /// @param disruptionAllowed whether its latest dry-run eviction succeeded
@@ -40,39 +39,6 @@ public record PodView(
     Termination termination,
     List<String> claims,
     Placement placement) {
-  /// A pod that is not the operator's.
-  public PodView(
-      PodRef ref,
-      String node,
-      SortedMap<String, String> labels,
-      boolean finished,
-      boolean mirror,
-      boolean staysOnCordoned,
-      boolean ofPackage,
-      Controller controller,
-      boolean terminating,
-      boolean emptyDir,
-      String controllerUid,
-      boolean disruptionAllowed,
-      Termination termination,
-      List<String> claims) {
-    this(
-        ref,
-        node,
-        labels,
-        finished,
-        mirror,
-        staysOnCordoned,
-        ofPackage,
-        controller,
-        terminating,
-        emptyDir,
-        controllerUid,
-        disruptionAllowed,
-        termination,
-        claims,
-        Placement.NONE);
-  }
 
   /// A pod without PersistentVolumeClaims.
   public PodView(
@@ -103,7 +69,8 @@ public record PodView(
         controllerUid,
         disruptionAllowed,
         termination,
-        List.of());
+        List.of(),
+        Placement.NONE);
   }
 
   /// A pod's pending deletion.
@@ -158,7 +125,6 @@ public record PodView(
     claims = List.copyOf(claims);
   }
 
-  /// The kind of controller that owns a pod.
   public enum Controller {
     /// A bare pod, which nothing will recreate.
     NONE,
@@ -191,7 +157,6 @@ public record PodView(
     return workload() && staysOnCordoned && !terminating;
   }
 
-  /// Whether it belongs to the operator's Deployment.
   public boolean ofOperator() {
     return !placement.terms().isEmpty();
   }

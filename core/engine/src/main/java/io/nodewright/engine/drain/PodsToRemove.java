@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 ///
 /// @param evict removed with the Eviction API
 /// @param delete deleted, bypassing their PodDisruptionBudgets
-/// @param awaited already terminating
 /// @param blocked pods that `drainConfig` forbids removing
 /// @param blocks the reasons for `blocked`
 record PodsToRemove(

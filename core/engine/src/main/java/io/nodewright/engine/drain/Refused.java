@@ -6,7 +6,6 @@ import java.time.Instant;
 /// An eviction that did not remove a pod from its node. Kept only in memory, so after a restart the
 /// eviction is retried at once.
 ///
-/// @param message the API server's message
 /// @param attempts consecutive attempts with this result, from 1
 public record Refused(
     PodRef pod, String nodeWright, String message, Instant at, BlockReason reason, int attempts) {

@@ -3,8 +3,6 @@ package io.nodewright.engine.gate;
 /// A NodeWright with `runtimeRequired` that selects a node, reduced to the fields that the node's
 /// taint depends on.
 ///
-/// @param autoTaints `autoTaintNewNodes`
-/// @param cordonAfter `runtimeRequiredCordonAfter`
 /// @param complete whether all of its packages are complete on this node
 /// @param rebooted whether the node was rebooted and the packages must be reapplied
 public record GatingNodeWright(

@@ -6,7 +6,6 @@ import java.util.List;
 
 /// Recognizes the runtime-required taint.
 ///
-/// @param configured the taint that the operator adds
 /// @param legacy whether the taint of older operators is recognized too; it is never added
 public record RuntimeTaint(Taint configured, boolean legacy) {
 

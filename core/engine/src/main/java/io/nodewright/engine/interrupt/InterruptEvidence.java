@@ -8,11 +8,9 @@ import java.util.Optional;
 /// The observed state of an interrupt Job's container, which the kubelet restarts in place.
 ///
 /// @param failing whether it has exited with a non-zero code or is in `CrashLoopBackOff`
-/// @param restarts the container's restart count
 /// @param cause the error message; empty if unknown
 public record InterruptEvidence(boolean failing, int restarts, String cause) {
 
-  /// Name of the container that runs the interrupt.
   public static final String CONTAINER = "interrupt";
 
   private static final InterruptEvidence NOTHING = new InterruptEvidence(false, 0, "");

@@ -27,7 +27,6 @@ public sealed interface InterruptGroup {
 
   /// All packages are ready.
   ///
-  /// @param interrupt their merged interrupt
   /// @param host the package that the Job is created for
   /// @param covers all packages in the group, including `host`; fixed once the Job is created
   record Ready(Interrupt.Of interrupt, PackageRef host, SortedSet<PackageRef> covers)

@@ -32,11 +32,8 @@ public final class InterruptMembers {
   /// Takes the state of one node.
   ///
   /// @param packages the spec's packages, by name
-  /// @param entries the node's package records
   /// @param changedKeys by package name, changed config keys that the records do not list
   /// @param deleting whether the NodeWright is being deleted
-  /// @param failedPermanently tests whether a record's stage has failed permanently
-  /// @param jobs the NodeWright's Jobs on the node
   public InterruptMembers(
       Map<String, PackageSpec> packages,
       Map<PackageRef, PackageRecord> entries,
@@ -132,7 +129,6 @@ public final class InterruptMembers {
         : !DependencyGraph.notDone(spec, packages, entries, changedKeys, deleting).isEmpty();
   }
 
-  /// Whether the package's uninstall waits for packages that depend on it.
   private boolean waitsForDependents(PackageSpec spec) {
     return !DependencyGraph.dependentsToGoFirst(spec, packages, entries, deleting).isEmpty();
   }

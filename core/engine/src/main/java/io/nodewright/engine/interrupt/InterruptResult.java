@@ -28,7 +28,6 @@ public final class InterruptResult {
   /// The changes for the Job's current state.
   ///
   /// @param job a Job of the stage `interrupt` or `uninstall-interrupt`
-  /// @param entries the node's package records
   public static JobResult of(JobFacts job, Map<PackageRef, PackageRecord> entries, Instant now) {
     return switch (job.phase()) {
       case JobPhase.Complete _ -> completed(job, entries);

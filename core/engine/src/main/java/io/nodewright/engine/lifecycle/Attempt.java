@@ -5,8 +5,6 @@ import java.util.List;
 
 /// One pod of a Job, which is one attempt at its stage.
 ///
-/// @param pod the pod's name
-/// @param deleting whether it has a deletion timestamp
 /// @param disrupted whether its `DisruptionTarget` condition is true
 /// @param reason the pod's `status.reason`; empty if absent
 /// @param message the pod's `status.message`; empty if absent
@@ -26,7 +24,6 @@ public record Attempt(
     containers = List.copyOf(containers);
   }
 
-  /// The pod's `status.phase`.
   public enum Phase {
     PENDING,
     RUNNING,
@@ -47,7 +44,6 @@ public record Attempt(
     }
   }
 
-  /// A container's `state`, as the kubelet reports it.
   public sealed interface ContainerState {
     /// The container is not running yet, or waits for a restart.
     ///

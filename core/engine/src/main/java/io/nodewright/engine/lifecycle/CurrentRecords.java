@@ -44,7 +44,6 @@ public final class CurrentRecords {
     return current;
   }
 
-  /// The current record of one package.
   static Optional<PackageRecord> of(Map<PackageRef, PackageRecord> stored, PackageSpec spec) {
     List<PackageRecord> versions = versions(stored, spec.name());
     return versions.isEmpty()

@@ -42,7 +42,6 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return new DependencyGraph(missing, cyclic);
   }
 
-  /// The package's dependencies that are not done on this node.
   public static List<PackageRef> notDone(
       PackageSpec spec,
       Map<String, PackageSpec> packages,

@@ -8,7 +8,6 @@ public record InstalledVersion(String version, String image, String containerSha
   /// No version is known to be installed.
   public static final InstalledVersion NONE = new InstalledVersion("", "", "");
 
-  /// Whether this is not [#NONE].
   public boolean present() {
     return !version.isEmpty();
   }

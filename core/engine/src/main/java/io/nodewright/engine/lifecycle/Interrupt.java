@@ -6,7 +6,6 @@ import java.util.List;
 /// service restart.
 public sealed interface Interrupt {
 
-  /// No interrupt.
   record None() implements Interrupt {}
 
   /// An interrupt of some type. Even `noop` cordons and drains the node.

@@ -14,14 +14,11 @@ import java.util.TreeSet;
 /// @param activeSince when it was started or last resumed; [Instant#EPOCH] until the Job controller
 ///   reports that
 /// @param processed whether it is marked as having had its result recorded on the node
-/// @param deleting whether it has a deletion timestamp
 /// @param hasTtl whether `ttlSecondsAfterFinished` is set
-/// @param failedAttempts `status.failed`
 /// @param template the fields that are compared with the spec
 /// @param covers the packages whose interrupt it performs; empty for a stage Job
 /// @param restartAllowance an interrupt Job's restart limit, fixed at its creation; negative for no
 ///   limit
-/// @param restartLimitExceeded whether the operator failed it for exceeding that limit
 /// @param notes the problems that have already been reported in events
 /// @param run [InterruptRun#NONE] for a stage Job
 /// @param attempts its observed pods, oldest first

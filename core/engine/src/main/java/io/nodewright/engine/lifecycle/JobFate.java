@@ -10,20 +10,15 @@ public sealed interface JobFate {
   record Keep() implements JobFate {}
 
   /// Delete the Job and leave the package record unchanged. The stage runs again when it is due.
-  ///
-  /// @param why the reason to log
   record Delete(String why) implements JobFate {}
 
   /// Delete a failed Job and retry its stage, because the package's spec has changed since the
   /// failure.
-  ///
-  /// @param why the reason to log
   record Reopen(String why) implements JobFate {}
 
   /// Decides about one Job. A finished Job is always kept until its result is recorded.
   ///
   /// @param ownerUid the UID of the current NodeWright
-  /// @param entries the node's package records
   /// @param packages the spec's packages, by name
   /// @param wanted returns the template that a Job should have according to the spec
   static JobFate of(

@@ -12,7 +12,6 @@ public sealed interface JobPhase {
   /// The Job controller has decided that the Job fails, and its pods are still terminating.
   record Failing(Instant since) implements JobPhase {}
 
-  /// The Job has succeeded.
   record Complete(Instant at) implements JobPhase {}
 
   /// The Job has failed.

@@ -36,7 +36,6 @@ public record JobResult(
   /// The result of a finished Job that has not been processed.
   ///
   /// @param job a Job of the stage `apply`, `upgrade`, `config`, `post-interrupt` or `uninstall`
-  /// @param entries the node's package records
   /// @param interruptFollows tests whether a package needs an interrupt after its uninstall
   public static JobResult ofFinished(
       JobFacts job,

@@ -9,10 +9,8 @@ import java.util.TreeSet;
 /// the same work; timeouts, tolerations and operator settings are left out on purpose.
 ///
 /// @param initContainers the names of the init containers, in order
-/// @param packageImage the image of the container that copies the package
 /// @param env the package's environment in order, without the variables that the operator adds
 /// @param resources those of the init containers
-/// @param configKeys the mounted ConfigMap keys
 public record JobTemplate(
     List<String> initContainers,
     String packageImage,

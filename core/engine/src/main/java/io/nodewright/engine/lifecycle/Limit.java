@@ -20,7 +20,6 @@ public sealed interface Limit {
     }
   }
 
-  /// The given duration, or `fallback` if none is set.
   default Duration or(Duration fallback) {
     return switch (this) {
       case Inherited _ -> fallback;

@@ -38,9 +38,6 @@ public sealed interface NextStage {
 
   /// Determines a package's next step.
   ///
-  /// @param entries the node's package records
-  /// @param failedPermanently whether the recorded stage has failed permanently
-  /// @param uninstall whether the package's uninstall is requested
   /// @param changedKeys changed config keys that the record does not list
   static NextStage of(
       PackageSpec spec,

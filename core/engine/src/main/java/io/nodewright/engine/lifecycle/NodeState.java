@@ -54,8 +54,6 @@ public sealed interface NodeState {
 
   /// An annotation that cannot be parsed. No Job is started or processed on the node until it is
   /// repaired.
-  ///
-  /// @param problem the parse error
   record Unreadable(String problem) implements NodeState {
 
     @Override

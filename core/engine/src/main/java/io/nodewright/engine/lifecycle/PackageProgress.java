@@ -19,8 +19,6 @@ public final class PackageProgress {
 
   /// Whether an unfinished stage must run to its end although the NodeWright is being deleted. The
   /// package's uninstall cannot begin before that, even if the stage's Job was lost.
-  ///
-  /// @param uninstall whether the package's uninstall is requested
   public static boolean mustEnd(
       Map<PackageRef, PackageRecord> entries, PackageRecord record, boolean uninstall) {
     PackageRecord stored = entries.get(record.ref());

@@ -146,7 +146,6 @@ public record PackageRecord(
     return toBuilder().interruptPending(owed).build();
   }
 
-  /// A copy with another [#sequence].
   public PackageRecord inSequence(int number) {
     return toBuilder().sequence(number).build();
   }
@@ -194,7 +193,6 @@ public record PackageRecord(
     return installing() || inUninstallCycle() ? pending.replaces() : version();
   }
 
-  /// The version and image of this record.
   public InstalledVersion version() {
     return new InstalledVersion(ref.version(), image, containerSha);
   }
@@ -223,7 +221,6 @@ public record PackageRecord(
             Collections.emptySortedMap());
   }
 
-  /// Whether the record has this stage and state.
   public boolean at(Stage wanted, StageState wantedState) {
     return stage == wanted && state == wantedState;
   }

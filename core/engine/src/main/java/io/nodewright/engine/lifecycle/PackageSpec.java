@@ -18,8 +18,6 @@ import java.util.TreeSet;
 /// @param configInterrupts interrupts by `configMap` key or `*` glob
 /// @param gracefulShutdown the termination grace period of the package's pods
 /// @param stageTimeout the timeout of one attempt of a stage; zero for none
-/// @param uninstallEnabled whether the package has uninstall scripts
-/// @param uninstallApply whether its uninstall is requested
 /// @param checksum the checksum of `configMap`, computed once because every node compares it
 public record PackageSpec(
     PackageRef ref,
@@ -94,7 +92,6 @@ public record PackageSpec(
         : image + "@" + containerSha;
   }
 
-  /// The package's own agent image, or else the operator's.
   public String agentImage(String operatorAgentImage) {
     return agentImageOverride.isEmpty() ? operatorAgentImage : agentImageOverride;
   }

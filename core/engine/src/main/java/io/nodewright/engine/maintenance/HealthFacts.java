@@ -25,7 +25,6 @@ public record HealthFacts(String failure, SortedMap<String, String> nodeFailures
     public static final Trial NONE = new Trial(false, "");
   }
 
-  /// Every check passes.
   public static final HealthFacts PASSING = new HealthFacts("", new TreeMap<>());
 
   public HealthFacts {

@@ -32,19 +32,16 @@ public record MaintenanceSlot(
     /// Outside any named domain and the control plane.
     public static final Location UNKNOWN = new Location("", false);
 
-    /// The location of a node with these labels.
     public static Location of(Guardrails policy, Map<String, String> labels) {
       return new Location(
           labels.getOrDefault(policy.topologyKey(), ""), ControlPlane.isMember(labels));
     }
   }
 
-  /// A copy with another location.
   public MaintenanceSlot at(Location where) {
     return new MaintenanceSlot(nodeWright, phase, since, disrupted, message, where);
   }
 
-  /// The phases of a slot.
   public enum Phase {
     /// The node may be cordoned and drained.
     CLAIMED("Claimed"),

@@ -41,7 +41,6 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     return new ByName<>(new String[] {name}, new Object[] {value});
   }
 
-  /// A copy of `map`, or `map` itself if it is already a `ByName`.
   public static <V> ByName<V> copyOf(Map<String, ? extends V> map) {
     if (map.isEmpty()) {
       return empty();
@@ -65,7 +64,6 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     private Object[] values;
     private int size;
 
-    /// @param expected the initial capacity
     public Builder(int expected) {
       this.pattern = new String[0];
       this.names = new String[expected];
@@ -153,12 +151,10 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
     return SortedSearch.indexesOf(others.names, names);
   }
 
-  /// The key at this index.
   public String name(int index) {
     return names[index];
   }
 
-  /// The value at this index.
   @SuppressWarnings("unchecked") // the array holds only values of type V
   public V value(int index) {
     return (V) values[index];

@@ -52,7 +52,6 @@ public final class OrderGate {
   /// The wait for an earlier NodeWright.
   ///
   /// @param by that NodeWright's name
-  /// @param why the message to report
   public record Closed(String by, String why) {}
 
   /// One reason to wait, and the nodes that it applies to.

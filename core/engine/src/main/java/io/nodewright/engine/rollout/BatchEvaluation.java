@@ -5,16 +5,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /// Scores a finished batch against the compartment's thresholds.
-///
-/// @param state the compartment's state after the batch
-/// @param events the events to emit
 record BatchEvaluation(BatchState state, List<BatchNews> events) {
 
   /// The outcomes of the nodes in a batch and in its compartment.
   ///
   /// @param members the size of the batch, of which `complete`, `failed` and `blocked` are parts
-  /// @param population the size of the compartment
-  /// @param failedInCompartment the failed nodes of the whole compartment
   /// @param progress the percentage of the compartment's nodes that are complete or failed
   record Counts(
       int members,

@@ -5,7 +5,6 @@ import java.util.List;
 /// A change in a compartment's batches, which is reported once as a Kubernetes event.
 public sealed interface BatchNews {
 
-  /// A batch was admitted.
   record Started(String compartment, int batch, List<String> nodes) implements BatchNews {
     public Started {
       nodes = List.copyOf(nodes);
@@ -32,7 +31,6 @@ public sealed interface BatchNews {
 
   /// A compartment has reached its `failureThreshold` and stopped.
   ///
-  /// @param failedBatches consecutive failed batches
   /// @param failedNodes the compartment's erroring nodes
   /// @param population the number of nodes in the compartment
   record Stopped(String compartment, int failedBatches, int failedNodes, int population)

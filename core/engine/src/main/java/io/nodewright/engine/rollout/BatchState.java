@@ -7,12 +7,9 @@ import java.util.TreeSet;
 /// A compartment's batch state, which is stored in the status.
 ///
 /// @param currentBatch the number of the running or next batch, from 1; 0 in [#NONE]
-/// @param consecutiveFailures consecutive failed batches
 /// @param completedNodes the total over all evaluated batches
 /// @param failedNodes the total over all evaluated batches
 /// @param lastBatchSize the size of the last evaluated batch; 0 if there is none
-/// @param lastBatchFailed whether that batch missed its `batchThreshold`
-/// @param shouldStop whether the compartment is stopped
 public record BatchState(
     int currentBatch,
     int consecutiveFailures,

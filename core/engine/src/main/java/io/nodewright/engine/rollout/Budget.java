@@ -3,7 +3,6 @@ package io.nodewright.engine.rollout;
 /// How many nodes of a group may be worked on at once.
 public sealed interface Budget {
 
-  /// No limit.
   record Unset() implements Budget {}
 
   /// An absolute number.

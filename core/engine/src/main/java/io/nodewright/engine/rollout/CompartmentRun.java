@@ -25,7 +25,6 @@ final class CompartmentRun {
   private boolean progressing;
   private boolean waiting;
 
-  /// @param state the batch state to store
   /// @param running members that may run stages
   /// @param picked nodes admitted in this reconcile
   /// @param hold why nothing proceeds, if the budget is the cause

@@ -43,7 +43,6 @@ public record LabelSelector(SortedMap<String, String> matchLabels, List<Requirem
     DOES_NOT_EXIST
   }
 
-  /// Whether the selector has no requirements.
   public boolean empty() {
     return matchLabels.isEmpty() && expressions.isEmpty();
   }

@@ -52,7 +52,6 @@ public final class Rollout {
 
   /// Runs the algorithm once.
   ///
-  /// @param membership the stored membership
   /// @param scope the nodes in scope, by name
   /// @param ignoreStops whether stopped compartments continue, as they do while the NodeWright is
   ///   being deleted

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 
 /// The result of one run of the batch algorithm.
 ///
-/// @param membership the membership to store
 /// @param running members that may run stages, once their membership is stored
 /// @param admitted nodes that became members in this step
 /// @param compartmentOf the compartment of each node in scope

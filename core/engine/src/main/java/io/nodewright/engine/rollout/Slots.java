@@ -52,7 +52,6 @@ final class Slots {
 
   /// Gives a member a slot, unless it has one.
   ///
-  /// @param limit the number of slots
   /// @return whether the member may run
   boolean claim(int index, int limit) {
     boolean cordons = scope.value(index).disruption().wantsCordon();

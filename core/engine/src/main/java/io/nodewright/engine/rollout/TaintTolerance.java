@@ -8,7 +8,6 @@ public final class TaintTolerance {
   private static final Toleration UNSCHEDULABLE =
       new Toleration("node.kubernetes.io/unschedulable", "Exists", "", "", Toleration.FOR_EVER);
 
-  /// The runtime-required taint of the legacy Skyhook operator.
   public static final Taint LEGACY_RUNTIME_REQUIRED =
       new Taint("skyhook.nvidia.com", "runtime-required", "NoSchedule");
 
@@ -18,9 +17,7 @@ public final class TaintTolerance {
 
   /// Takes the tolerations of one NodeWright.
   ///
-  /// @param runtimeRequired the configured runtime-required taint
   /// @param legacy whether [#LEGACY_RUNTIME_REQUIRED] is tolerated too
-  /// @param additional the NodeWright's `additionalTolerations`
   public TaintTolerance(Taint runtimeRequired, boolean legacy, List<Toleration> additional) {
     this.runtimeRequired = runtimeRequired;
     this.legacy = legacy;

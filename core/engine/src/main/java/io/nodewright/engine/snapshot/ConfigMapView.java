@@ -11,7 +11,6 @@ import java.util.TreeMap;
 /// @param nodeWright read from its label
 /// @param ref read from its annotations
 /// @param ownerUid the UID of its controller; empty if it has none
-/// @param deleting whether it has a deletion timestamp
 /// @param gateOpen whether an earlier release annotated it while delivering an edit
 /// @param firstNode the claim on `SKYHOOK_NODE_ORDER` 0
 @RecordBuilder

@@ -6,7 +6,6 @@ import java.time.Duration;
 
 /// The operator's settings that decisions depend on.
 ///
-/// @param agentImage the default agent image
 /// @param operatorVersion the version to stamp on objects, normally [#API_LEVEL]
 /// @param legacyEnabled whether Skyhook's runtime-required taint is recognized too
 /// @param reapplyOnReboot whether a reboot resets a node's package records
@@ -41,7 +40,6 @@ public record EngineSettings(
     }
   }
 
-  /// The default settings.
   public static EngineSettings standard(String agentImage, String operatorVersion) {
     return new EngineSettings(
         agentImage,

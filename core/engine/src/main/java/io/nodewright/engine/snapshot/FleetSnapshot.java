@@ -14,9 +14,7 @@ import java.util.TreeMap;
 /// The state of the cluster that one reconcile decides on. Maps are keyed by object name unless
 /// noted.
 ///
-/// @param policies the DeploymentPolicies
 /// @param jobs the operator's Jobs by node name, each list sorted by Job name
-/// @param configMaps the package ConfigMaps
 /// @param metadata the node-metadata ConfigMaps
 /// @param refusals rejected creates, by the key of the Job or ConfigMap
 /// @param busyNodes nodes that still have actions in flight from an earlier reconcile, each with

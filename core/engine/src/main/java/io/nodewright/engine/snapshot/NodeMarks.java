@@ -24,7 +24,6 @@ public record NodeMarks(
     this(cordonClaims, ownTaint, scaleDown, new Parsed<>(NodeRecord.ABSENT, ByName.empty()));
   }
 
-  /// The value for a node that has none of these.
   public static final NodeMarks NONE = new NodeMarks(List.of(), false, ScaleDown.NONE);
 
   public NodeMarks {

@@ -13,7 +13,6 @@ import java.util.SortedMap;
 /// test it as a precondition. A missing key has the text [#ABSENT].
 ///
 /// @param state the parsed annotation `nodeState_<nw>`
-/// @param stateText the text of that annotation
 /// @param statusText the annotation `status_<nw>`
 /// @param statusLabel the label `status_<nw>`
 /// @param versionText the annotation `version_<nw>`

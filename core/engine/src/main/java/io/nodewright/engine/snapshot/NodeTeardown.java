@@ -5,7 +5,6 @@ import java.util.List;
 /// What a Node reports as it leaves service. Volumes are read only while it is cordoned, so that
 /// the volumes of other nodes cause no reconciles.
 ///
-/// @param deleting whether it has a deletion timestamp
 /// @param volumesAttached the names in `status.volumesAttached`, sorted
 /// @param volumesInUse `status.volumesInUse`, sorted
 public record NodeTeardown(

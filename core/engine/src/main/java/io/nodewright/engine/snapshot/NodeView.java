@@ -21,7 +21,6 @@ import java.util.TreeSet;
 /// @param records each NodeWright's annotations and labels, by its name
 /// @param conditions each NodeWright's node conditions, by its name
 /// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
-/// @param ready whether its `Ready` condition is true
 /// @param teardown whether it is being deleted, and which volumes it still has
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)

@@ -24,7 +24,6 @@ import java.util.TreeMap;
 /// @param protectedPods `podNonInterruptLabels`; an empty selector protects no pod
 /// @param runtimeRequired whether the runtime-required taint stays until this NodeWright is
 ///   complete
-/// @param autoTaintNewNodes whether new nodes get that taint
 /// @param cordonAfter whether nodes are cordoned when that taint is removed
 /// @param packages by name
 @RecordBuilder

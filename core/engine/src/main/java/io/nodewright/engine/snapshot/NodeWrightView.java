@@ -13,8 +13,6 @@ import java.util.SortedMap;
 ///
 /// @param paused whether the annotation `pause` is exactly `true`
 /// @param disabled whether the annotation `disable` is exactly `true`
-/// @param deleting whether it has a deletion timestamp
-/// @param finalizer whether it has our finalizer
 /// @param operatorVersion the `version` annotation; empty if absent
 /// @param specProblems errors from decoding the spec; no work starts while there are any
 /// @param stoppedCompartments the annotation `stopped-compartments`: consecutive failed batches by

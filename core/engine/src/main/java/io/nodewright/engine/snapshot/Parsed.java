@@ -5,7 +5,6 @@ package io.nodewright.engine.snapshot;
 /// @param text [NodeRecord#ABSENT] if there is no such annotation
 public record Parsed<T>(String text, T value) {
 
-  /// Whether the annotation exists.
   public boolean present() {
     return !text.equals(NodeRecord.ABSENT);
   }

@@ -6,8 +6,6 @@ import java.util.List;
 /// The observed state of a DeploymentPolicy.
 ///
 /// @param defaults the compartment `__default__`
-/// @param compartments the named compartments
-/// @param resetOnCompletion `resetBatchStateOnCompletion`
 public record PolicyView(
     String name,
     CompartmentSpec defaults,

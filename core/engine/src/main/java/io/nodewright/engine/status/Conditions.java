@@ -19,7 +19,6 @@ public final class Conditions {
 
   /// Starts an empty list.
   ///
-  /// @param before the stored conditions
   /// @param generation the `observedGeneration` of new conditions
   /// @param now the transition time of changed conditions
   public Conditions(List<Condition> before, long generation, Instant now) {

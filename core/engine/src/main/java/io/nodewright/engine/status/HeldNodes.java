@@ -21,7 +21,6 @@ public record HeldNodes(List<Verdict> waits) {
   private static final int MAX_CAUSE = 800;
   private static final int MAX_LINES = 10;
 
-  /// Whether the status reports a held node.
   public static boolean reported(PublishedStatus status) {
     return !status.waits().isEmpty();
   }
@@ -31,7 +30,6 @@ public record HeldNodes(List<Verdict> waits) {
     return new HeldNodes(status.waits().stream().map(WaitSummary::first).toList());
   }
 
-  /// The stored wait with this reason.
   public Optional<Verdict> find(Reason reason) {
     return waits.stream().filter(each -> each.reason() == reason).findFirst();
   }

@@ -5,12 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 /// Derives the status of a node from these inputs. The first rule that applies wins.
 ///
 /// @param unreadable whether its state annotation cannot be parsed
-/// @param paused whether the NodeWright is paused
-/// @param complete whether every package is complete
-/// @param disabled whether the NodeWright is disabled
-/// @param ignored whether the node has the ignore label
 /// @param tainted whether a taint is not tolerated, or a Job or ConfigMap has a name conflict
-/// @param waitsForOrder whether it waits for an earlier NodeWright
 /// @param timedOut whether a stage has failed permanently, or the drain or a health check has timed
 ///   out
 /// @param policyMissing whether the DeploymentPolicy does not exist

@@ -24,7 +24,6 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
     private final List<String> nodes;
     private final List<Verdict> entries;
 
-    /// @param expected the initial capacity
     public Builder(int expected) {
       this.nodes = new ArrayList<>(expected);
       this.entries = new ArrayList<>(expected);

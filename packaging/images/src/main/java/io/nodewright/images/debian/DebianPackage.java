@@ -6,7 +6,6 @@ import java.nio.file.Path;
 ///
 /// @param version including the epoch
 /// @param architecture Debian's name for it; `all` if the package is architecture-independent
-/// @param file the `.deb` file
 public record DebianPackage(String name, String version, String architecture, Path file) {
   /// The file name that apt uses, in which the epoch's colon is encoded as `%3a`.
   static String fileName(String name, String version, String architecture) {

@@ -11,8 +11,6 @@ import java.util.regex.Pattern;
 
 /// Downloads Debian packages with the dependencies that apt would install on an empty system. Does
 /// not need root.
-///
-/// @param cache the download directory
 public record DebianPackages(Apt apt, Path cache) {
   /// Matches lines such as `Inst libc6 (2.36-9+deb12u14 Debian:12.13/oldstable [amd64])`.
   private static final Pattern CHOSEN =

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 /// Assembles a program's Java runtime, jars and AOT cache in an image's root directory.
 public record ImageContents(ImageDefinition program, Path root) {
-  /// The Java runtime's directory in the image.
   public static final String JAVA = "opt/java";
 
   /// The directory of third-party jars in the image.
@@ -23,7 +22,6 @@ public record ImageContents(ImageDefinition program, Path root) {
   /// The directory of this project's jars and launcher files in the image.
   public static final String PROGRAM = "opt/nodewright/program";
 
-  /// The AOT cache's directory in the image.
   public static final String CACHE = "opt/nodewright/cache";
 
   /// Keeps machine code out of the AOT cache. JDK 25 loads it without checking CPU features, and
@@ -65,7 +63,6 @@ public record ImageContents(ImageDefinition program, Path root) {
 
   /// Copies the jars and the launcher script, and writes the JVM's argument file.
   ///
-  /// @param jar the program's own jar
   /// @param libraries its dependencies, in Maven repository layout
   public void copyJars(Path jar, Path libraries) throws IOException {
     Files.createDirectories(root.resolve(LIBRARIES));

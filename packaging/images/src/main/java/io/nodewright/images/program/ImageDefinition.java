@@ -6,9 +6,6 @@ import java.util.List;
 /// Describes the image of one Java program.
 ///
 /// @param name the name of both the module and the image
-/// @param title the OCI title label
-/// @param description the OCI description label
-/// @param flags JVM flags
 /// @param javaModules the JDK modules to link, including any diagnostic tools
 /// @param debianPackages the packages to install; their dependencies are added
 /// @param user as `uid:gid`

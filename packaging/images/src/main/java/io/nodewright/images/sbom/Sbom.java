@@ -12,8 +12,6 @@ import org.cyclonedx.model.Bom;
 import org.cyclonedx.model.Metadata;
 
 /// The software bill of materials (SBOM) of one image.
-///
-/// @param image the image's name and tag
 public record Sbom(String image, List<SbomComponent> components) {
 
   public Sbom {

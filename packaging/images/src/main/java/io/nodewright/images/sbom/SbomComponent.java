@@ -37,7 +37,6 @@ public record SbomComponent(
   /// A Maven artifact.
   ///
   /// @param path its path in a Maven repository: group, artifact, version and file name
-  /// @param file the jar to hash
   public static SbomComponent ofJar(Path path, Path file) throws IOException {
     int parts = path.getNameCount();
     if (parts < 4) {
@@ -55,7 +54,6 @@ public record SbomComponent(
         sha256(file));
   }
 
-  /// The Java runtime.
   public static SbomComponent ofJava(String vendor, String version) {
     return new SbomComponent(
         "platform",

@@ -9,7 +9,6 @@ import java.util.SequencedMap;
 /// @param digest as `sha256:…`
 /// @param size in bytes
 public record Descriptor(String mediaType, String digest, long size) {
-  /// The descriptor as a JSON object for a manifest.
   public Map<String, Object> document() {
     SequencedMap<String, Object> map = new LinkedHashMap<>();
     map.put("mediaType", mediaType);

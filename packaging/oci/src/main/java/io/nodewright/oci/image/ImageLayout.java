@@ -43,8 +43,6 @@ public record ImageLayout(Path folder) {
 
   /// Writes an `index.json` whose only image is `manifest`. Its blobs must already be in the
   /// layout.
-  ///
-  /// @param name the image's name and tag
   public ImageLayout writeIndex(String name, String architecture, Descriptor manifest)
       throws IOException {
     Files.writeString(folder.resolve("oci-layout"), "{\"imageLayoutVersion\":\"1.0.0\"}");
@@ -55,7 +53,6 @@ public record ImageLayout(Path folder) {
   /// Writes a new image that adds a layer to this one.
   ///
   /// @param target a directory that does not contain an image yet
-  /// @param name the new image's name and tag
   /// @param architecture selects the base image if this layout has several
   /// @param labels added to the base image's labels
   /// @throws IOException if this layout has no image for that architecture
@@ -72,7 +69,6 @@ public record ImageLayout(Path folder) {
     return new ExtendedImage(this, architecture).layers();
   }
 
-  /// Whether the layout contains an image for `architecture`.
   public boolean supports(String architecture) throws IOException {
     return new ExtendedImage(this, architecture).find().isPresent();
   }
@@ -97,7 +93,6 @@ public record ImageLayout(Path folder) {
     return entry().path("platform").path("architecture").asString("");
   }
 
-  /// The descriptor of the image's configuration blob.
   public Descriptor config() throws IOException {
     return descriptor(read(manifest().digest()).path("config"));
   }

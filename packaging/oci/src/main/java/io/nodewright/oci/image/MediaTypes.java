@@ -8,7 +8,6 @@ public final class MediaTypes {
   /// An image manifest, which references a configuration and layers.
   public static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
 
-  /// Docker's equivalent of [#INDEX].
   public static final String DOCKER_LIST =
       "application/vnd.docker.distribution.manifest.list.v2+json";
 
@@ -23,7 +22,6 @@ public final class MediaTypes {
   /// The placeholder configuration `{}` of an artifact manifest.
   public static final String EMPTY = "application/vnd.oci.empty.v1+json";
 
-  /// A CycloneDX SBOM.
   public static final String SBOM = "application/vnd.cyclonedx+json";
 
   private MediaTypes() {}

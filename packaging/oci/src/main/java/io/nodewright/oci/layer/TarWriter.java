@@ -32,7 +32,6 @@ public final class TarWriter implements Closeable {
     tar.closeArchiveEntry();
   }
 
-  /// Adds a symbolic link to `target`.
   public void link(String path, String target) throws IOException {
     TarArchiveEntry entry = entry(path, TarConstants.LF_SYMLINK, 0777, 0);
     entry.setLinkName(target);
@@ -40,14 +39,12 @@ public final class TarWriter implements Closeable {
     tar.closeArchiveEntry();
   }
 
-  /// Adds a file with the content of `source`.
   public void file(String path, int mode, Path source) throws IOException {
     tar.putArchiveEntry(entry(path, TarConstants.LF_NORMAL, mode, Files.size(source)));
     Files.copy(source, tar);
     tar.closeArchiveEntry();
   }
 
-  /// Adds a file with `content`.
   public void file(String path, int mode, byte[] content) throws IOException {
     tar.putArchiveEntry(entry(path, TarConstants.LF_NORMAL, mode, content.length));
     tar.write(content);

@@ -13,7 +13,6 @@ public record Credentials(String user, String secret) {
     return !secret.isEmpty();
   }
 
-  /// Whether the secret is an identity token.
   public boolean token() {
     return known() && user.isEmpty();
   }

@@ -49,7 +49,6 @@ public final class ImagePusher {
 
   /// Pushes the images under one tag, as an index if there are several.
   ///
-  /// @param images one per architecture
   /// @return the digest that the tag points to
   public String images(List<ImageLayout> images, String tag) throws IOException {
     for (ImageLayout image : images) {

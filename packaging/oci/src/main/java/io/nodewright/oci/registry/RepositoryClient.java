@@ -63,19 +63,16 @@ final class RepositoryClient {
     this.authorization = new Authorization(credentials, http);
   }
 
-  /// Whether the repository has blob `digest`.
   boolean has(String digest) throws IOException {
     HttpResponse<String> response =
         send(request("blobs/" + digest).method("HEAD", BodyPublishers.noBody()));
     return response.statusCode() == 200;
   }
 
-  /// Uploads the blob in `file`.
   void upload(String digest, Path file) throws IOException {
     upload(digest, BodyPublishers.ofFile(file));
   }
 
-  /// Uploads a small blob.
   void upload(String digest, byte[] content) throws IOException {
     upload(digest, BodyPublishers.ofByteArray(content));
   }
@@ -113,7 +110,6 @@ final class RepositoryClient {
             type.replaceAll(";.*", "").strip(), response.body().getBytes(StandardCharsets.UTF_8)));
   }
 
-  /// Downloads a blob into `file`.
   void download(String digest, Path file) throws IOException {
     HttpResponse<String> response =
         send(

@@ -8,7 +8,6 @@ package io.nodewright.packages.compare;
 /// @param detail how it changed; may be empty
 public record Difference(String sign, String subject, String what, String detail) {
 
-  /// The difference as one line of output.
   public String line() {
     return (sign + " " + subject + " " + what + (detail.isEmpty() ? "" : ": " + detail));
   }

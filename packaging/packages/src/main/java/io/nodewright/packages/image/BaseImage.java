@@ -20,13 +20,11 @@ public sealed interface BaseImage {
   /// A local OCI layout or archive.
   record LocalImage(Path path) implements BaseImage {}
 
-  /// An image in a registry.
   record RemoteImage(ImageReference image, ImagePuller pull) implements BaseImage {}
 
   /// This machine's `sh`, `mkdir` and `cp`, with their shared libraries.
   record HostBinaries() implements BaseImage {}
 
-  /// Creates registry clients.
   @FunctionalInterface
   interface PullerFactory {
     /// A client that pulls `image` with the user's credentials.
@@ -47,8 +45,6 @@ public sealed interface BaseImage {
   }
 
   /// Pulls, unpacks or assembles the image.
-  ///
-  /// @param work a scratch directory
   default BaseLayers fetch(String architecture, Path work) throws IOException {
     Path folder = Files.createTempDirectory(work, "base");
     ImageLayout layout =

@@ -26,7 +26,6 @@ public record BaseLayers(String name, ImageLayout layout, String architecture) {
 
   /// The package as a node will see it: the files of `folder` on top of the parent package.
   ///
-  /// @param work a scratch directory
   /// @return `folder` itself if there is no parent package
   public Path merge(Path folder, Path work) throws IOException {
     ConfinedTree tree = new ConfinedTree(Files.createTempDirectory(work, "merged"));

@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Builds the image of a package.
-///
-/// @param name the image's name and tag
 public record PackageImage(PackageFolder source, BaseLayers base, String name) {
 
   /// The default image name: the package's name, tagged with its version.
@@ -46,7 +44,6 @@ public record PackageImage(PackageFolder source, BaseLayers base, String name) {
     return base.layout().extended(target, name, base.architecture(), labels(), layer);
   }
 
-  /// Builds the image as a tar archive.
   public ImageLayout archive(Path target, Path work) throws IOException {
     ImageLayout layout = layout(work.resolve("layout"), work);
     ImageArchive.write(layout, target);

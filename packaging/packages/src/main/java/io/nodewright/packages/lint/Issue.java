@@ -6,7 +6,6 @@ package io.nodewright.packages.lint;
 /// @param code a stable identifier, such as `unused-file`
 /// @param file relative to the package directory
 /// @param place a line number or a JSON pointer; empty for the whole file
-/// @param fix a suggestion for the author
 public record Issue(
     Level level, String code, String file, String place, String problem, String fix) {
 

@@ -28,7 +28,6 @@ enum Shell {
     return program;
   }
 
-  /// A syntax error that the shell reported.
   record SyntaxError(String line, String text) {}
 
   /// Detects a script's shell from its shebang. A `.sh` or `.bash` file without one is assumed to

@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 ///
 /// @param name the package name, which also appears in host paths
 /// @param version such as `1.0.0`
-/// @param stages the stages to generate steps for
 /// @param interrupt the interrupt in the README's example NodeWright
 public record Skeleton(
     String name, String version, Set<SkeletonStage> stages, SkeletonInterrupt interrupt) {

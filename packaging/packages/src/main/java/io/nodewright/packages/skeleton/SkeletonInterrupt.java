@@ -12,7 +12,6 @@ public sealed interface SkeletonInterrupt {
 
   record AllServices() implements SkeletonInterrupt {}
 
-  /// Restarts the named services.
   record Services(List<String> names) implements SkeletonInterrupt {
     public Services {
       names = List.copyOf(names);

@@ -28,7 +28,6 @@ public record FileChange(Kind kind, String path, String detail) {
     }
   }
 
-  /// The change as one line of output.
   public String line() {
     return (kind.sign + " " + path + (detail.isEmpty() ? "" : "  " + detail)).stripTrailing();
   }

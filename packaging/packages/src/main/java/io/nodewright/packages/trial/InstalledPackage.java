@@ -13,8 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A package on the disposable host, laid out as the operator's copy container would leave it.
-///
-/// @param host the host's root directory
 record InstalledPackage(Path host, PackageFolder source) {
 
   /// The root of the agent's state on the host.

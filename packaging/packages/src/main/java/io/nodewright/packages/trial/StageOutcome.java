@@ -5,7 +5,6 @@ import java.util.List;
 /// The result of one stage of a trial run.
 ///
 /// @param stage its display name, such as `config change`
-/// @param changes the changes to the host's files
 /// @param calls the invocations of stubbed programs, such as `systemctl daemon-reload`
 /// @param message why the stage failed or was skipped, with any step output; empty if it passed
 public record StageOutcome(
@@ -25,7 +24,6 @@ public record StageOutcome(
     calls = List.copyOf(calls);
   }
 
-  /// Whether the remaining stages should run.
   boolean shouldContinue() {
     return verdict != Verdict.FAILED;
   }

@@ -113,12 +113,10 @@ final class TrialHost implements AutoCloseable {
     }
   }
 
-  /// The host's root directory on this machine.
   Path root() {
     return work.resolve("host");
   }
 
-  /// A snapshot of the host's files, except `leftOut`.
   HostSnapshot tree(List<String> leftOut) throws IOException {
     return HostSnapshot.of(work, leftOut);
   }

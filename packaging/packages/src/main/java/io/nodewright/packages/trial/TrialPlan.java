@@ -14,11 +14,8 @@ import java.util.TreeSet;
 
 /// The inputs of a trial run.
 ///
-/// @param underTest the package under test
 /// @param before at most one older version, to test an upgrade from
-/// @param config the ConfigMap entries
 /// @param change new values for testing a config update; empty for none
-/// @param labels the node's labels
 /// @param environment the package's `env` in the NodeWright
 /// @param interrupt the JSON payload that the operator would pass to the agent; empty for none
 /// @param stages the names of the stages to run; empty for all

@@ -70,7 +70,6 @@ final class TrialStages {
     installed().configure(config);
   }
 
-  /// Whether the package has steps for that stage.
   boolean has(String stage) {
     return Mode.of(stage)
         .filter(mode -> !installed().source().config().steps(mode).isEmpty())
@@ -111,7 +110,6 @@ final class TrialStages {
     };
   }
 
-  /// Runs the planned interrupt.
   StageTask interrupt() {
     return () -> {
       HostSnapshot before = tree();

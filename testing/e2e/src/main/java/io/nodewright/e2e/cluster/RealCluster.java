@@ -74,8 +74,6 @@ public final class RealCluster implements AutoCloseable {
 
   /// Returns the directory of the cluster's binaries. Builds any that are missing, which takes
   /// minutes.
-  ///
-  /// @param prometheus whether to include Prometheus
   public static Path programs(boolean prometheus) throws IOException {
     List<KubeProgram> all = new ArrayList<>(KubeProgram.ALL);
     all.addAll(
@@ -136,7 +134,6 @@ public final class RealCluster implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /// A client with cluster-admin permissions.
   public KubernetesClient client() {
     return client;
   }
@@ -149,8 +146,6 @@ public final class RealCluster implements AutoCloseable {
   /// Starts a Prometheus server that stops with the cluster.
   ///
   /// @param targets the `host:port` addresses to scrape
-  /// @param token the bearer token for scraping
-  /// @param rules the content of the rules file
   public Prometheus prometheus(List<String> targets, String token, String rules)
       throws IOException {
     Prometheus prometheus =
@@ -178,7 +173,6 @@ public final class RealCluster implements AutoCloseable {
     return settings.auditLog();
   }
 
-  /// The cluster's working directory.
   public Path folder() {
     return folder;
   }

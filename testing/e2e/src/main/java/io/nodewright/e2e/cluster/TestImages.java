@@ -56,12 +56,10 @@ public final class TestImages {
     return REGISTRY.reference(name, tag);
   }
 
-  /// The repository of image `name`, without a tag.
   public static String repository(String name) {
     return REGISTRY.host() + "/" + REGISTRY.repository(name);
   }
 
-  /// Builds [#PAUSE] as a tar archive.
   public Path pauseArchive() throws IOException {
     ImageLayout layout = write(PAUSE, List.of("/usr/bin/sleep", "infinity"), List.of(baseLayer));
     Path archive = folder.resolve("pause.tar");
@@ -69,7 +67,6 @@ public final class TestImages {
     return archive;
   }
 
-  /// Pushes [#SHELL].
   public void pushShell() throws IOException {
     String name = "e2e/" + SHELL + ":1";
     push(write(name, List.of("/usr/bin/sleep", "infinity"), List.of(baseLayer)), SHELL, "1");

@@ -22,7 +22,6 @@ public final class Addresses {
     return PREFIX + ".0." + (10 + number);
   }
 
-  /// The pod CIDR of a node.
   public static String pods(int number) {
     return PREFIX + "." + number + ".0/24";
   }

@@ -36,8 +36,6 @@ public final class RealNode implements AutoCloseable {
   /// @param root the lower layer of each node's root file system
   /// @param binaries the directory with kubelet and kube-proxy
   /// @param pauseArchive a tar archive of the pod sandbox image
-  /// @param pauseImage that image's name
-  /// @param count the number of nodes
   public record SharedSettings(
       Path scripts,
       Path root,
@@ -102,12 +100,10 @@ public final class RealNode implements AutoCloseable {
     return power.isAlive();
   }
 
-  /// The directory with the logs of the node and its services.
   public Path logs() {
     return folder.resolve("log");
   }
 
-  /// The node's current boot ID.
   public String bootId() throws IOException {
     return Files.readString(folder.resolve("boot_id")).strip();
   }

@@ -24,7 +24,6 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /// provoked, and every dashboard query must return series. Only the alerts' durations are
 /// shortened.
 ///
-/// @param chart the chart's directory
 /// @param token a ServiceAccount token that may read the metrics
 public record AlertsScenario(RealCluster cluster, HelmRelease install, Path chart, String token) {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);

@@ -24,7 +24,6 @@ public record AuditLog(SortedSet<RbacPermission> used, List<String> refused) {
     refused = List.copyOf(refused);
   }
 
-  /// Reads the requests of `user` in the audit log `file`.
   public static AuditLog of(Path file, String user) throws IOException {
     SortedSet<RbacPermission> used = new TreeSet<>();
     List<String> refused = new ArrayList<>();

@@ -11,7 +11,6 @@ import java.util.Map;
 
 /// Installs, upgrades and uninstalls the chart with Helm.
 public record HelmRelease(RealCluster cluster, Distribution release) {
-  /// The release's namespace.
   public static final String NAMESPACE = "nodewright";
 
   /// The name of the operator's Deployment and ServiceAccount.

@@ -29,7 +29,6 @@ public record NodeWrightClient(RealCluster cluster) {
     cluster.client().genericKubernetesResources(KIND).withName(name).delete();
   }
 
-  /// Waits until NodeWright `name` is complete.
   public void awaitComplete(String name) {
     cluster.until(
         "NodeWright " + name + " is complete; it is " + status(name),
@@ -45,7 +44,6 @@ public record NodeWrightClient(RealCluster cluster) {
         () -> completeNodes(name) >= count);
   }
 
-  /// The number of nodes on which the NodeWright is complete.
   public long completeNodes(String name) {
     return nodeStatuses(name).values().stream().filter("complete"::equals).count();
   }

@@ -17,8 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Tests a package author's workflow: builds every sample package with `kubectl nodewright package
 /// build`, pushes it, installs it on a node and uninstalls it.
-///
-/// @param samples the project's `samples` directory
 public record PackageAuthorScenario(RealCluster cluster, Path samples, Plugin plugin) {
   private static final String NAME = "every-sample";
   private static final String LOCAL = "nodewright.local/";
@@ -34,7 +32,6 @@ public record PackageAuthorScenario(RealCluster cluster, Path samples, Plugin pl
           "sysctl-lite",
           "systemd-dropin");
 
-  /// The files that the packages install on a host.
   private static final SortedSet<String> INSTALLED_FILES =
       new TreeSet<>(
           List.of(

@@ -8,8 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Rolls out the three-package sample NodeWright, and checks the files that it writes.
-///
-/// @param samples the project's `samples` directory
 public record SamplePackagesScenario(RealCluster cluster, Path samples) {
   private static final String LOCAL = "nodewright.local/";
 

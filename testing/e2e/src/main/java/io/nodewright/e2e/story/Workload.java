@@ -69,7 +69,6 @@ public final class Workload implements AutoCloseable {
     return minReady.get();
   }
 
-  /// The number of samples taken.
   public int samples() {
     return samples.get();
   }

@@ -17,7 +17,6 @@ record CondaPackage(String name, String version) {
   private static final String SCRIPT = "conda-install.sh";
   private static final int UNAVAILABLE = 3;
 
-  /// The package that contains `program`, if conda-forge has one.
   static Optional<CondaPackage> containing(KubeProgram program) {
     String version = program.version().substring(1);
     return Optional.ofNullable(

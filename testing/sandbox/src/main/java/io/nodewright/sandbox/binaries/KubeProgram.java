@@ -4,9 +4,7 @@ import java.util.List;
 
 /// A control plane component or test tool, and the Go module that it can be built from.
 ///
-/// @param name the file name of the executable
 /// @param version the module's version, with the leading `v`
-/// @param mainPackage the import path of the main package
 public record KubeProgram(String name, String module, String version, String mainPackage) {
   /// The version of Kubernetes that a sandbox runs by default.
   public static final String KUBERNETES_VERSION = KubernetesVersion.DEFAULT.gitVersion();
@@ -54,7 +52,6 @@ public record KubeProgram(String name, String module, String version, String mai
 
   public static final KubeProgram KUBE_PROXY = kubernetes("kube-proxy");
 
-  /// A container image registry.
   public static final KubeProgram REGISTRY =
       new KubeProgram(
           "registry", REGISTRY_MODULE, REGISTRY_VERSION, REGISTRY_MODULE + "/cmd/registry");

@@ -19,7 +19,6 @@ public enum KubernetesVersion {
   /// The lowest version that the chart accepts.
   public static final KubernetesVersion OLDEST = V1_30;
 
-  /// The highest version that is tested.
   public static final KubernetesVersion NEWEST = V1_37;
 
   /// The version of a sandbox: the newest that conda-forge has, so it installs in seconds.

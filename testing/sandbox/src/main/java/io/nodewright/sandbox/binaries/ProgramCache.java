@@ -73,7 +73,6 @@ public record ProgramCache(Path folder) {
     return folder.resolve(".built").resolve(program.name());
   }
 
-  /// An action that runs under the cache lock.
   interface LockedAction {
     void run() throws IOException;
   }

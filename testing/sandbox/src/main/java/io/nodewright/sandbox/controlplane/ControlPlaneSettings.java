@@ -6,10 +6,8 @@ import java.time.Duration;
 /// Settings for starting a control plane.
 ///
 /// @param folder the sandbox directory, for data, keys, logs and PID files
-/// @param binaries the directory with the executables
 /// @param nodeGrace how long a node may miss heartbeats before it is marked not ready
 /// @param audit whether the API server logs each request to [#auditLog]
-/// @param scheduler whether to run kube-scheduler
 /// @param reach the API server's external address, if any, and the Service CIDR
 public record ControlPlaneSettings(
     Path folder,

@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
 /// A rollout of the sample packages in a temporary sandbox.
 final class Demo implements AutoCloseable {
 
-  /// The name of the NodeWright in the manifest.
   static final String NODE_WRIGHT = "host-basics";
 
   private static final String MANIFEST = "samples/resources/host-basics.yaml";

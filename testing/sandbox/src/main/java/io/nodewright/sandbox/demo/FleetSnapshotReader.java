@@ -31,7 +31,6 @@ public final class FleetSnapshotReader {
   private final EngineSettings settings;
   private final NodeViews nodeViews = new NodeViews();
 
-  /// @param namespace the operator's namespace
   /// @param settings must match the operator's settings
   public FleetSnapshotReader(KubernetesClient client, String namespace, EngineSettings settings) {
     this.client = client;

@@ -25,7 +25,6 @@ record RolloutTable(List<String> lines) {
     lines = List.copyOf(lines);
   }
 
-  /// Renders the table for `nodeWright`, given the engine's decision for it.
   static RolloutTable of(FleetSnapshot seen, NodeWrightView nodeWright, Decision decision) {
     Collection<PackageSpec> packages = nodeWright.spec().packages().values();
     List<String> lines = new ArrayList<>();

@@ -27,7 +27,6 @@ public record Image(String id, List<String> layers, Ground ground, Config config
   /// The image's defaults, which a pod can override.
   ///
   /// @param command default arguments, like `CMD` in a Dockerfile
-  /// @param folder the working directory
   public record Config(
       List<String> entrypoint,
       List<String> command,

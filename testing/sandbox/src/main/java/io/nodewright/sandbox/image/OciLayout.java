@@ -122,6 +122,5 @@ final class OciLayout {
     return java.equals("aarch64") ? "arm64" : java;
   }
 
-  /// The manifest digest and the configuration of an unpacked image.
   record UnpackedImage(String digest, Image.Config config) {}
 }

@@ -10,7 +10,6 @@ public record BackOff(double scale) {
   private static final Duration FIRST = Duration.ofSeconds(10);
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
-  /// The delays of a real kubelet.
   public static final BackOff REAL = new BackOff(1);
 
   public BackOff {

@@ -17,7 +17,6 @@ public record ContainerExit(
     return new ContainerExit(code, code == 0 ? "Completed" : "Error", message, finishedAt, false);
   }
 
-  /// The container's command could not be started.
   public static ContainerExit notStarted(String message, Instant finishedAt) {
     return new ContainerExit(128, "StartError", message, finishedAt, false);
   }

@@ -5,10 +5,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// A handle to a started container.
 public interface RunningContainer {
-  /// The `containerID` in the container status.
   String id();
 
-  /// The `imageID` in the container status.
   String imageId();
 
   Instant startedAt();

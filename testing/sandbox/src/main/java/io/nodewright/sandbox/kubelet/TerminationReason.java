@@ -7,7 +7,6 @@ sealed interface TerminationReason {
   /// The time between SIGTERM and SIGKILL.
   Duration grace();
 
-  /// The pod is being deleted.
   record Deleted(Duration grace) implements TerminationReason {}
 
   /// The pod has exceeded its `activeDeadlineSeconds`.

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 /// @param layers the image's layers relative to the store, top layer first
 /// @param usr whether the local `/usr` is mounted as the base image
 /// @param ownProcesses whether the container has its own PID namespace
-/// @param folder the working directory
 /// @param user `uid:gid`, or empty for root
 /// @param log the local file that receives the output
 public record ContainerPlan(

@@ -25,7 +25,6 @@ public final class ContainerProcess {
   /// Where `machine.sh` mounts the image store on a node.
   private static final String IMAGES_IN_NODE = "/run/sandbox/images/";
 
-  /// The running containers of all nodes in this JVM.
   private static final Set<ContainerProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
   private final Machine machine;
@@ -178,7 +177,6 @@ public final class ContainerProcess {
     return String.join(":", plan.layers().stream().map(layer -> IMAGES_IN_NODE + layer).toList());
   }
 
-  /// How a container terminated.
   public sealed interface Termination {
     /// The main process exited.
     ///

@@ -24,7 +24,6 @@ public final class Host implements AutoCloseable {
   private boolean on;
   private boolean staysDown;
 
-  /// @param images the directory of the image store
   /// @param listener notified of each shutdown, and of each boot after the first
   public Host(
       UserNamespace users, NodeFolder folder, String name, Path images, BootListener listener) {

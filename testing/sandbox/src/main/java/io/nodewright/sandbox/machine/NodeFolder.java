@@ -29,7 +29,6 @@ public record NodeFolder(Path path) {
     return host().resolve(podInNode(uid).substring(1));
   }
 
-  /// A pod's directory, as a path on the node.
   public static String podInNode(String uid) {
     return "/var/lib/kubelet/pods/" + uid;
   }
@@ -54,7 +53,6 @@ public record NodeFolder(Path path) {
     return path.resolve("scripts");
   }
 
-  /// The file with the current boot ID.
   Path bootId() {
     return path.resolve("boot-id");
   }

@@ -25,7 +25,6 @@ final class NodeObjects {
 
   private NodeObjects() {}
 
-  /// A Node with a ready status.
   static Node node(NodeIdentity identity, KubeletInfo kubelet, String architecture, Instant now) {
     Map<String, String> labels = new TreeMap<>();
     labels.put("kubernetes.io/hostname", identity.name());
@@ -43,7 +42,6 @@ final class NodeObjects {
         .build();
   }
 
-  /// The status of a ready Node.
   static NodeStatus status(
       NodeIdentity identity, KubeletInfo kubelet, String architecture, Instant now) {
     Map<String, Quantity> capacity =
@@ -77,7 +75,6 @@ final class NodeObjects {
         .build();
   }
 
-  /// The conditions of a healthy node.
   static List<NodeCondition> conditions(Instant now) {
     return List.of(
         condition("MemoryPressure", "False", "KubeletHasSufficientMemory", now),

@@ -54,7 +54,6 @@ final class NodeRegistrar {
     }
   }
 
-  /// Renews the node's Lease.
   ApiRequests.Response renew(String name) {
     String now = Instant.now().truncatedTo(ChronoUnit.MICROS).toString();
     return requests.patch(

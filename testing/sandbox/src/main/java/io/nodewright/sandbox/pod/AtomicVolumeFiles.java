@@ -12,13 +12,11 @@ import java.util.TreeMap;
 /// directory with the files, and each name links through `..data`.
 ///
 /// @param files the content by relative path
-/// @param mode the permission bits of the files
 record AtomicVolumeFiles(Map<String, byte[]> files, int mode) {
   AtomicVolumeFiles {
     files = new TreeMap<>(files);
   }
 
-  /// Writes the files to `folder`, creating it if necessary.
   void write(Path folder) throws IOException {
     Files.createDirectories(folder);
     Path real = Files.createTempDirectory(folder, "..");

@@ -12,8 +12,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves downward API references for a pod.
-///
-/// @param address the node's IP address
 record DownwardApiValues(Pod pod, String address) {
   private static final Pattern KEYED = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
 

@@ -20,7 +20,6 @@ public final class NamespaceRuntime implements ContainerRuntime {
   private final String address;
 
   /// @param logs the parent of each pod's log directory
-  /// @param address the node's IP address
   public NamespaceRuntime(
       Host host, ImageStore images, ClusterData cluster, Path logs, String address) {
     this.host = host;

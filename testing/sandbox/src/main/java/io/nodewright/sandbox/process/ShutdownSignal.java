@@ -7,12 +7,10 @@ public final class ShutdownSignal implements AutoCloseable {
   private final CompletableFuture<Boolean> received = new CompletableFuture<>();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
-  /// Starts listening for the signal.
   public ShutdownSignal() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::holdExit, "sandbox-shutdown"));
   }
 
-  /// Whether the signal has arrived.
   public boolean received() {
     return received.isDone();
   }

@@ -120,7 +120,6 @@ final class FinishedPodCounter {
     return notes;
   }
 
-  /// Whether the Pod still has the tracking finalizer.
   static boolean tracked(Pod pod) {
     return Metadata.finalizers(pod).contains(JobController.TRACKING);
   }

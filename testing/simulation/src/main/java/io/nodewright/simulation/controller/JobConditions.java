@@ -20,7 +20,6 @@ final class JobConditions {
 
   private JobConditions() {}
 
-  /// Whether the Job is Complete or Failed.
   static boolean finished(Job job) {
     JobStatus status = job.getStatus();
     return status != null && (holds(status, COMPLETE) || holds(status, FAILED));

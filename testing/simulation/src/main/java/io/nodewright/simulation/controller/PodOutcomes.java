@@ -46,7 +46,6 @@ final class PodOutcomes {
     return !onlyFailedAreReplaced && Metadata.deleting(pod) && !succeeded(pod);
   }
 
-  /// Whether the Job's pod failure policy ignores this Pod's failure.
   static boolean ignored(Pod pod, Job job) {
     if (job.getSpec().getPodFailurePolicy() == null) {
       return false;

@@ -13,7 +13,6 @@ public record Workload(
   /// The label of protected Pods. Its value is `yes`.
   public static final String PROTECTED_LABEL = "spared";
 
-  /// The namespace of all workloads.
   public static final String NAMESPACE = "work";
 
   /// What creates and owns the workload's Pods.

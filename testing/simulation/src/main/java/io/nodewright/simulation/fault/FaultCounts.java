@@ -13,7 +13,6 @@ public final class FaultCounts {
     counts.merge(fault, 1L, Long::sum);
   }
 
-  /// Adds the counts of another run.
   public void add(FaultCounts other) {
     other.counts.forEach((fault, count) -> counts.merge(fault, count, Long::sum));
   }

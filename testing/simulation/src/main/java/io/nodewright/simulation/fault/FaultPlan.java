@@ -10,7 +10,6 @@ import java.time.Duration;
 /// instead.
 public interface FaultPlan {
 
-  /// The outcome of a request to the API server.
   default RequestOutcome request(RequestFacts request) {
     return RequestOutcome.QUICK;
   }

@@ -8,7 +8,6 @@ public sealed interface WatchDelivery {
   /// The default: delivered after 2 ms.
   WatchDelivery AT_ONCE = new Delivered(Duration.ofMillis(2));
 
-  /// The event is delivered after `lag`.
   record Delivered(Duration lag) implements WatchDelivery {}
 
   /// The event is delayed by `lag`. Later events for the same object replace it in the meantime, so

@@ -232,7 +232,6 @@ public final class ClusterState {
                 && spec.interrupting(entry.pending().changedKeys()).isEmpty()));
   }
 
-  /// Whether any version of the package has a record.
   static boolean recorded(PackageSpec spec, SortedMap<PackageRef, PackageRecord> entries) {
     return entries.values().stream().anyMatch(entry -> sameName(entry, spec));
   }

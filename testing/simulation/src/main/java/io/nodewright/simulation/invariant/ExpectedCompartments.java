@@ -63,14 +63,12 @@ final class ExpectedCompartments {
     return unknown;
   }
 
-  /// All compartment names, including the default one.
   List<String> names() {
     return java.util.stream.Stream.concat(
             java.util.stream.Stream.of(DEFAULT), named.keySet().stream())
         .toList();
   }
 
-  /// The compartment of a selected node.
   String of(String node) {
     return compartmentByNode.getOrDefault(node, DEFAULT);
   }

@@ -13,7 +13,6 @@ public final class Findings {
   private final SortedMap<String, Long> checked = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
 
-  /// Counts one check of the invariant.
   public void checked(String id) {
     checked.merge(id, 1L, Long::sum);
   }

@@ -108,14 +108,12 @@ public final class Invariants {
     audit.applied(change);
   }
 
-  /// Checks a stage's progress on a host.
   public void ran(String node, Host.Milestone what, Host.StageRun run) {
     CheckContext context = context();
     all.forEach(each -> each.ran(context, node, what, run, findings));
     audit.ran(node, what, run);
   }
 
-  /// Reports a successful user action to the invariants.
   public void acted(UserAction action) {
     CheckContext context = context();
     all.forEach(each -> each.acted(context, action));
@@ -132,7 +130,6 @@ public final class Invariants {
     return audit.governedState();
   }
 
-  /// Checks the decision of a reconcile.
   public void decided(Instant at, Decision decision) {
     all.forEach(each -> each.decided(at, decision, findings));
   }

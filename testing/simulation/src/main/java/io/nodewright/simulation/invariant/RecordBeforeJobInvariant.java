@@ -61,6 +61,5 @@ final class RecordBeforeJobInvariant implements Invariant {
     return last != null && !last.process.equals(process) && context.mayBeUnknown(last.at);
   }
 
-  /// The operator's last write to a node.
   private record LastWrite(String process, Instant at) {}
 }

@@ -158,7 +158,6 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
     return context.mayBeUnknown(rebooted.getOrDefault(node, Instant.MIN));
   }
 
-  /// Whether the node has the runtime-required taint.
   static boolean hasTaint(Node node) {
     return !runtimeRequiredTaints(node).isEmpty();
   }

@@ -105,7 +105,6 @@ public enum Safeguard {
     this.cliName = cliName;
   }
 
-  /// The name on the command line.
   public String cliName() {
     return cliName;
   }

@@ -24,7 +24,6 @@ interface AgentCall<T> {
         });
   }
 
-  /// A call without a result.
   @FunctionalInterface
   interface Action {
     void run() throws AgentFailure;

@@ -14,7 +14,6 @@ public final class HealthLabel {
 
   private HealthLabel() {}
 
-  /// Whether the node fails the check.
   public static boolean fails(Node node) {
     return NullDefaults.map(node.getMetadata().getLabels()).containsKey(KEY);
   }

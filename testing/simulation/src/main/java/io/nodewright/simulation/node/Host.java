@@ -138,7 +138,6 @@ public final class Host {
     listeners.forEach(each -> each.happened(Milestone.CHECKED, run));
   }
 
-  /// The milestones of a stage run.
   public enum Milestone {
     /// The stage's work started.
     BEGAN,
@@ -160,7 +159,6 @@ public final class Host {
   /// @param generation the NodeWright's generation, as the Pod has it
   /// @param config the contents of the config files mounted in the Pod, by key
   /// @param pod the Pod's UID
-  /// @param job the Job's name
   public record StageRun(
       Instant at,
       String nodeWright,

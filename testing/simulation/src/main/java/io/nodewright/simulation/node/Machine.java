@@ -101,7 +101,6 @@ public final class Machine {
     queue.after(down, "boot", this::powerOn);
   }
 
-  /// Reboots with the default downtime.
   public void reboot() {
     reboot(BOOT);
   }

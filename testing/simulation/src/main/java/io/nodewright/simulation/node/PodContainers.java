@@ -118,7 +118,6 @@ final class PodContainers {
     main.replaceAll(again);
   }
 
-  /// Terminates all running containers with that exit code.
   void endRunning(int code, Instant now) {
     UnaryOperator<ContainerRecord> end =
         each ->

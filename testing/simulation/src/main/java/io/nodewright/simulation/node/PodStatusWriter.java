@@ -38,12 +38,10 @@ final class PodStatusWriter {
     extra = List.of(PodStatuses.condition(DISRUPTION, "True", reason, message, kubelet.now()));
   }
 
-  /// Reports the Pod's current status.
   void writeCurrent() {
     write(containers.phase(), "", "");
   }
 
-  /// Reports the Pod's terminal status.
   void writeTerminal(String reason, String message) {
     boolean succeeded = containers.phase().equals("Succeeded");
     write(succeeded ? "Succeeded" : "Failed", succeeded ? "" : reason, message);

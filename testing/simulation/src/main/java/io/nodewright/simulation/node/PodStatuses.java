@@ -48,7 +48,6 @@ final class PodStatuses {
     return status;
   }
 
-  /// The status of a Pod that the kubelet rejected.
   static PodStatus refused(Pod stored, String reason, String message, Instant now) {
     PodStatus status = new PodStatus();
     status.setPhase("Failed");

@@ -96,7 +96,6 @@ final class PodSteps {
     }
   }
 
-  /// The interrupt that a container runs.
   AgentInterrupt interrupt(int index) {
     String argument = pod.getSpec().getInitContainers().get(index).getArgs().getLast();
     return AgentCall.get(() -> new AgentInterrupt(kubelet, identity.orElseThrow(), argument));

@@ -104,7 +104,6 @@ public final class OperatorProcesses {
     processes.forEach(OperatorProcess::kill);
   }
 
-  /// Skews the clocks of all processes.
   public void shiftClocks(Duration by) {
     processes.forEach(each -> each.shiftClock(by));
   }

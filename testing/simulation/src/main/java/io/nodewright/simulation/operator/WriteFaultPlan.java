@@ -14,7 +14,6 @@ public final class WriteFaultPlan {
     this.outcome = outcome;
   }
 
-  /// Injects no fault.
   public static WriteFaultPlan none() {
     return new WriteFaultPlan(-1, WriteOutcome.GOES_ON);
   }
@@ -44,7 +43,6 @@ public final class WriteFaultPlan {
     death.run();
   }
 
-  /// What happens to a write.
   public enum WriteOutcome {
     /// The write is sent normally.
     GOES_ON,

@@ -37,7 +37,6 @@ public record SeededRandom(long seed) {
     return width <= 0 ? least : least.plusMillis(roll(width, topic, keys));
   }
 
-  /// A random element of the list.
   public <T> T pick(List<T> of, String topic, Object... keys) {
     return of.get(roll(of.size(), topic, keys));
   }

@@ -142,7 +142,6 @@ public final class CoverageReport {
     of.checked.forEach((id, count) -> checked.merge(id, count, Long::sum));
   }
 
-  /// All counts, one per line.
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("faults and user actions:");

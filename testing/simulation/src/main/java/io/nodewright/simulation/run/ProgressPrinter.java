@@ -24,7 +24,6 @@ final class ProgressPrinter implements AutoCloseable {
     this.printer = Thread.ofPlatform().daemon().name("progress").start(this::printPeriodically);
   }
 
-  /// Counts a finished seed.
   void finished(boolean passed) {
     finished.incrementAndGet();
     if (!passed) {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The simulator's command-line options.
 ///
-/// @param seeds the number of seeds
 /// @param from the first seed
 /// @param one the single seed whose timeline to print; negative for none
 /// @param without ids of the disturbances to omit from that seed

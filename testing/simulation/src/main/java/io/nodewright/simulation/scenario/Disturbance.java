@@ -17,7 +17,6 @@ public sealed interface Disturbance {
     return taken.stream().mapToInt(Disturbance::id).max().orElse(-1) + 1;
   }
 
-  /// A user action at one point in time.
   record TimedAction(int id, Duration from, UserAction action) implements Disturbance {
     @Override
     public String toString() {
@@ -25,7 +24,6 @@ public sealed interface Disturbance {
     }
   }
 
-  /// A fault that is active for a period.
   record FaultWindow(int id, Duration from, Duration to, Fault fault) implements Disturbance {
     @Override
     public String toString() {

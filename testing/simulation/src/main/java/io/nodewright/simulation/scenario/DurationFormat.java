@@ -8,7 +8,6 @@ public final class DurationFormat {
 
   private DurationFormat() {}
 
-  /// Formats a duration such as `1:02:03.450`.
   public static String span(Duration span) {
     return String.format(
         Locale.ROOT,

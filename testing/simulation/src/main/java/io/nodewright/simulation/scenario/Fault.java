@@ -72,7 +72,6 @@ public sealed interface Fault {
   /// The Pods of a workload use their whole grace period, so that drains take time.
   record SlowShutdown(String app) implements Fault {}
 
-  /// How a step fails.
   enum StepFailure {
     /// The work container exits with 1.
     WORK_FAILS,

@@ -5,7 +5,6 @@ import java.util.List;
 
 /// The MaintenancePolicies of a scenario. All of them use the windows of `night`.
 public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
-  /// No policies.
   public static final MaintenanceSetup NONE =
       new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of());
 
@@ -54,7 +53,6 @@ public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
       this(name, zone, maxUnavailable, maxZones, soakSeconds, false);
     }
 
-    /// Whether the policy applies to the nodes of that zone.
     public boolean selects(String nodeZone) {
       return zone.isEmpty() || zone.equals(nodeZone);
     }

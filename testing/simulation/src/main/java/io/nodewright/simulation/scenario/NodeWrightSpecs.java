@@ -1,4 +1,5 @@
 package io.nodewright.simulation.scenario;
+import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
@@ -19,7 +20,6 @@ public final class NodeWrightSpecs {
 
   private NodeWrightSpecs() {}
 
-  /// A spec with its packages replaced.
   public static NodeWrightSpec withPackages(
       NodeWrightSpec from, UnaryOperator<Map<String, PackageDefinition>> change) {
     Map<String, PackageDefinition> before = from.packages();
@@ -50,7 +50,6 @@ public final class NodeWrightSpecs {
         .build();
   }
 
-  /// A copy with another priority and sequencing.
   public static NodeWrightSpec withOrder(NodeWrightSpec from, int priority, String sequencing) {
     return from.toBuilder().priority(priority).sequencing(sequencing).build();
   }
@@ -86,24 +85,8 @@ public final class NodeWrightSpecs {
       String sequencing,
       boolean serial,
       Map<String, PackageDefinition> packages) {
-    return new NodeWrightSpec(
-        zone.isEmpty() ? null : new LabelSelectorBuilder().addToMatchLabels("zone", zone).build(),
-        budget == 0 || !policy.isEmpty()
-            ? null
-            : budget > 0
-                ? new InterruptionBudget(null, budget)
-                : new InterruptionBudget(-budget, null),
-        policy.isEmpty() ? null : policy,
-        policy.isEmpty() ? null : new DeploymentPolicyOptions(resets),
-        priority,
-        sequencing,
-        serial,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        packages);
+    NodeWrightSpec spec = NodeWrightSpecBuilder.builder().nodeSelectors(zone.isEmpty() ? null : new LabelSelectorBuilder().addToMatchLabels("zone", zone).build()).priority(priority).sequencing(sequencing).serial(serial).packages(packages).build();
+InterruptionBudget limit = budget > 0 ? new InterruptionBudget(null, budget) : new InterruptionBudget(-budget, null);
+return withRollout(spec, budget == 0 ? null : limit, policy, new DeploymentPolicyOptions(resets));
   }
 }

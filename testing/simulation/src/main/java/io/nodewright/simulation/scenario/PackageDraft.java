@@ -1,4 +1,5 @@
 package io.nodewright.simulation.scenario;
+import io.nodewright.api.v1alpha1.PackageDefinitionBuilder;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
@@ -14,54 +15,26 @@ import org.jspecify.annotations.Nullable;
 /// A builder for the package definitions in a NodeWright's spec.
 public final class PackageDraft {
 
-  private @Nullable String version;
-  private @Nullable String image;
-  private @Nullable String agentImage;
-  private @Nullable InterruptDefinition interrupt;
-  private @Nullable Map<String, String> dependsOn;
-  private @Nullable Map<String, String> configMap;
-  private @Nullable Map<String, InterruptDefinition> configInterrupts;
-  private @Nullable List<EnvVar> env;
-  private @Nullable String stageTimeout;
-  private @Nullable UninstallSettings uninstall;
+  private final PackageDefinitionBuilder builder;
 
-  private PackageDraft() {}
+private PackageDraft(PackageDefinitionBuilder builder) { this.builder = builder; }
 
-  public static PackageDraft of(String version, String image) {
-    PackageDraft draft = new PackageDraft();
-    draft.version = version;
-    draft.image = image;
-    return draft;
-  }
+public static PackageDraft of(String version, String image) { return new PackageDraft(PackageDefinitionBuilder.builder().version(version).image(image)); }
 
-  /// Starts from an existing definition.
-  public static PackageDraft of(PackageDefinition from) {
-    PackageDraft draft = new PackageDraft();
-    draft.version = from.version();
-    draft.image = from.image();
-    draft.agentImage = from.agentImageOverride();
-    draft.interrupt = from.interrupt();
-    draft.dependsOn = from.dependsOn();
-    draft.configMap = from.configMap();
-    draft.configInterrupts = from.configInterrupts();
-    draft.env = from.env();
-    draft.stageTimeout = from.stageTimeout();
-    draft.uninstall = from.uninstall();
-    return draft;
-  }
+public static PackageDraft of(PackageDefinition from) { return new PackageDraft(from.toBuilder()); }
 
   public PackageDraft version(String text) {
-    version = text;
+    builder.version(text);
     return this;
   }
 
   public PackageDraft image(String text) {
-    image = text;
+    builder.image(text);
     return this;
   }
 
   public PackageDraft agentImage(String text) {
-    agentImage = text;
+    builder.agentImageOverride(text);
     return this;
   }
 
@@ -69,15 +42,14 @@ public final class PackageDraft {
   ///
   /// @param type as in a spec; `service` restarts one unit
   public PackageDraft interrupt(String type) {
-    interrupt = interruptOf(type, "unit");
+    builder.interrupt(interruptOf(type, "unit"));
     return this;
   }
 
   /// Sets the interrupt that follows a change of the keys that match a pattern. Its `service` type
   /// restarts a different unit from the package's own interrupt.
   public PackageDraft configInterrupt(String pattern, String type) {
-    configInterrupts = new TreeMap<>(NullDefaults.map(configInterrupts));
-    configInterrupts.put(pattern, interruptOf(type, "config-unit"));
+    builder.configInterrupts(with(builder.configInterrupts(), pattern, interruptOf(type, "config-unit")));
     return this;
   }
 
@@ -91,74 +63,52 @@ public final class PackageDraft {
   }
 
   public PackageDraft configKey(String key, String text) {
-    configMap = new TreeMap<>(NullDefaults.map(configMap));
-    configMap.put(key, text);
+    builder.configMap(with(builder.configMap(), key, text));
     return this;
   }
 
   /// Removes a config key, and the `configInterrupts` entries that admission would then reject.
   public PackageDraft withoutConfigKey(String key) {
-    Map<String, String> keys = new TreeMap<>(NullDefaults.map(configMap));
+    Map<String, String> keys = new TreeMap<>(NullDefaults.map(builder.configMap()));
     keys.remove(key);
-    Map<String, InterruptDefinition> interrupts = new TreeMap<>(NullDefaults.map(configInterrupts));
+    Map<String, InterruptDefinition> interrupts = new TreeMap<>(NullDefaults.map(builder.configInterrupts()));
     interrupts
         .keySet()
         .removeIf(pattern -> keys.keySet().stream().noneMatch(each -> matches(pattern, each)));
-    configMap = keys.isEmpty() ? null : keys;
-    configInterrupts = interrupts.isEmpty() ? null : interrupts;
+    builder.configMap(keys.isEmpty() ? null : keys); builder.configInterrupts(interrupts.isEmpty() ? null : interrupts);
     return this;
   }
 
   /// Takes `configMap` and `configInterrupts` from another definition.
   public PackageDraft configOf(PackageDefinition other) {
-    configMap = other.configMap();
-    configInterrupts = other.configInterrupts();
+    builder.configMap(other.configMap()).configInterrupts(other.configInterrupts());
     return this;
   }
 
   public PackageDraft dependsOn(UnaryOperator<Map<String, String>> change) {
-    dependsOn = changed(dependsOn, change);
+    Map<String, String> after = change.apply(new TreeMap<>(NullDefaults.map(builder.dependsOn()))); builder.dependsOn(after.isEmpty() ? null : after);
     return this;
   }
 
   /// Sets the package's only environment variable, `MODE`.
   public PackageDraft env(String value) {
-    env = List.of(new EnvVar("MODE", value, null));
+    builder.env(List.of(new EnvVar("MODE", value, null)));
     return this;
   }
 
   public PackageDraft stageTimeout(String text) {
-    stageTimeout = text;
+    builder.stageTimeout(text);
     return this;
   }
 
   public PackageDraft uninstall(boolean enabled, boolean apply) {
-    uninstall = new UninstallSettings(enabled, apply);
+    builder.uninstall(new UninstallSettings(enabled, apply));
     return this;
   }
 
   public PackageDefinition definition() {
-    return new PackageDefinition(
-        null,
-        version,
-        image,
-        null,
-        agentImage,
-        interrupt,
-        dependsOn,
-        configMap,
-        configInterrupts,
-        env,
-        null,
-        null,
-        stageTimeout,
-        uninstall);
+    return builder.build();
   }
 
-  private static @Nullable Map<String, String> changed(
-      @Nullable Map<String, String> before, UnaryOperator<Map<String, String>> change) {
-    Map<String, String> after =
-        change.apply(before == null ? new TreeMap<>() : new TreeMap<>(before));
-    return after.isEmpty() ? null : after;
-  }
+private static <V> Map<String, V> with(@Nullable Map<String, V> before, String key, V value) { Map<String, V> after = new TreeMap<>(NullDefaults.map(before)); after.put(key, value); return after; }
 }

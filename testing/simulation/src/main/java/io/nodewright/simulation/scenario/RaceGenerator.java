@@ -21,7 +21,6 @@ final class RaceGenerator {
   private final List<Disturbance> race = new ArrayList<>();
   private final int firstId;
 
-  /// @param firstId the id of the first disturbance
   RaceGenerator(SeededRandom random, Scenario of, int firstId) {
     this.random = random;
     this.of = of;

@@ -20,7 +20,6 @@ final class RolloutDisturbances {
   private final int firstId;
   private final List<Disturbance> all = new ArrayList<>();
 
-  /// @param firstId the id of the first disturbance
   RolloutDisturbances(SeededRandom random, Scenario of, int firstId) {
     this.random = random;
     this.of = of;

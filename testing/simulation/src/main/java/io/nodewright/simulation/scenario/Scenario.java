@@ -12,9 +12,6 @@ import java.util.Set;
 ///
 /// @param seed the seed that generated the scenario, which also drives all randomness during the
 ///   run
-/// @param nodes the initial nodes
-/// @param policies the initial DeploymentPolicies
-/// @param nodeWrights the initial NodeWrights
 /// @param workloads empty in scenarios without interrupts
 /// @param disturbances sorted by start time
 /// @param faultsEnd the time after the start at which all faults end and everything is repaired;

@@ -26,7 +26,6 @@ public enum ScenarioKind {
     this.cliName = cliName;
   }
 
-  /// The name on the command line.
   public String cliName() {
     return cliName;
   }

@@ -53,13 +53,11 @@ public sealed interface UserAction {
   /// Sets or clears the `disable` annotation.
   record Disable(String nodeWright, boolean on) implements UserAction {}
 
-  /// Deletes a DeploymentPolicy.
   record DeletePolicy(String policy) implements UserAction {}
 
   /// Re-creates a deleted DeploymentPolicy with its initial spec.
   record CreatePolicy(String policy) implements UserAction {}
 
-  /// Replaces a DeploymentPolicy's spec.
   record SetPolicy(String policy, DeploymentPolicySpec spec) implements UserAction {}
 
   /// Switches a NodeWright to another DeploymentPolicy, or to an interruption budget.
@@ -78,10 +76,8 @@ public sealed interface UserAction {
   /// Edits all MaintenancePolicies so that no window is open, or restores their windows.
   record CloseWindows(boolean on) implements UserAction {}
 
-  /// Erases a NodeWright's status.
   record WipeStatus(String nodeWright) implements UserAction {}
 
-  /// Erases a MaintenancePolicy's status.
   record WipePolicyStatus(String policy) implements UserAction {}
 
   // Commands of the kubectl plugin.
@@ -93,7 +89,6 @@ public sealed interface UserAction {
   /// state.
   record Reset(String nodeWright, String node) implements UserAction {}
 
-  /// The plugin's `reset --package` command.
   record ResetPackage(String nodeWright, String name) implements UserAction {}
 
   /// The plugin's `deployment-policy reset` command.
@@ -170,10 +165,8 @@ public sealed interface UserAction {
   /// Evicts one of the NodeWright's Pods on the node.
   record EvictPod(String node, String nodeWright) implements UserAction {}
 
-  /// Deletes a package's ConfigMap.
   record DeleteConfigMap(String nodeWright, String name) implements UserAction {}
 
-  /// Edits a package's ConfigMap.
   record EditConfigMap(String nodeWright, String name) implements UserAction {}
 
   /// Creates an unrelated Job with the name that one of the operator's Jobs needs.

@@ -15,7 +15,6 @@ public final class ApiFailure extends RuntimeException {
   private final String reason;
   private final transient @Nullable Status status;
 
-  /// @param code the HTTP status
   /// @param reason the Kubernetes status reason, such as `Conflict`
   public ApiFailure(int code, String reason, String message) {
     this(code, reason, message, null);
@@ -50,7 +49,6 @@ public final class ApiFailure extends RuntimeException {
     return Optional.ofNullable(status);
   }
 
-  /// The HTTP status.
   public int code() {
     return code;
   }

@@ -19,7 +19,6 @@ public record Change<T extends HasMetadata>(
     @Nullable T before,
     @Nullable T after) {
 
-  /// The watch event type.
   public enum Type {
     ADDED,
     MODIFIED,

@@ -24,7 +24,6 @@ public record DeleteRequest(String uid, Propagation propagation, long graceSecon
     return new DeleteRequest(uid, Propagation.BACKGROUND, -1);
   }
 
-  /// A copy with foreground propagation.
   public DeleteRequest foreground() {
     return new DeleteRequest(uid, Propagation.FOREGROUND, graceSeconds);
   }

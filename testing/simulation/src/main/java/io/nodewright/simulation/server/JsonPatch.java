@@ -29,7 +29,6 @@ final class JsonPatch {
     }
   }
 
-  /// The path of each operation.
   List<List<String>> paths() {
     List<List<String>> paths = new ArrayList<>(operations.size());
     for (Operation operation : operations) {

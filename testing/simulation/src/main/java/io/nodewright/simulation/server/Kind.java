@@ -189,7 +189,6 @@ public final class Kind<T extends HasMetadata> {
     throw new IllegalStateException("the simulated API server does not store " + type.getName());
   }
 
-  /// The kind's name, such as `Job`.
   public String name() {
     return name;
   }

@@ -139,7 +139,6 @@ record PatchableField<T>(
           Kind.POD,
           all(List.<PatchableField<Pod>>of()));
 
-  /// The patchable fields of a kind.
   @SuppressWarnings("unchecked") // each list matches its kind
   static <T extends HasMetadata> List<PatchableField<T>> of(Kind<T> kind) {
     List<?> members = BY_KIND.get(kind);

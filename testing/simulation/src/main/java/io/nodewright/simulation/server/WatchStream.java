@@ -188,13 +188,10 @@ public final class WatchStream<T extends HasMetadata> {
 
   /// Receives the lists and events of a watch.
   public interface Listener<T extends HasMetadata> {
-    /// Whether the watch covers this object.
     boolean selects(T object);
 
     /// Receives a full list. Objects that were delivered earlier and are missing from it count as
     /// deleted.
-    ///
-    /// @param version the list's resourceVersion
     void listed(List<T> all, long version);
 
     void changed(Change<T> change);

@@ -33,7 +33,6 @@ public final class EventQueue {
     return entry;
   }
 
-  /// Schedules an event after a delay.
   public Entry after(Duration wait, String what, Runnable act) {
     return at(now.plus(wait), what, act);
   }
@@ -97,7 +96,6 @@ public final class EventQueue {
     }
   }
 
-  /// A scheduled event.
   public static final class Entry implements Comparable<Entry> {
 
     /// A placeholder that is never pending.

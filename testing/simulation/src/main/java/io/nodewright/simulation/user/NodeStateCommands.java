@@ -45,7 +45,6 @@ final class NodeStateCommands {
     this.client = client;
   }
 
-  /// The plugin's `package rerun` command.
   boolean rerun(UserAction.Rerun rerun) {
     Optional<NodeWrightView> view = nodeWright(rerun.nodeWright());
     Optional<Node> node = client.get(Kind.NODE, rerun.node());

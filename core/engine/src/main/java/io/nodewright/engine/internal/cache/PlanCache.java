@@ -30,7 +30,6 @@ public final class PlanCache {
     }
   }
 
-  /// Returns the planner for a new reconcile.
   public CachingPlanner planner(ReconcileContext context) {
     FleetSnapshot snapshot = context.snapshot();
     NodeIndex index = lastIndex == null ? NodeIndex.of(snapshot) : lastIndex.next(snapshot);

@@ -67,6 +67,5 @@ public final class DeletionReadiness {
     return nodes.values().stream().anyMatch(NodeContext::uninstallWork);
   }
 
-  /// The reason and message of the `DeletionBlocked` condition.
   public record DeletionHold(String reason, String message) {}
 }

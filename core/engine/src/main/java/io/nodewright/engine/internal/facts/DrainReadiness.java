@@ -148,7 +148,6 @@ public final class DrainReadiness {
         && owed.type() == Interrupt.Type.REBOOT;
   }
 
-  /// Whether the node is cordoned and drained.
   public boolean ready() {
     return step() instanceof QuietStep.Quiet;
   }
@@ -239,7 +238,6 @@ public final class DrainReadiness {
     return operatorPods().isEmpty() ? Instant.MAX : OperatorPods.waitEnds(node);
   }
 
-  /// The operator's own pods on the node.
   public List<PodRef> operatorPods() {
     return context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of()).stream()
         .filter(pod -> pod.ofOperator() && !pod.finished())

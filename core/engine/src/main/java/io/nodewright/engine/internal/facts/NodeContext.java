@@ -42,7 +42,6 @@ public final class NodeContext {
         context.view().status().nodePriority().containsKey(node.name()));
   }
 
-  /// @param jobs the Jobs of all NodeWrights on the node
   /// @param order the earlier NodeWright that the node waits for, if any
   /// @param member whether the stored status lists the node as a batch member
   public NodeContext(
@@ -249,7 +248,6 @@ public final class NodeContext {
     return events(type, type.action(), note);
   }
 
-  /// As [#events(EventType, String)], for a type whose action varies.
   public List<Action> events(EventType type, String action, String note) {
     Action.Subject nodeWright = context.asEventSubject();
     Action onNode =

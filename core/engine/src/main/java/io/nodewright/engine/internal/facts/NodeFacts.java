@@ -21,8 +21,6 @@ import java.util.SortedMap;
 /// The facts derived from a node's annotations, taints and Jobs.
 ///
 /// @param record the NodeWright's stored annotations and labels
-/// @param ownJobs the NodeWright's Jobs on the node
-/// @param unfinishedJob whether any of them is unfinished
 /// @param untolerated the node's taints that the NodeWright does not tolerate
 /// @param nameTaken a name conflict for a Job or ConfigMap that the node still needs
 /// @param taintStep what to do about the runtime-required taint

@@ -36,8 +36,6 @@ public record NodePackages(
     boolean complete) {
 
   /// Reads a node's annotations.
-  ///
-  /// @param selected whether the NodeWright selects the node
   @SuppressWarnings("ReferenceEquality") // unchanged maps are the same object
   public static NodePackages of(PackageTargets targets, NodeRecord record, boolean selected) {
     if (!(record.state() instanceof NodeState.Known(var stored))) {

@@ -51,7 +51,6 @@ public final class PolicyExemption {
     return Optional.ofNullable(node.context().snapshot().pods().onNodes().get(node.name()));
   }
 
-  /// The names of the policies that select the node.
   public static List<String> policies(NodeContext node) {
     return node.context().snapshot().maintenancePolicies().values().stream()
         .filter(policy -> policy.spec().nodeSelector().matches(node.node().labels()))

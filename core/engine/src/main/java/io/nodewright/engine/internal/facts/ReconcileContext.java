@@ -272,7 +272,6 @@ public final class ReconcileContext {
     return new Action.Subject.OfNodeWright(view.name(), view.uid());
   }
 
-  /// An event on the NodeWright.
   public Action event(EventType type, String note) {
     return event(type, type.action(), note);
   }

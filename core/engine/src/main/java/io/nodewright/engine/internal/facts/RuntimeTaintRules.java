@@ -39,7 +39,6 @@ public final class RuntimeTaintRules {
             .toList();
   }
 
-  /// The taint that the operator adds.
   public Taint configured() {
     return taint.configured();
   }

@@ -48,7 +48,6 @@ public final class NodeIndex {
     }
   }
 
-  /// Builds an index from scratch.
   public static NodeIndex of(FleetSnapshot snapshot) {
     NodeIndex index = new NodeIndex(snapshot, ByName.copyOf(snapshot.nodes()));
     for (String name : snapshot.nodeWrights().keySet()) {

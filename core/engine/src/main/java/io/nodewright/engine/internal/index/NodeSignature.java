@@ -13,7 +13,6 @@ import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 /// @param conditions taken from the same node; transition times are not compared
 public record NodeSignature(int number, NodeRecord record, NodeConditions conditions) {
 
-  /// Whether a node with this record and these conditions has this signature.
   @SuppressWarnings("ReferenceEquality") // identity is only a fast path
   public boolean matches(NodeRecord other, NodeConditions otherConditions) {
     return conditions.present() == otherConditions.present()

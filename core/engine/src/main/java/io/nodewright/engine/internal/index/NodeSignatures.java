@@ -18,7 +18,6 @@ public final class NodeSignatures {
   private int count;
   private @Nullable NodeSignature last;
 
-  /// @param size the number of nodes
   NodeSignatures(int size) {
     this(size, new TreeMap<>(), 0);
   }
@@ -65,12 +64,10 @@ public final class NodeSignatures {
     return found;
   }
 
-  /// Records that the NodeWright has a Job on the node.
   void markJob(int position) {
     withJob.set(position);
   }
 
-  /// Whether the NodeWright has a Job on the node.
   public boolean anyJob(int position) {
     return withJob.get(position);
   }

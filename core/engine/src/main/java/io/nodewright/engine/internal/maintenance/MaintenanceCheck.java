@@ -45,7 +45,6 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private final ByName<String> compartmentOf;
   private final SortedSet<String> canProceed = new TreeSet<>();
 
-  /// @param earlier the checks that take precedence
   public MaintenanceCheck(NodeScope scope, List<AdmissionCheck> earlier) {
     this.scope = scope;
     compartmentOf = Batches.compartmentOfEachNode(scope);

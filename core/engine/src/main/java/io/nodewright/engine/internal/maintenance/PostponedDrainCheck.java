@@ -30,7 +30,6 @@ public final class PostponedDrainCheck implements AdmissionCheck {
   /// Nodes that wait for the same slots.
   private record Queue(String compartment, List<String> policies, boolean controlPlane) {}
 
-  /// @param earlier the checks that take precedence
   public PostponedDrainCheck(NodeScope scope, List<AdmissionCheck> earlier) {
     if (scope.representatives().values().stream()
         .noneMatch(node -> node.rollout().drain().wasSuspended())) {

@@ -65,7 +65,6 @@ public final class RequeueAfter {
     return next.at;
   }
 
-  /// Adds the deadlines of the node's Jobs.
   private static void jobs(NodeContext node, EarliestTime next) {
     for (JobFacts job : node.ownJobs()) {
       if (job.unfinished()) {

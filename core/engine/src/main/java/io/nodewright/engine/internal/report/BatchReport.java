@@ -22,7 +22,6 @@ import java.util.TreeMap;
 
 /// Renders batches as compartment statuses and events.
 record BatchReport(ReconcileContext context, Batches batches) {
-  /// The status of each compartment, by name.
   SortedMap<String, CompartmentStatus> published(Membership membership, ByName<NodePlan> plans) {
     if (context.heldByPolicy()) {
       return storedCompartments(membership);

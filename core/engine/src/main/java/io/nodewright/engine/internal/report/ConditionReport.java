@@ -50,7 +50,6 @@ final class ConditionReport {
   /// Builds the conditions.
   ///
   /// @param status the NodeWright's overall status
-  /// @param statuses the status of each node
   /// @param complete the nodes on which every package is complete
   /// @param applied the message for the latest stage start; empty if none started in this reconcile
   /// @param rolloutStopped the message of `RolloutStopped`; empty if no compartment is stopped

@@ -98,7 +98,6 @@ public final class StatusReport {
         verdicts);
   }
 
-  /// The totals over all node plans.
   private record NodeTotals(
       Status rollUp,
       ByName<Status> statuses,

@@ -6,7 +6,6 @@ import java.util.List;
 /// The checks of one reconcile, each list in order of precedence.
 public record Checks(List<AdmissionCheck> nodes, List<BatchCheck> batches) {
 
-  /// Creates the checks for a reconcile.
   @FunctionalInterface
   public interface Factory {
     Checks of(NodeScope scope);

@@ -80,7 +80,6 @@ public record Holds(List<Held> all, Instant until) {
     return false;
   }
 
-  /// The wait reason for the first hold.
   public Optional<Verdict> waitReason(NodeContext node) {
     if (isOpen()) {
       return Optional.empty();

@@ -20,7 +20,6 @@ public final class DrainRecordUpdate {
   /// The record after this reconcile.
   ///
   /// @param settled whether nothing is left to run after this reconcile
-  /// @param begun whether disruptive work has begun
   public static DrainRecord next(
       NodeContext node, NodeWork work, NodeAdmission admission, boolean settled, boolean begun) {
     if (settled) {

@@ -52,7 +52,6 @@ public final class InterruptReview {
     }
   }
 
-  /// Fails the Job if it has exhausted its restarts.
   public void enforceRestartLimit(JobFacts job) {
     switch (RestartVerdict.of(job)) {
       case RestartVerdict.GoesOn _ -> {}

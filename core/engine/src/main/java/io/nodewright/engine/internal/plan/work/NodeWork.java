@@ -128,7 +128,6 @@ public final class NodeWork {
     return disrupts;
   }
 
-  /// Records that this reconcile starts a new reboot.
   public void startReboot() {
     reboot =
         _ ->
@@ -180,7 +179,6 @@ public final class NodeWork {
     return !job.deleting() && !discarded.contains(job.name());
   }
 
-  /// Whether the NodeWright releases its cordon in this reconcile.
   public boolean releasesCordon() {
     for (NodeEdit edit : otherEdits) {
       if (edit instanceof NodeEdit.ReleaseCordon) {
