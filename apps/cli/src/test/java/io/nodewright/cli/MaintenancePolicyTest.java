@@ -1,5 +1,4 @@
 package io.nodewright.cli;
-import io.nodewright.sandbox.Sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,8 +12,8 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
-import io.nodewright.sandbox.TestSandboxes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,8 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
-import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.JobTemplate;
 import io.nodewright.engine.lifecycle.Limit;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -263,7 +261,11 @@ final class PlanningFleet {
   private static JobFacts job(String node, int k, int failedAttempts) {
     PackageSpec spec = spec(k, 0, new TreeMap<>());
     JobKey key = new JobKey(name(k), spec.ref(), Stage.APPLY, node);
-return JobFacts.builder(key, name(k) + "-apply-" + node, "job-" + node, NOW.minusSeconds(30)).ownerUid("uid-" + name(k)).failedAttempts(failedAttempts).template(JobTemplate.of(spec, Stage.APPLY, SETTINGS.agentImage(), new TreeSet<>())).build();
+    return JobFacts.builder(key, name(k) + "-apply-" + node, "job-" + node, NOW.minusSeconds(30))
+        .ownerUid("uid-" + name(k))
+        .failedAttempts(failedAttempts)
+        .template(JobTemplate.of(spec, Stage.APPLY, SETTINGS.agentImage(), new TreeSet<>()))
+        .build();
   }
 
   private static PackageSpec spec(int k, int which, SortedMap<String, String> dependsOn) {

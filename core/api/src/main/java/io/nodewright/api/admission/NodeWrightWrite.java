@@ -1,11 +1,11 @@
 package io.nodewright.api.admission;
-import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// A create or update of a NodeWright, as the validation rules see it.
 final class NodeWrightWrite {
 
-  private static final NodeWrightSpec EMPTY_SPEC =
-      NodeWrightSpecBuilder.builder().build();
+  private static final NodeWrightSpec EMPTY_SPEC = NodeWrightSpecBuilder.builder().build();
 
   private final @Nullable NodeWright before;
   private final NodeWright after;

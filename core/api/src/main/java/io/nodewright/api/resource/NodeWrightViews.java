@@ -1,5 +1,4 @@
 package io.nodewright.api.resource;
-import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
@@ -8,6 +7,7 @@ import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
@@ -30,8 +30,7 @@ public final class NodeWrightViews {
 
   private static final int DEFAULT_PRIORITY = 200;
 
-  private static final NodeWrightSpec EMPTY_SPEC =
-      NodeWrightSpecBuilder.builder().build();
+  private static final NodeWrightSpec EMPTY_SPEC = NodeWrightSpecBuilder.builder().build();
 
   private NodeWrightViews() {}
 

@@ -1,9 +1,9 @@
 package io.nodewright.api.resource;
-import io.nodewright.api.v1alpha1.NodeWrightStatusBuilder;
 
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
+import io.nodewright.api.v1alpha1.NodeWrightStatusBuilder;
 import io.nodewright.api.v1alpha1.PackageStatus;
 import io.nodewright.api.v1alpha1.WaitStatus;
 import io.nodewright.api.value.Times;
@@ -30,7 +30,12 @@ public final class Statuses {
 
   /// The status that CRD defaulting produces when none was written.
   private static final NodeWrightStatus DEFAULTED =
-      NodeWrightStatusBuilder.builder().observedGeneration(0L).nodesInProgress(0).completeNodes("0/0").packageList("").build();
+      NodeWrightStatusBuilder.builder()
+          .observedGeneration(0L)
+          .nodesInProgress(0)
+          .completeNodes("0/0")
+          .packageList("")
+          .build();
 
   private Statuses() {}
 

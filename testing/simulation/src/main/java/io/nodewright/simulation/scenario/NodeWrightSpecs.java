@@ -1,5 +1,4 @@
 package io.nodewright.simulation.scenario;
-import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
@@ -8,6 +7,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
+import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import java.util.List;
 import java.util.Map;
@@ -85,8 +85,20 @@ public final class NodeWrightSpecs {
       String sequencing,
       boolean serial,
       Map<String, PackageDefinition> packages) {
-    NodeWrightSpec spec = NodeWrightSpecBuilder.builder().nodeSelectors(zone.isEmpty() ? null : new LabelSelectorBuilder().addToMatchLabels("zone", zone).build()).priority(priority).sequencing(sequencing).serial(serial).packages(packages).build();
-InterruptionBudget limit = budget > 0 ? new InterruptionBudget(null, budget) : new InterruptionBudget(-budget, null);
-return withRollout(spec, budget == 0 ? null : limit, policy, new DeploymentPolicyOptions(resets));
+    NodeWrightSpec spec =
+        NodeWrightSpecBuilder.builder()
+            .nodeSelectors(
+                zone.isEmpty()
+                    ? null
+                    : new LabelSelectorBuilder().addToMatchLabels("zone", zone).build())
+            .priority(priority)
+            .sequencing(sequencing)
+            .serial(serial)
+            .packages(packages)
+            .build();
+    InterruptionBudget limit =
+        budget > 0 ? new InterruptionBudget(null, budget) : new InterruptionBudget(-budget, null);
+    return withRollout(
+        spec, budget == 0 ? null : limit, policy, new DeploymentPolicyOptions(resets));
   }
 }

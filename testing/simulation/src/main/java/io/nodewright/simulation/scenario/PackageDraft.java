@@ -1,9 +1,9 @@
 package io.nodewright.simulation.scenario;
-import io.nodewright.api.v1alpha1.PackageDefinitionBuilder;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.v1alpha1.PackageDefinitionBuilder;
 import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.nodewright.api.value.NullDefaults;
 import java.util.List;
@@ -17,11 +17,17 @@ public final class PackageDraft {
 
   private final PackageDefinitionBuilder builder;
 
-private PackageDraft(PackageDefinitionBuilder builder) { this.builder = builder; }
+  private PackageDraft(PackageDefinitionBuilder builder) {
+    this.builder = builder;
+  }
 
-public static PackageDraft of(String version, String image) { return new PackageDraft(PackageDefinitionBuilder.builder().version(version).image(image)); }
+  public static PackageDraft of(String version, String image) {
+    return new PackageDraft(PackageDefinitionBuilder.builder().version(version).image(image));
+  }
 
-public static PackageDraft of(PackageDefinition from) { return new PackageDraft(from.toBuilder()); }
+  public static PackageDraft of(PackageDefinition from) {
+    return new PackageDraft(from.toBuilder());
+  }
 
   public PackageDraft version(String text) {
     builder.version(text);
@@ -49,7 +55,8 @@ public static PackageDraft of(PackageDefinition from) { return new PackageDraft(
   /// Sets the interrupt that follows a change of the keys that match a pattern. Its `service` type
   /// restarts a different unit from the package's own interrupt.
   public PackageDraft configInterrupt(String pattern, String type) {
-    builder.configInterrupts(with(builder.configInterrupts(), pattern, interruptOf(type, "config-unit")));
+    builder.configInterrupts(
+        with(builder.configInterrupts(), pattern, interruptOf(type, "config-unit")));
     return this;
   }
 
@@ -71,11 +78,13 @@ public static PackageDraft of(PackageDefinition from) { return new PackageDraft(
   public PackageDraft withoutConfigKey(String key) {
     Map<String, String> keys = new TreeMap<>(NullDefaults.map(builder.configMap()));
     keys.remove(key);
-    Map<String, InterruptDefinition> interrupts = new TreeMap<>(NullDefaults.map(builder.configInterrupts()));
+    Map<String, InterruptDefinition> interrupts =
+        new TreeMap<>(NullDefaults.map(builder.configInterrupts()));
     interrupts
         .keySet()
         .removeIf(pattern -> keys.keySet().stream().noneMatch(each -> matches(pattern, each)));
-    builder.configMap(keys.isEmpty() ? null : keys); builder.configInterrupts(interrupts.isEmpty() ? null : interrupts);
+    builder.configMap(keys.isEmpty() ? null : keys);
+    builder.configInterrupts(interrupts.isEmpty() ? null : interrupts);
     return this;
   }
 
@@ -86,7 +95,8 @@ public static PackageDraft of(PackageDefinition from) { return new PackageDraft(
   }
 
   public PackageDraft dependsOn(UnaryOperator<Map<String, String>> change) {
-    Map<String, String> after = change.apply(new TreeMap<>(NullDefaults.map(builder.dependsOn()))); builder.dependsOn(after.isEmpty() ? null : after);
+    Map<String, String> after = change.apply(new TreeMap<>(NullDefaults.map(builder.dependsOn())));
+    builder.dependsOn(after.isEmpty() ? null : after);
     return this;
   }
 
@@ -110,5 +120,9 @@ public static PackageDraft of(PackageDefinition from) { return new PackageDraft(
     return builder.build();
   }
 
-private static <V> Map<String, V> with(@Nullable Map<String, V> before, String key, V value) { Map<String, V> after = new TreeMap<>(NullDefaults.map(before)); after.put(key, value); return after; }
+  private static <V> Map<String, V> with(@Nullable Map<String, V> before, String key, V value) {
+    Map<String, V> after = new TreeMap<>(NullDefaults.map(before));
+    after.put(key, value);
+    return after;
+  }
 }
