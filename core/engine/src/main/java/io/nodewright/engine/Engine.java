@@ -1,10 +1,13 @@
 package io.nodewright.engine;
 
 import io.nodewright.engine.internal.Reconcile;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.BatchCheck;
+import io.nodewright.engine.internal.admission.Checks;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.maintenance.SlotAllocator;
-import io.nodewright.engine.internal.scheduling.Checks;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -13,6 +16,7 @@ import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
 /// [Reconcile#run] lists the steps.
@@ -25,11 +29,17 @@ public final class Engine {
 
   /// An engine with the standard admission checks.
   public Engine() {
-    this(AdmissionChecks::of);
+    this(AdmissionChecks::nodeChecks);
   }
 
-  Engine(Checks.Factory checkFactory) {
-    this.checkFactory = checkFactory;
+  Engine(Function<Scope, List<AdmissionCheck>> nodeChecks) {
+    this(nodeChecks, AdmissionChecks::batchChecks);
+  }
+
+  Engine(
+      Function<Scope, List<AdmissionCheck>> nodeChecks,
+      Function<Scope, List<BatchCheck>> batchChecks) {
+    checkFactory = scope -> new Checks(nodeChecks.apply(scope), batchChecks.apply(scope));
   }
 
   /// Decides what to do about `nodeWright`. The decision has no actions if the snapshot lacks that

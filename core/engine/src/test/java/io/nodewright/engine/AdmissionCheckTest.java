@@ -5,9 +5,9 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Since;

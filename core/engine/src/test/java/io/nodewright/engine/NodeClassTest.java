@@ -7,21 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.drain.PodBuilder;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.Checks;
+import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.NodeOrders;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
-import io.nodewright.engine.internal.scheduling.Batches;
-import io.nodewright.engine.internal.scheduling.RolloutNodes;
-import io.nodewright.engine.internal.scheduling.StartLimit;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.rollout.Budget;
@@ -126,16 +127,22 @@ class NodeClassTest {
         new ReconcileContext(
             seen, Optional.ofNullable(seen.nodeWrights().get(name)).orElseThrow(), Fixtures.START);
     CachingPlanner planner = new PlanCache().planner(context);
-    NodeScope scope = planner.scope();
+    Scope scope = planner.scope();
     List<NodeContext> alone =
         scope.nodes().values().stream()
             .map(
                 node ->
                     new NodeContext(context, node.node(), node.jobs(), node.order(), node.member()))
             .toList();
-    Batches batches = planner.admit(AdmissionChecks.of(scope));
+    Batches batches =
+        planner.admit(
+            new Checks(AdmissionChecks.nodeChecks(scope), AdmissionChecks.batchChecks(scope)));
     assertEquals(
-        new Batches(scope, AdmissionChecks.of(scope), i -> RolloutNodes.of(alone.get(i))).step(),
+        new Batches(
+                scope,
+                new Checks(AdmissionChecks.nodeChecks(scope), AdmissionChecks.batchChecks(scope)),
+                i -> RolloutNodes.of(alone.get(i)))
+            .step(),
         batches.step());
     ConfigDelivery gates = new ConfigDelivery(context, scope);
     SharedPlanState alike = new SharedPlanState(gates, new NodeOrders(context));

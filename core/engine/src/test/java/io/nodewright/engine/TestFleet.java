@@ -7,10 +7,9 @@ import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
-import io.nodewright.engine.internal.scheduling.AdmissionCheck;
-import io.nodewright.engine.internal.scheduling.BatchCheck;
-import io.nodewright.engine.internal.scheduling.Checks;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -112,12 +111,9 @@ public final class TestFleet {
   TestFleet check(AdmissionCheck extra) {
     engine =
         new Engine(
-            scope -> {
-              Checks standard = AdmissionChecks.of(scope);
-              return new Checks(
-                  Stream.concat(standard.nodes().stream(), Stream.of(extra)).toList(),
-                  standard.batches());
-            });
+            scope ->
+                Stream.concat(AdmissionChecks.nodeChecks(scope).stream(), Stream.of(extra))
+                    .toList());
     return this;
   }
 
@@ -125,12 +121,10 @@ public final class TestFleet {
   TestFleet batchCheck(BatchCheck extra) {
     engine =
         new Engine(
-            scope -> {
-              Checks standard = AdmissionChecks.of(scope);
-              return new Checks(
-                  standard.nodes(),
-                  Stream.concat(standard.batches().stream(), Stream.of(extra)).toList());
-            });
+            AdmissionChecks::nodeChecks,
+            scope ->
+                Stream.concat(AdmissionChecks.batchChecks(scope).stream(), Stream.of(extra))
+                    .toList());
     return this;
   }
 

@@ -34,7 +34,7 @@ class LayersTest {
                 ".internal.plan..",
                 ".internal.checks..",
                 ".internal.maintenance..",
-                ".internal.scheduling..",
+                ".internal.admission..",
                 ".internal.facts..",
                 ".internal.index..")
             .map("io.nodewright.engine"::concat)

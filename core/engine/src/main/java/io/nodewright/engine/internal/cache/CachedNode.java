@@ -1,9 +1,9 @@
 package io.nodewright.engine.internal.cache;
 
+import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeFacts;
 import io.nodewright.engine.internal.plan.NodePlan;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.ordering.OrderGate;
 import io.nodewright.engine.rollout.RolloutNode;

@@ -1,19 +1,19 @@
 package io.nodewright.engine.internal.cache;
 
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.Checks;
+import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.index.NodeIndex;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
-import io.nodewright.engine.internal.scheduling.Batches;
-import io.nodewright.engine.internal.scheduling.Checks;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
-import io.nodewright.engine.internal.scheduling.RolloutNodes;
-import io.nodewright.engine.internal.scheduling.StartLimit;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.names.Cursor;
 import io.nodewright.engine.ordering.OrderGate;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class CachingPlanner {
   private final OrderGate order;
   private final CachedNodes cache;
-  private final NodeScope scope;
+  private final Scope scope;
   private final List<Entry> entries = new ArrayList<>();
 
   private record Entry(
@@ -44,7 +44,7 @@ public final class CachingPlanner {
     this.order = order;
     this.cache = cache;
     ByName<NodeView> views = index.nodes();
-    BitSet inScope = NodeScope.select(context.view(), index, context.taintRules());
+    BitSet inScope = Scope.select(context.view(), index, context.taintRules());
     BitSet members = views.placesOf(context.view().status().nodePriority());
     NodeClasses classes = new NodeClasses(context, index);
     Cursor<CachedNode> cached = cache.all().cursor();
@@ -65,7 +65,7 @@ public final class CachingPlanner {
       representatives.add(views.name(i), shared == null ? node : shared.first());
     }
     this.scope =
-        new NodeScope(context, index, inScope, nodes.build(), representatives.build(), outside);
+        new Scope(context, index, inScope, nodes.build(), representatives.build(), outside);
   }
 
   private static Entry entry(
@@ -82,7 +82,7 @@ public final class CachingPlanner {
     return new Entry(node, RolloutNodes.of(node), null, null);
   }
 
-  public NodeScope scope() {
+  public Scope scope() {
     return scope;
   }
 

@@ -1,11 +1,11 @@
 package io.nodewright.engine.internal.cache;
 
+import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
-import io.nodewright.engine.internal.scheduling.RolloutNodes;
 import io.nodewright.engine.rollout.RolloutNode;
 import java.util.ArrayList;
 import java.util.List;

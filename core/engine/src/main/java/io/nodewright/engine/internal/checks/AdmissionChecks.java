@@ -1,22 +1,22 @@
 package io.nodewright.engine.internal.checks;
 
 import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.BatchCheck;
+import io.nodewright.engine.internal.admission.FailureThresholdCheck;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.maintenance.MaintenanceCheck;
 import io.nodewright.engine.internal.maintenance.NewNodePodsCheck;
 import io.nodewright.engine.internal.maintenance.OrderBypass;
 import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
-import io.nodewright.engine.internal.scheduling.AdmissionCheck;
-import io.nodewright.engine.internal.scheduling.Checks;
-import io.nodewright.engine.internal.scheduling.FailureThresholdCheck;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +26,13 @@ import java.util.List;
 public final class AdmissionChecks {
   private AdmissionChecks() {}
 
-  /// The checks for one reconcile. The batch algorithm then chooses among the nodes that the node
-  /// checks leave eligible.
-  public static Checks of(NodeScope scope) {
-    return new Checks(nodeChecks(scope), List.of(new FailureThresholdCheck(scope.context())));
+  /// The checks of a compartment's next batch.
+  public static List<BatchCheck> batchChecks(Scope scope) {
+    return List.of(new FailureThresholdCheck(scope.context()));
   }
 
-  private static List<AdmissionCheck> nodeChecks(NodeScope scope) {
+  /// The checks of each node. The batch algorithm chooses among the nodes that they leave eligible.
+  public static List<AdmissionCheck> nodeChecks(Scope scope) {
     ReconcileContext context = scope.context();
     List<AdmissionCheck> checks =
         List.of(
@@ -168,7 +168,7 @@ public final class AdmissionChecks {
         : Admission.OPEN;
   }
 
-  private static Admission deletionMayProceed(NodeScope scope) {
+  private static Admission deletionMayProceed(Scope scope) {
     // During a foreground deletion the garbage collector would delete each new Job in mid-run.
     String collecting =
         scope.context().view().deletingDependents()

@@ -12,7 +12,7 @@ public final class DeletionReadiness {
   private final ReconcileContext context;
   private final SortedMap<String, NodeContext> nodes;
 
-  public DeletionReadiness(NodeScope scope) {
+  public DeletionReadiness(Scope scope) {
     this.context = scope.context();
     this.nodes = scope.representatives();
   }

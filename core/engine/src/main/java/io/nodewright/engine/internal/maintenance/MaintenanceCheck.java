@@ -1,17 +1,17 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission.Option;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
-import io.nodewright.engine.internal.scheduling.Admission.Option;
-import io.nodewright.engine.internal.scheduling.AdmissionCheck;
-import io.nodewright.engine.internal.scheduling.Batches;
-import io.nodewright.engine.internal.scheduling.Holds;
-import io.nodewright.engine.internal.scheduling.RolloutNodes;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -38,14 +38,14 @@ public final class MaintenanceCheck implements AdmissionCheck {
   private static final Set<Option> WINDOW_CLOSED =
       EnumSet.of(Option.QUEUE, Option.RELEASE_CORDON, Option.SUSPEND_DRAIN);
 
-  private final NodeScope scope;
+  private final Scope scope;
   private final List<PolicyLedger> ledgers;
   private final Admission open;
   private final List<Admission> results = new ArrayList<>();
   private final ByName<String> compartmentOf;
   private final SortedSet<String> canProceed = new TreeSet<>();
 
-  public MaintenanceCheck(NodeScope scope, List<AdmissionCheck> earlier) {
+  public MaintenanceCheck(Scope scope, List<AdmissionCheck> earlier) {
     this.scope = scope;
     compartmentOf = Batches.compartmentOfEachNode(scope);
     FleetSnapshot snapshot = scope.context().snapshot();

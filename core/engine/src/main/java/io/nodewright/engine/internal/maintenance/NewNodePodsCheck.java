@@ -1,14 +1,14 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.PolicyExemption;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
-import io.nodewright.engine.internal.scheduling.AdmissionCheck;
-import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.List;
 
 /// Watches the pods of nodes with the runtime-required taint, which decide whether a
 /// MaintenancePolicy applies to them.
-public record NewNodePodsCheck(NodeScope scope) implements AdmissionCheck {
+public record NewNodePodsCheck(Scope scope) implements AdmissionCheck {
   /// Each watch is a connection, and a whole pool can be tainted at once.
   private static final int MAX_WAITING = 64;
 

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.scheduling.RolloutNodes;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 

@@ -1,6 +1,6 @@
 package io.nodewright.engine.internal.maintenance;
 
-import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;

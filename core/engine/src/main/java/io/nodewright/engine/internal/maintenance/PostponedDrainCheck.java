@@ -1,14 +1,14 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.PolicyExemption;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
-import io.nodewright.engine.internal.scheduling.AdmissionCheck;
-import io.nodewright.engine.internal.scheduling.Batches;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.maintenance.ControlPlane;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.status.Since;
@@ -30,7 +30,7 @@ public final class PostponedDrainCheck implements AdmissionCheck {
   /// Nodes that wait for the same slots.
   private record Queue(String compartment, List<String> policies, boolean controlPlane) {}
 
-  public PostponedDrainCheck(NodeScope scope, List<AdmissionCheck> earlier) {
+  public PostponedDrainCheck(Scope scope, List<AdmissionCheck> earlier) {
     if (scope.representatives().values().stream()
         .noneMatch(node -> node.rollout().drain().wasSuspended())) {
       return;

@@ -1,15 +1,15 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
-import io.nodewright.engine.internal.scheduling.AdmissionCheck;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Since;
@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 /// other node of the policy. After `healthTimeout` the node counts as failed, and the budget
 /// decides.
 public final class UnhealthyNodeCheck implements AdmissionCheck {
-  private final NodeScope scope;
+  private final Scope scope;
 
   /// For each policy, the hold that its first unhealthy node causes.
   private final SortedMap<String, Held> holds = new TreeMap<>();
 
   private record Failure(NodeView node, String policy, Verification verification) {}
 
-  public UnhealthyNodeCheck(NodeScope scope) {
+  public UnhealthyNodeCheck(Scope scope) {
     this.scope = scope;
     for (Failure each : failures(scope.context())) {
       holds.computeIfAbsent(each.policy(), _ -> hold(each, scope.context().now()));

@@ -2,11 +2,11 @@ package io.nodewright.engine.internal.plan;
 
 import io.nodewright.engine.drain.DrainStep;
 import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.job.StuckPods;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -26,7 +26,7 @@ public final class RequeueAfter {
   private RequeueAfter() {}
 
   /// The earliest time at which the decision for the whole NodeWright can change.
-  public static Instant at(NodeScope scope, NodePlans plans, boolean poll, boolean throttled) {
+  public static Instant at(Scope scope, NodePlans plans, boolean poll, boolean throttled) {
     ReconcileContext context = scope.context();
     Instant now = context.now();
     EarliestTime next = new EarliestTime(now, plans.changesAt());

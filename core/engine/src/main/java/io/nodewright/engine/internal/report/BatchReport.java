@@ -2,10 +2,10 @@ package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.FailureThresholdCheck;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.NodePlan;
-import io.nodewright.engine.internal.scheduling.Batches;
-import io.nodewright.engine.internal.scheduling.FailureThresholdCheck;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchNews;
 import io.nodewright.engine.rollout.BatchState;

@@ -4,8 +4,8 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.stage.DependencyWait;
@@ -33,11 +33,11 @@ import java.util.TreeSet;
 final class ConditionReport {
 
   private final ReconcileContext context;
-  private final NodeScope scope;
+  private final Scope scope;
   private final List<PlannedNode> notable = new ArrayList<>();
 
   /// @param planned the nodes that were planned individually; the others affect no condition
-  ConditionReport(ReconcileContext context, NodeScope scope, List<PlannedNode> planned) {
+  ConditionReport(ReconcileContext context, Scope scope, List<PlannedNode> planned) {
     this.context = context;
     this.scope = scope;
     for (PlannedNode each : planned) {

@@ -1,7 +1,7 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -17,7 +17,7 @@ final class ConfigUpdates {
 
   private ConfigUpdates() {}
 
-  static SortedMap<String, List<String>> of(NodeScope scope) {
+  static SortedMap<String, List<String>> of(Scope scope) {
     SortedMap<String, List<String>> before = scope.context().targets().inheritedKeys();
     SortedMap<String, SortedSet<String>> keys = new TreeMap<>();
     SortedSet<String> digests = new TreeSet<>();

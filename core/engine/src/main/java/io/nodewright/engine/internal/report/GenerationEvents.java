@@ -2,8 +2,8 @@ package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -14,10 +14,10 @@ import java.util.List;
 final class GenerationEvents {
 
   private final ReconcileContext context;
-  private final NodeScope scope;
+  private final Scope scope;
   private final ConfigDelivery configDelivery;
 
-  GenerationEvents(ReconcileContext context, NodeScope scope, ConfigDelivery configDelivery) {
+  GenerationEvents(ReconcileContext context, Scope scope, ConfigDelivery configDelivery) {
     this.context = context;
     this.scope = scope;
     this.configDelivery = configDelivery;

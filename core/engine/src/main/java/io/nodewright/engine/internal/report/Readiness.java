@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.configgate.ConfigBounds;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.RolloutStep;
@@ -18,13 +18,13 @@ import java.util.Optional;
 /// stalled.
 final class Readiness {
   private final ReconcileContext context;
-  private final NodeScope scope;
+  private final Scope scope;
   private final ConfigDelivery configDelivery;
 
   /// Why the rollout cannot finish without intervention.
   record Stall(String reason, String message) {}
 
-  Readiness(ReconcileContext context, NodeScope scope, ConfigDelivery configDelivery) {
+  Readiness(ReconcileContext context, Scope scope, ConfigDelivery configDelivery) {
     this.context = context;
     this.scope = scope;
     this.configDelivery = configDelivery;

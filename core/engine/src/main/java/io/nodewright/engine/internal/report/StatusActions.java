@@ -3,13 +3,13 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
-import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.admission.BudgetMessages;
+import io.nodewright.engine.internal.admission.RolloutStopBackup;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
-import io.nodewright.engine.internal.scheduling.BudgetMessages;
-import io.nodewright.engine.internal.scheduling.RolloutStopBackup;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.HeldNodes;
@@ -27,10 +27,10 @@ import java.util.TreeMap;
 /// Adds the status write, and the events that accompany it, to the NodeWright's own actions.
 public final class StatusActions {
   private final ReconcileContext context;
-  private final NodeScope scope;
+  private final Scope scope;
   private final List<Action> own;
 
-  public StatusActions(NodeScope scope, List<Action> own) {
+  public StatusActions(Scope scope, List<Action> own) {
     this.context = scope.context();
     this.scope = scope;
     this.own = own;

@@ -1,6 +1,6 @@
 package io.nodewright.engine.internal.report;
 
-import io.nodewright.engine.internal.scheduling.BudgetMessages;
+import io.nodewright.engine.internal.admission.BudgetMessages;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;

@@ -1,16 +1,16 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.BudgetMessages;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.RebootFacts;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
-import io.nodewright.engine.internal.scheduling.Batches;
-import io.nodewright.engine.internal.scheduling.BudgetMessages;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -37,7 +37,7 @@ import java.util.SortedMap;
 public final class StatusReport {
 
   private final ReconcileContext context;
-  private final NodeScope scope;
+  private final Scope scope;
   private final OrderGate orderGate;
   private final NodePlans planned;
   private final ByName<NodePlan> plans;
@@ -45,7 +45,7 @@ public final class StatusReport {
   private final ConfigDelivery configDelivery;
 
   public StatusReport(
-      NodeScope scope,
+      Scope scope,
       OrderGate orderGate,
       NodePlans planned,
       Batches rollout,

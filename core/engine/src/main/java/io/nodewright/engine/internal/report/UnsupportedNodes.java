@@ -1,6 +1,6 @@
 package io.nodewright.engine.internal.report;
 
-import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
@@ -15,7 +15,7 @@ public final class UnsupportedNodes {
 
   private UnsupportedNodes() {}
 
-  static void addTo(Conditions conditions, NodeScope scope) {
+  static void addTo(Conditions conditions, Scope scope) {
     List<String> nodes = scope.unsupported();
     if (!nodes.isEmpty()) {
       conditions.set(
@@ -27,7 +27,7 @@ public final class UnsupportedNodes {
     }
   }
 
-  public static List<Verdict> verdicts(NodeScope scope) {
+  public static List<Verdict> verdicts(Scope scope) {
     return scope.unsupported().stream()
         .map(
             node ->

@@ -4,9 +4,9 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
@@ -42,7 +42,7 @@ public final class NodeCleanup {
 
   private final SortedMap<String, List<JobFacts>> jobsOfMissingNodes;
 
-  public NodeCleanup(NodeScope scope) {
+  public NodeCleanup(Scope scope) {
     this.context = scope.context();
     this.jobsOfMissingNodes = scope.index().jobsOfMissingNodes();
   }
@@ -226,7 +226,7 @@ public final class NodeCleanup {
   }
 
   /// The nodes in scope, plus any others that still have state from the NodeWright.
-  public SortedMap<String, NodeContext> touchedAnywhere(NodeScope scope) {
+  public SortedMap<String, NodeContext> touchedAnywhere(Scope scope) {
     SortedMap<String, NodeContext> all = new TreeMap<>(scope.nodes());
     for (NodeView node : context.snapshot().nodes().values()) {
       if (!all.containsKey(node.name())

@@ -3,8 +3,8 @@ package io.nodewright.engine.internal.plan.cleanup;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 public final class OwnedConfigMaps {
 
   private final ReconcileContext context;
-  private final NodeScope scope;
+  private final Scope scope;
 
-  public OwnedConfigMaps(ReconcileContext context, NodeScope scope) {
+  public OwnedConfigMaps(ReconcileContext context, Scope scope) {
     this.context = context;
     this.scope = scope;
   }

@@ -4,8 +4,8 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.configgate.ConfigBounds;
 import io.nodewright.engine.configgate.ConfigDifference;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.Refusal;
@@ -29,7 +29,7 @@ public final class ConfigDelivery {
   /// By package name, only for packages whose ConfigMap has to change.
   private final SortedMap<String, ConfigStep> steps = new TreeMap<>();
 
-  public ConfigDelivery(ReconcileContext context, NodeScope scope) {
+  public ConfigDelivery(ReconcileContext context, Scope scope) {
     this.context = context;
     for (PackageSpec spec : context.packages().values()) {
       PackageSpec delivered = context.targets().delivered().getOrDefault(spec.name(), spec);

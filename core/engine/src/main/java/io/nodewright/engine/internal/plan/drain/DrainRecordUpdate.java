@@ -2,12 +2,12 @@ package io.nodewright.engine.internal.plan.drain;
 
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.work.NodeWork;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.snapshot.DrainRecord;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,13 +2,13 @@ package io.nodewright.engine.internal.plan.node;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.work.NodeWork;
-import io.nodewright.engine.internal.scheduling.Admission;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Holds;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;

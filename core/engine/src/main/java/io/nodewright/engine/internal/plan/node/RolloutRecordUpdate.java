@@ -1,12 +1,12 @@
 package io.nodewright.engine.internal.plan.node;
 
+import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.RebootFacts;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.drain.DrainRecordUpdate;
 import io.nodewright.engine.internal.plan.work.NodeWork;
-import io.nodewright.engine.internal.scheduling.NodeAdmission;
 import java.time.Instant;
 
 /// Updates the annotation `rollout_<nw>`, which must survive the loss of the status: the node's

@@ -1,4 +1,4 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
 /// The result of admission for one node. It is part of the key of every cached plan.
 ///

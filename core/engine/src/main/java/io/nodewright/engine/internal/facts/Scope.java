@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param representatives for each of `nodes`, a node with identical facts, so that a scan of a
 ///   large cluster touches few objects
 /// @param outside all other nodes of the cluster
-public record NodeScope(
+public record Scope(
     ReconcileContext context,
     NodeIndex index,
     BitSet inScope,

@@ -1,4 +1,4 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.rollout.BatchState;

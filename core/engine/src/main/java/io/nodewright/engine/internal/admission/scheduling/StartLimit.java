@@ -1,9 +1,9 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict.Reason;

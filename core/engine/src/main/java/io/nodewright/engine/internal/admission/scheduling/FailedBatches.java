@@ -1,7 +1,7 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -24,17 +24,17 @@ import java.util.stream.IntStream;
 /// towards a `failureThreshold`. Batch sizes start over.
 final class FailedBatches {
 
-  private final NodeScope scope;
+  private final Scope scope;
   private final ByName<RolloutNode> nodes;
 
-  private FailedBatches(NodeScope scope, ByName<RolloutNode> nodes) {
+  private FailedBatches(Scope scope, ByName<RolloutNode> nodes) {
     this.scope = scope;
     this.nodes = nodes;
   }
 
   /// Adds the rebuilt batch state of each compartment that has a failed node to `stored`.
   static Membership restore(
-      Membership stored, NodeScope scope, Compartments compartments, ByName<RolloutNode> nodes) {
+      Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
     if (!scope.context().view().status().compartments().isEmpty()) {
       return stored;
     }

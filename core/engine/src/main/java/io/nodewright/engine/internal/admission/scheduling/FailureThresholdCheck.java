@@ -1,8 +1,8 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.status.Verdict.Reason;
 

@@ -1,7 +1,7 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.rollout.BudgetHold;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.status.Conditions;

@@ -1,6 +1,6 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
-import io.nodewright.engine.internal.facts.NodeScope;
+import io.nodewright.engine.internal.facts.Scope;
 import java.util.List;
 
 /// The checks of one reconcile, each list in order of precedence.
@@ -8,6 +8,6 @@ public record Checks(List<AdmissionCheck> nodes, List<BatchCheck> batches) {
 
   @FunctionalInterface
   public interface Factory {
-    Checks of(NodeScope scope);
+    Checks of(Scope scope);
   }
 }

@@ -1,10 +1,10 @@
-package io.nodewright.engine.internal.scheduling;
+package io.nodewright.engine.internal.admission;
 
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeScope;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.scheduling.Admission.Effect;
-import io.nodewright.engine.internal.scheduling.Admission.Held;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Budget;
@@ -49,7 +49,7 @@ public final class Batches {
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
   /// @param unrestricted returns [RolloutNodes#of] for each position in the scope
-  public Batches(NodeScope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
+  public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
     for (int i = 0; i < scope.nodes().size(); i++) {
@@ -100,8 +100,7 @@ public final class Batches {
 
   /// Removes the queued members that their batch has skipped. They must join a later batch, or
   /// their results would never count towards a failure threshold.
-  private Membership withoutDisplaced(
-      Membership stored, NodeScope scope, ByName<RolloutNode> nodes) {
+  private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
     }
@@ -169,7 +168,7 @@ public final class Batches {
   }
 
   /// The compartment of each node in scope. A member of a batch stays in that batch's compartment.
-  public static ByName<String> compartmentOfEachNode(NodeScope scope) {
+  public static ByName<String> compartmentOfEachNode(Scope scope) {
     Compartments all = compartments(scope.context(), scope.nodes().size());
     SortedMap<String, String> inBatches = new TreeMap<>();
     if (all.byName().size() > 1) {
