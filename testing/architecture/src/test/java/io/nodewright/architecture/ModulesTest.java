@@ -63,6 +63,9 @@ class ModulesTest {
           .and()
           .areDeclaredInClassesThat(
               resideOutsideOfPackages("io.nodewright.engine..").or(engineApi()))
+          .or()
+          .areDeclaredInClassesThat()
+          .resideInAnyPackage("io.nodewright.api..", "io.nodewright.agent..")
           .should()
           .notHaveRawParameterTypes(
               DescribedPredicate.describe(
