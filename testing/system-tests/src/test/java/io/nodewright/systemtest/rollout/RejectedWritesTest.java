@@ -12,12 +12,15 @@ import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.systemtest.SharedControlPlane;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
+import java.io.IOException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,18 +28,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A real API server responds with 422 both to a failed precondition and to an invalid write.
 /// Checks that the operator distinguishes the two.
 @Tag("sandbox")
-@ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RejectedWritesTest {
 
   private static final int UNPROCESSABLE = 422;
 
+  private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
   private final FencedClient client;
 
-  RejectedWritesTest(Sandbox sandbox) {
-    this.sandbox = sandbox;
+  RejectedWritesTest() throws IOException {
+    sandbox = TestSandboxes.start(SandboxOptions.in(folder.path()));
     client = new FencedClient(sandbox.client(), WriteFence.open());
+  }
+
+  @AfterAll
+  void close() {
+    sandbox.close();
+    folder.close();
   }
 
   @BeforeAll

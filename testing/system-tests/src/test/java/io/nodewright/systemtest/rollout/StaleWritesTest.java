@@ -22,18 +22,20 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.systemtest.SharedControlPlane;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestSandboxes;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Checks that a real API server rejects writes based on outdated state, such as those from a
 /// deposed leader or a stale cache. A node heartbeat must not cause a conflict.
 @Tag("sandbox")
-@ExtendWith(SharedControlPlane.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StaleWritesTest {
 
@@ -41,10 +43,17 @@ class StaleWritesTest {
   private static final int CONFLICT = 409;
   private static final int FAILED_TEST = 422;
 
+  private final TestFolder folder = new TestFolder();
   private final Sandbox sandbox;
 
-  StaleWritesTest(Sandbox sandbox) {
-    this.sandbox = sandbox;
+  StaleWritesTest() throws IOException {
+    sandbox = TestSandboxes.start(SandboxOptions.in(folder.path()));
+  }
+
+  @AfterAll
+  void close() {
+    sandbox.close();
+    folder.close();
   }
 
   @Test
