@@ -69,10 +69,14 @@ public final class PolicyViews {
   private static Budget budget(@Nullable PolicyBudget stored) {
     Integer percent = stored == null ? null : stored.percent();
     Integer count = stored == null ? null : stored.count();
-    if (percent != null && count == null && percent >= 0 && percent <= 100) {
-      return new Budget.Percent(percent);
+    try {
+      if (percent != null && count == null) {
+        return new Budget.Percent(percent);
+      }
+      return count != null && percent == null ? new Budget.Count(count) : ONE_NODE;
+    } catch (IllegalArgumentException outOfRange) {
+      return ONE_NODE;
     }
-    return count != null && percent == null && count >= 0 ? new Budget.Count(count) : ONE_NODE;
   }
 
   private static Strategy strategy(@Nullable PolicyStrategy stored) {
