@@ -37,7 +37,7 @@ class MergeTest {
   }
 
   static Stream<Arguments> requiredInterrupts() {
-    PackageSpec reboot = with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT).build());
+    PackageSpec reboot = aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT).build();
     PackageSpec service = with(aPackage("p", "1.0.0").build(), "a*", service("x"));
     PackageSpec both =
         with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT).build(), "a*", service("x"));
@@ -210,10 +210,6 @@ class MergeTest {
 
   private static PackageRecord at(PackageSpec spec, Stage stage, boolean pending) {
     return PackageRecord.starting(spec, stage, pending);
-  }
-
-  private static PackageSpec with(PackageSpec spec) {
-    return spec;
   }
 
   private static PackageSpec with(PackageSpec spec, String pattern, Interrupt.Of interrupt) {
