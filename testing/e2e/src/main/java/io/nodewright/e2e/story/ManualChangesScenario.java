@@ -64,7 +64,7 @@ public record ManualChangesScenario(RealCluster cluster) {
     all.delete(NAME);
     await("the NodeWright is gone", () -> !all.names().contains(NAME));
     return "a ConfigMap adopted, a deleted Job run again, config changed, a package taken out,"
-        + " a certificate made anew";
+        + " a certificate reissued";
   }
 
   /// Creates the ConfigMap of the `idle` package as a restored backup: with old data and no owner.

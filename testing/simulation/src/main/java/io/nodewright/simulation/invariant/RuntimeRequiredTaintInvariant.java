@@ -130,7 +130,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
     }
     if (!NullDefaults.map(after.getMetadata().getAnnotations())
         .containsKey(Keys.autoTaint(RuntimeRequiredTaints.CONFIGURED.getKey()))) {
-      return Optional.of("there is no mark of that");
+      return Optional.of("the node lacks the annotation that records the automatic taint");
     }
     boolean unsure =
         context.mayBeUnknown(context.state().lastNodeWrightRemoval())
@@ -146,7 +146,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
                         && (isNew || rebootPending(context, each, before)));
     return asked || unsure || !context.knewLatest("Node", before.getMetadata().getName())
         ? Optional.empty()
-        : Optional.of("it is not new, and nobody works on it anew");
+        : Optional.of("no NodeWright with autoTaintNewNodes selects it as a new or rebooted node");
   }
 
   /// Whether the node has rebooted under `REAPPLY_ON_REBOOT` since the NodeWright last handled it.
