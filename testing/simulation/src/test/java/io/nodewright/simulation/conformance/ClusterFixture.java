@@ -56,6 +56,9 @@ public interface ClusterFixture {
   /// Waits for that long in the cluster's time.
   void pass(Duration time);
 
+  /// How far the controllers may lag behind the API server. Zero in the simulator.
+  Duration lag();
+
   /// The cluster's current time, which may be virtual.
   Instant now();
 

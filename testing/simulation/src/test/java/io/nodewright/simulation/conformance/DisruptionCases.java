@@ -93,7 +93,7 @@ final class DisruptionCases {
     // The disrupted Pod counts towards the back-off, but not towards backoffLimit.
     long gap =
         Duration.between(JobUnderTest.created(pod), JobUnderTest.created(job.pod(0))).toSeconds();
-    assertBetween(10, 15, gap);
+    assertBetween(cluster, 10, 15, gap);
   }
 
   private static void deletedByHand(ClusterFixture cluster) {
@@ -132,7 +132,7 @@ final class DisruptionCases {
     JobCases.patch(cluster, job.name(), "{\"spec\":{\"suspend\":true}}");
     Pod pod = job.untilPod(0, "is deleted", JobUnderTest::deleting);
     assertFalse(JobUnderTest.tracked(pod));
-    cluster.until("it says so", JobUnderTest.TIMEOUT, () -> job.is("Suspended"));
+    cluster.until("the Job is suspended", JobUnderTest.TIMEOUT, () -> job.is("Suspended"));
     assertEquals(1, job.terminating());
     assertEquals(0, job.failed());
     JobCases.patch(cluster, job.name(), "{\"spec\":{\"suspend\":false}}");
@@ -140,7 +140,7 @@ final class DisruptionCases {
     assertEquals(1, job.pods().size());
     job.force(pod);
     cluster.until(
-        "another Pod comes",
+        "the Pod is replaced",
         JobUnderTest.TIMEOUT,
         () ->
             job.pods().size() == 1
@@ -178,7 +178,7 @@ final class DisruptionCases {
                         .withKey("maintenance")
                         .withOperator("Exists")
                         .withEffect("NoExecute")
-                        .withTolerationSeconds(4L)
+                        .withTolerationSeconds(15L)
                         .endToleration()
                         .build(),
                     0)
@@ -200,8 +200,7 @@ final class DisruptionCases {
   private static void foreground(ClusterFixture cluster) {
     Job wanted = aJob(cluster.name("foreground"), aPod(cluster.silentNode()).build(), 3).build();
     JobUnderTest job = JobUnderTest.create(cluster, wanted);
-    job.untilPods(1);
-    Pod pod = job.pod(0);
+    Pod pod = job.untilOwnsPod();
     String uid = job.job().getMetadata().getUid();
     assertEquals(
         Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.of(uid).foreground()));
@@ -218,6 +217,7 @@ final class DisruptionCases {
   private static void foregroundRunning(ClusterFixture cluster) {
     JobUnderTest job = hanging(cluster, "running", 3);
     job.untilRuns(0);
+    job.untilOwnsPod();
     assertEquals(
         Response.DONE, cluster.delete(Job.class, job.name(), DeleteRequest.PLAIN.foreground()));
     job.untilGone();
@@ -236,16 +236,17 @@ final class DisruptionCases {
     job.untilPod(
         0, "is collected", each -> JobUnderTest.deleting(each) && !JobUnderTest.tracked(each));
     job.force(pod);
-    cluster.until("it goes", JobUnderTest.TIMEOUT, () -> job.pods().isEmpty());
+    job.untilNoPods();
   }
 
   private static void orphaned(ClusterFixture cluster) {
     JobUnderTest job = hanging(cluster, "orphaned", 3);
     job.untilRuns(0);
+    job.untilOwnsPod();
     DeleteRequest orphaning = new DeleteRequest("", DeleteRequest.Propagation.ORPHAN, -1);
     assertEquals(Response.DONE, cluster.delete(Job.class, job.name(), orphaning));
     job.untilGone();
-    job.untilPod(0, "is let go", each -> !JobUnderTest.tracked(each));
+    job.untilPod(0, "has no tracking finalizer", each -> !JobUnderTest.tracked(each));
     assertTrue(job.pod(0).getMetadata().getOwnerReferences().isEmpty());
     assertFalse(JobUnderTest.deleting(job.pod(0)));
     job.force(job.pod(0));
@@ -283,7 +284,7 @@ final class DisruptionCases {
         cluster.delete(NodeWright.class, stored.getMetadata().getName(), DeleteRequest.PLAIN));
     job.untilGone();
     cluster.until(
-        "all is gone",
+        "the dependents are gone",
         JobUnderTest.TIMEOUT,
         () -> cluster.get(ConfigMap.class, name).isEmpty() && job.pods().isEmpty());
   }
@@ -308,8 +309,7 @@ final class DisruptionCases {
             owned(
                 aJob(cluster.name("first"), aPod(cluster.silentNode()).build(), 1).build(),
                 owner(stored)));
-    job.untilPods(1);
-    Pod pod = job.pod(0);
+    Pod pod = job.untilOwnsPod();
     String name = stored.getMetadata().getName();
     cluster.delete(NodeWright.class, name, DeleteRequest.PLAIN.foreground());
     job.untilPod(0, "is deleted", JobUnderTest::deleting);

@@ -109,8 +109,8 @@ final class JobCases {
     JobUnderTest job =
         JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 2).build());
     job.untilIs("Failed");
-    assertBetween(10, 14, job.gap(0));
-    assertBetween(20, 24, job.gap(1));
+    assertBetween(cluster, 10, 14, job.gap(0));
+    assertBetween(cluster, 20, 24, job.gap(1));
   }
 
   private static void pauseOfLongRun(ClusterFixture cluster) {
@@ -119,7 +119,7 @@ final class JobCases {
     JobUnderTest job =
         JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilPods(2);
-    assertBetween(12, 16, job.gap(0));
+    assertBetween(cluster, 12, 16, job.gap(0));
   }
 
   private static void podDeadline(ClusterFixture cluster) {
@@ -128,7 +128,7 @@ final class JobCases {
     JobUnderTest job =
         JobUnderTest.create(
             cluster,
-            aJob(name, aPod(cluster.node()).withActiveDeadlineSeconds(2L).build(), 2).build());
+            aJob(name, aPod(cluster.node()).withActiveDeadlineSeconds(15L).build(), 2).build());
     job.untilIs("Complete");
     Pod first = job.pod(0);
     assertEquals("Failed", first.getStatus().getPhase());
@@ -150,7 +150,7 @@ final class JobCases {
     job.untilIs("Failed");
     assertEquals("DeadlineExceeded", job.reason("Failed"));
     assertEquals("DeadlineExceeded", job.reason("FailureTarget"));
-    assertTrue(job.pods().isEmpty());
+    job.untilNoPods();
     assertEquals(1, job.failed());
   }
 
@@ -163,7 +163,7 @@ final class JobCases {
             .build();
     JobUnderTest job = JobUnderTest.create(cluster, wanted);
     job.untilIs("FailureTarget");
-    cluster.pass(Duration.ofSeconds(3));
+    cluster.pass(Duration.ofSeconds(3).plus(cluster.lag()));
     assertFalse(job.is("Failed"));
     assertEquals(1, job.terminating());
     Pod pod = job.pod(0);
@@ -196,7 +196,7 @@ final class JobCases {
     patch(cluster, name, "{\"spec\":{\"backoffLimit\":2}}");
     job.untilIs("Failed");
     assertEquals("BackoffLimitExceeded", job.reason("Failed"));
-    assertTrue(job.pods().isEmpty());
+    job.untilNoPods();
   }
 
   private static void endedByFirstRestart(ClusterFixture cluster) {
@@ -229,9 +229,11 @@ final class JobCases {
         JobUnderTest.create(cluster, aJob(name, aPod(cluster.node()).build(), 1).build());
     job.untilRuns(0);
     patch(cluster, name, "{\"spec\":{\"suspend\":true}}");
-    cluster.until("its Pod is gone", JobUnderTest.TIMEOUT, () -> job.pods().isEmpty());
+    job.untilNoPods();
     cluster.until(
-        "it says so", JobUnderTest.TIMEOUT, () -> job.is("Suspended") && job.active() == 0);
+        "the Job is suspended",
+        JobUnderTest.TIMEOUT,
+        () -> job.is("Suspended") && job.active() == 0);
     cluster.pass(Duration.ofSeconds(3));
     assertEquals(0, job.failed());
     assertTrue(job.pods().isEmpty());
@@ -291,7 +293,7 @@ final class JobCases {
     Job wanted =
         aJob(cluster.name("ttl"), aPod(cluster.node()).build(), 1)
             .editSpec()
-            .withTtlSecondsAfterFinished(4)
+            .withTtlSecondsAfterFinished(15)
             .endSpec()
             .build();
     JobUnderTest job = JobUnderTest.create(cluster, wanted);
@@ -306,11 +308,11 @@ final class JobCases {
         JobUnderTest.create(
             cluster, aJob(cluster.name("latettl"), aPod(cluster.node()).build(), 1).build());
     job.untilIs("Complete");
-    cluster.pass(Duration.ofSeconds(4));
+    cluster.pass(Duration.ofSeconds(30));
     Instant set = cluster.now();
-    patch(cluster, job.name(), "{\"spec\":{\"ttlSecondsAfterFinished\":2}}");
+    patch(cluster, job.name(), "{\"spec\":{\"ttlSecondsAfterFinished\":25}}");
     job.untilGone();
-    assertTrue(Duration.between(set, cluster.now()).toSeconds() < 4);
+    assertBetween(cluster, 0, 15, Duration.between(set, cluster.now()).toSeconds());
   }
 
   private static void mutable(ClusterFixture cluster) {
@@ -336,6 +338,7 @@ final class JobCases {
     assertEquals(1, job.job().getMetadata().getGeneration());
     patch(cluster, name, "{\"spec\":{\"ttlSecondsAfterFinished\":60}}");
     assertEquals(2, job.job().getMetadata().getGeneration());
+    job.untilOwnsPod();
     cluster.delete(Job.class, name, DeleteRequest.PLAIN.foreground());
     assertEquals(3, job.job().getMetadata().getGeneration());
   }
@@ -355,9 +358,10 @@ final class JobCases {
         .sum();
   }
 
-  static void assertBetween(long least, long most, long found) {
+  static void assertBetween(ClusterFixture cluster, long least, long most, long found) {
+    long latest = most + cluster.lag().toSeconds();
     assertTrue(
-        least <= found && found <= most,
-        () -> "%d is not from %d to %d".formatted(found, least, most));
+        least <= found && found <= latest,
+        () -> "%d is not from %d to %d".formatted(found, least, latest));
   }
 }

@@ -103,6 +103,18 @@ final class JobUnderTest {
     cluster.until(name + " has Pods: " + count, TIMEOUT, () -> pods().size() >= count);
   }
 
+  /// A Job finishes when its Pods have stopped, which can be before the kubelet has deleted them.
+  void untilNoPods() {
+    cluster.until(name + " has no Pods", TIMEOUT, () -> pods().isEmpty());
+  }
+
+  /// Waits until the first Pod exists and the garbage collector knows it as a dependent.
+  Pod untilOwnsPod() {
+    untilPods(1);
+    cluster.pass(cluster.lag());
+    return pod(0);
+  }
+
   /// Waits until the Pod's init container is running.
   Pod untilRuns(int number) {
     cluster.until(

@@ -144,6 +144,11 @@ final class VirtualClusterFixture implements ClusterFixture {
     return queue.now();
   }
 
+  @Override
+  public Duration lag() {
+    return Duration.ZERO;
+  }
+
   private static Response answer(Runnable request) {
     try {
       request.run();

@@ -165,12 +165,18 @@ final class RealClusterFixture implements ClusterFixture {
   @Override
   public void pass(Duration time) {
     Instant end = now().plus(time);
-    until("time goes by", time.multipliedBy(2), () -> now().isAfter(end));
+    until(time + " has passed", time.plusMinutes(1), () -> now().isAfter(end));
   }
 
   @Override
   public Instant now() {
     return Instant.now();
+  }
+
+  /// Short enough to tell one step of the Job controller's back-off from the next.
+  @Override
+  public Duration lag() {
+    return Duration.ofSeconds(4);
   }
 
   private String json(Object value) {

@@ -38,18 +38,19 @@ class RealConformanceTest {
   List<DynamicTest> conformanceCases() {
     List<DynamicTest> tests = new ArrayList<>();
     for (ConformanceCase row : ConformanceSuite.cases()) {
-      RealClusterFixture world = new RealClusterFixture(cluster, tests.size());
-      Future<?> run = threads.submit(() -> row.proof().accept(world));
-      tests.add(DynamicTest.dynamicTest(row.text(), () -> outcome(run)));
+      RealClusterFixture fixture = new RealClusterFixture(cluster, tests.size());
+      Future<?> run = threads.submit(() -> row.proof().accept(fixture));
+      tests.add(DynamicTest.dynamicTest(row.text(), () -> outcome(row, run)));
     }
     return tests;
   }
 
-  private static void outcome(Future<?> run) throws Throwable {
+  private static void outcome(ConformanceCase row, Future<?> run) throws InterruptedException {
     try {
       run.get();
     } catch (ExecutionException e) {
-      throw e.getCause();
+      // Maven's summary shows only the message, and all cases share one test method.
+      throw new AssertionError(row.text() + ": " + e.getCause(), e.getCause());
     }
   }
 }
