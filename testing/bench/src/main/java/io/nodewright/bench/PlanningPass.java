@@ -55,7 +55,7 @@ public class PlanningPass {
   /// time.
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.EVENTS)
-  public static class Processor {
+  public static class CpuCounters {
     /// The CPU time of one round, in milliseconds.
     public double processor;
   }
@@ -67,7 +67,7 @@ public class PlanningPass {
     seen = fleet.snapshot(state);
     for (int i = 0; i < 3; i++) {
       seen = fleet.again(seen);
-      decide(new Processor());
+      decide(new CpuCounters());
       store();
     }
   }
@@ -84,7 +84,7 @@ public class PlanningPass {
   }
 
   @Benchmark
-  public List<Decision> decide(Processor took) {
+  public List<Decision> decide(CpuCounters took) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long began = threads.getCurrentThreadCpuTime();
     decisions = new ArrayList<>();

@@ -75,7 +75,7 @@ final class OperatorProgram {
     Process process = ChildProcesses.start(builder(trainingCommand(argument), log));
     try {
       Await.until(
-          "the operator is ready for its training",
+          "the operator is ready for the AOT training run",
           READY_WITHIN,
           () -> !process.isAlive() || ready());
     } catch (IllegalStateException e) {

@@ -19,14 +19,14 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 /// tampers with etcd, calls [Sandbox#start].
 public final class TestSandboxes {
 
-  private static final Deque<Plane> IDLE = new ConcurrentLinkedDeque<>();
+  private static final Deque<PooledControlPlane> IDLE = new ConcurrentLinkedDeque<>();
   private static boolean operatorTrained;
 
   static {
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> IDLE.forEach(Plane::stop)));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> IDLE.forEach(PooledControlPlane::stop)));
   }
 
-  private record Plane(ControlPlane plane, TestFolder folder, ClusterReset reset) {
+  private record PooledControlPlane(ControlPlane plane, TestFolder folder, ClusterReset reset) {
     void stop() {
       try {
         reset.close();
@@ -51,8 +51,8 @@ public final class TestSandboxes {
       sandbox.installCrds();
       return sandbox;
     }
-    Plane idle = IDLE.poll();
-    Plane plane = idle == null ? startPlane() : idle;
+    PooledControlPlane idle = IDLE.poll();
+    PooledControlPlane plane = idle == null ? startPlane() : idle;
     Files.createDirectories(options.folder());
     return Sandbox.start(options, plane.plane(), () -> release(plane, options.folder()));
   }
@@ -69,7 +69,7 @@ public final class TestSandboxes {
     return start(options);
   }
 
-  private static Plane startPlane() throws IOException {
+  private static PooledControlPlane startPlane() throws IOException {
     TestFolder folder = new TestFolder();
     SandboxOptions options = SandboxOptions.in(folder.path());
     ControlPlane plane =
@@ -83,11 +83,11 @@ public final class TestSandboxes {
                 ClusterNetwork.HERE));
     try (Sandbox sandbox = Sandbox.start(options, plane, () -> {})) {
       sandbox.installCrds();
-      return new Plane(plane, folder, new ClusterReset(sandbox.clientConfig()));
+      return new PooledControlPlane(plane, folder, new ClusterReset(sandbox.clientConfig()));
     }
   }
 
-  private static void release(Plane plane, Path folder) throws IOException {
+  private static void release(PooledControlPlane plane, Path folder) throws IOException {
     boolean reusable =
         !plane.plane().processes().containsValue(0L)
             && !anyProcessRuns(folder.resolve("pids"))

@@ -24,7 +24,7 @@ public final class StopSignal {
     try {
       return raised.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts the agent's own thread", e);
+      throw new IllegalStateException("the agent's thread was interrupted unexpectedly", e);
     }
   }
 }

@@ -27,7 +27,7 @@ public record ProgramRun(StepContext context, AgentLog messages) {
     try {
       start = ChildLauncher.start(program);
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts the agent's own thread", e);
+      throw new IllegalStateException("the agent's thread was interrupted unexpectedly", e);
     }
     return switch (start) {
       case LaunchResult.Failed refused ->

@@ -23,10 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class ClusterReader implements Lister {
   private final ApiClient api;
   private final StoredResources stored;
-  private final Notices notices;
+  private final PlanWarnings notices;
   private final NodeModel nodes = new NodeModel();
 
-  ClusterReader(ApiClient api, StoredResources stored, Notices notices) {
+  ClusterReader(ApiClient api, StoredResources stored, PlanWarnings notices) {
     this.api = api;
     this.stored = stored;
     this.notices = notices;

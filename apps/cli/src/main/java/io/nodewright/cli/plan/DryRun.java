@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Finds out what the API server would store for a manifest.
-record DryRun(ApiClient api, Notices notices) {
+record DryRun(ApiClient api, PlanWarnings notices) {
   /// Distinguishes a missing RBAC permission from an admission denial, which can also be a 403.
   private static final Pattern UNAUTHORIZED = Pattern.compile("cannot (create|patch) resource");
 

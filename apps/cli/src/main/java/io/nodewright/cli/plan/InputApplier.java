@@ -38,10 +38,10 @@ final class InputApplier {
   private final StoredResources stored;
   private final ClusterModel cluster;
   private final DryRun dryRun;
-  private final Notices notices;
+  private final PlanWarnings notices;
   private final Set<String> inputPolicies = new HashSet<>();
 
-  InputApplier(StoredResources stored, ClusterModel cluster, DryRun dryRun, Notices notices) {
+  InputApplier(StoredResources stored, ClusterModel cluster, DryRun dryRun, PlanWarnings notices) {
     this.stored = stored;
     this.cluster = cluster;
     this.dryRun = dryRun;

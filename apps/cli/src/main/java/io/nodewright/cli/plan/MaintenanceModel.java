@@ -56,7 +56,7 @@ final class MaintenanceModel {
   }
 
   /// Reports the health checks that the forecast assumes to pass, and those that currently fail.
-  void reportHealthChecks(Notices notices) {
+  void reportHealthChecks(PlanWarnings notices) {
     for (MaintenancePolicyView policy : all().values()) {
       if (policy.spec().nodeChecks().isEmpty() && policy.spec().prometheusChecks().isEmpty()) {
         continue;

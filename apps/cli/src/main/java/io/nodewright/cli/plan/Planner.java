@@ -26,7 +26,7 @@ public final class Planner {
 
   private final ApiClient api;
   private final String namespace;
-  private final Notices notices = new Notices();
+  private final PlanWarnings notices = new PlanWarnings();
   private final StoredResources stored;
   private final ClusterModel cluster;
   private final Map<String, NodeWrightView> before;

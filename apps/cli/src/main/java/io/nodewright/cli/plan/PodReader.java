@@ -24,14 +24,14 @@ final class PodReader {
 
   private final ApiClient api;
   private final PodViews views;
-  private final Notices notices;
+  private final PlanWarnings notices;
   private final DisruptionBudgets budgets = new DisruptionBudgets();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<PodRef, DisruptionBudgets.Denial> denials = new HashMap<>();
   private int requests;
   private boolean exhausted;
 
-  PodReader(ApiClient api, String operatorNamespace, Notices notices) {
+  PodReader(ApiClient api, String operatorNamespace, PlanWarnings notices) {
     this.api = api;
     this.views = new PodViews(operatorNamespace);
     this.notices = notices;

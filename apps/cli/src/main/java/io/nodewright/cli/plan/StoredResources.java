@@ -16,11 +16,11 @@ import tools.jackson.databind.node.MissingNode;
 /// The cluster's NodeWrights and policies as JSON, which manifests are merged into.
 final class StoredResources {
   private final ApiClient api;
-  private final Notices notices;
+  private final PlanWarnings notices;
   private final Map<String, Map<String, JsonNode>> collections = new HashMap<>();
   private final Set<String> forbidden = new HashSet<>();
 
-  StoredResources(ApiClient api, Notices notices) {
+  StoredResources(ApiClient api, PlanWarnings notices) {
     this.api = api;
     this.notices = notices;
     collections.put(PlanKind.NODEWRIGHT.path(), list(PlanKind.NODEWRIGHT.path())); // must succeed

@@ -44,7 +44,7 @@ public final class MaintenancePolicyCache {
   private final TrimmedCache<MaintenancePolicy, MaintenancePolicyView> cache;
   private final AtomicLong listedInTerm = new AtomicLong(-1);
   private final AtomicBoolean watching = new AtomicBoolean();
-  private final SeenPolicies markers;
+  private final RememberedPolicies markers;
 
   /// Placeholders for the known policies while listing them is forbidden. Unless empty, they
   /// replace the cached views.
@@ -54,7 +54,7 @@ public final class MaintenancePolicyCache {
   /// @param changed called after any change, including our own writes
   public MaintenancePolicyCache(
       KubeApi api, Scheduler scheduler, String namespace, LongSupplier term, Runnable changed) {
-    markers = new SeenPolicies(api, namespace);
+    markers = new RememberedPolicies(api, namespace);
     this.api = api;
     this.scheduler = scheduler;
     this.term = term;

@@ -26,7 +26,7 @@ public final class TrialNodes {
     return names.size() <= size
         ? names
         : IntStream.range(0, size)
-            .mapToObj(i -> names.get(i * (names.size() - 1) / (size - 1)))
+            .mapToObj(i -> names.get(i * (names.size() - 1) / Math.max(1, size - 1)))
             .toList();
   }
 

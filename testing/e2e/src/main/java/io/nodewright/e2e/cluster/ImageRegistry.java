@@ -42,7 +42,7 @@ public final class ImageRegistry implements AutoCloseable {
     builder.environment().put("OTEL_TRACES_EXPORTER", "none");
     ImageRegistry registry = new ImageRegistry(ChildProcesses.start(builder));
     try {
-      Await.until("the registry answers", READY_WITHIN, ImageRegistry::answers);
+      Await.until("the registry responds", READY_WITHIN, ImageRegistry::answers);
     } catch (IllegalStateException e) {
       registry.close();
       throw e;

@@ -122,7 +122,7 @@ public final class Prometheus implements AutoCloseable {
           HttpResponse.BodyHandlers.ofString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while asking Prometheus", e);
+      throw new IOException("interrupted while querying Prometheus", e);
     }
   }
 }

@@ -206,7 +206,7 @@ public final class RealCluster implements AutoCloseable {
         started.pop().close();
       } catch (Exception e) {
         if (first == null) {
-          first = new IOException("not all of the cluster could be ended: " + e.getMessage(), e);
+          first = new IOException("failed to stop the cluster: " + e.getMessage(), e);
         }
       }
     }
@@ -226,8 +226,7 @@ public final class RealCluster implements AutoCloseable {
   private long readyNodes() {
     for (RealNode node : nodes) {
       if (!node.alive()) {
-        throw new IllegalStateException(
-            node.name() + ": has no power any more; see " + node.logs());
+        throw new IllegalStateException(node.name() + ": stopped unexpectedly; see " + node.logs());
       }
     }
     return client.nodes().list().getItems().stream().filter(RealCluster::ready).count();

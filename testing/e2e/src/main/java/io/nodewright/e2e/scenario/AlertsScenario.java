@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -101,7 +101,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
       scale(targets.size());
     }
     cleanUp();
-    return "%d alerts fired, each once; %d queries of the dashboard found series"
+    return "%d alerts fired once each; %d dashboard queries returned data"
         .formatted(alerts.size(), queries);
   }
 
@@ -122,7 +122,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
     List<String> ours = all.names().stream().filter(name -> name.startsWith("alarm-")).toList();
     ours.forEach(all::delete);
     cluster.until(
-        "the NodeWrights of the alarms are gone",
+        "the NodeWrights that caused the alerts are deleted",
         TIMEOUT,
         () -> Collections.disjoint(all.names(), ours));
   }
@@ -204,7 +204,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
         empty.add(query);
       }
     }
-    CheckFailedException.unless(empty.isEmpty(), "these queries find nothing: " + empty);
+    CheckFailedException.unless(empty.isEmpty(), "these queries return no data: " + empty);
     return queries.size();
   }
 

@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 /// Thrown when an end-to-end check fails.
 public final class CheckFailedException extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -54,16 +54,16 @@ public record ManualChangesScenario(RealCluster cluster) {
     restore();
     all.apply(packages(node, "First.", IDLE));
     await("the ConfigMap without an owner was adopted, and has the new data", this::adopted);
-    await("the first word is on the host", () -> motdContains(node, "First."));
+    await("the host has the first config", () -> motdContains(node, "First."));
     deletedJob();
     all.apply(packages(node, "Second.", IDLE));
-    await("the second word is on the host", () -> motdContains(node, "Second."));
+    await("the host has the second config", () -> motdContains(node, "Second."));
     all.apply(packages(node, "Second.", ""));
-    await("the ConfigMap of the package that was taken out is gone", () -> map() == null);
+    await("the ConfigMap of the removed package is deleted", () -> map() == null);
     certificate();
     all.delete(NAME);
     await("the NodeWright is gone", () -> !all.names().contains(NAME));
-    return "a ConfigMap adopted, a deleted Job run again, config changed, a package taken out,"
+    return "a ConfigMap adopted, a deleted Job run again, config changed, a package removed,"
         + " a certificate reissued";
   }
 
@@ -96,7 +96,7 @@ public record ManualChangesScenario(RealCluster cluster) {
   /// When a running Job disappears from its cache, the operator confirms that with a live read and
   /// reruns the stage.
   private void deletedJob() {
-    await("the Job of slow runs", () -> !slowJobs().isEmpty());
+    await("the slow package's Job runs", () -> !slowJobs().isEmpty());
     String uid = slowJobs().getFirst().getMetadata().getUid();
     cluster.client().resource(slowJobs().getFirst()).delete();
     await(

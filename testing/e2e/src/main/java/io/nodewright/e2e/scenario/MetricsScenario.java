@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.nodewright.e2e.cluster.RealCluster;
@@ -46,7 +46,7 @@ public record MetricsScenario(RealCluster cluster, HelmRelease install) {
     try (HttpClient http = HttpClient.newBuilder().sslContext(any).build()) {
       int before = ask(http, uri, token()).statusCode();
       CheckFailedException.unless(
-          before == 403, uri + ": status " + before + " for an account without the role");
+          before == 403, uri + ": status " + before + " for a ServiceAccount without the role");
       cluster.apply(
           """
           apiVersion: rbac.authorization.k8s.io/v1
@@ -59,7 +59,7 @@ public record MetricsScenario(RealCluster cluster, HelmRelease install) {
       // Only the leader exports NodeWright series. Each attempt uses a new token, because the
       // operator caches authorization results per token.
       Await.until(
-          "one of " + all + " shows series of ours to the scraper",
+          "one of " + all + " serves NodeWright metrics to the scraper",
           GRANTED,
           () ->
               all.stream()

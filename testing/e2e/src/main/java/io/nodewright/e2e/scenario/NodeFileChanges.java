@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.nodewright.e2e.machine.RealNode;
 import io.nodewright.oci.layer.LayerPacker;

@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -66,14 +66,13 @@ public record PackageAuthorScenario(RealCluster cluster, Path samples, Plugin pl
     plugin.run(List.of("wait", NAME, "--timeout=8m", "--kubeconfig=" + cluster.kubeconfig()));
     SortedSet<String> missing = new TreeSet<>(INSTALLED_FILES);
     missing.removeAll(NodeFileChanges.of(node).differsFrom(before));
-    CheckFailedException.unless(
-        missing.isEmpty(), node.name() + ": these are not there: " + missing);
+    CheckFailedException.unless(missing.isEmpty(), node.name() + ": missing files: " + missing);
     all.delete(NAME);
     cluster.until("the samples are uninstalled", TIMEOUT, () -> !all.names().contains(NAME));
     SortedSet<String> left = NodeFileChanges.of(node).differsFrom(before);
     CheckFailedException.unless(
-        left.isEmpty(), node.name() + ": not as before the samples: " + left);
-    return "%d packages built and pushed, on a node, and off it without a trace"
+        left.isEmpty(), node.name() + ": changed after the uninstall: " + left);
+    return "%d packages built, pushed, installed and cleanly uninstalled"
         .formatted(PACKAGES.size());
   }
 

@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.nodewright.e2e.cluster.RealCluster;
@@ -40,11 +40,11 @@ public record RbacAudit(RealCluster cluster, Path exemptionsFile) {
     SortedSet<String> stale = new TreeSet<>(exemptions());
     stale.removeAll(all);
     CheckFailedException.unless(
-        stale.isEmpty(), exemptionsFile + " has what is not granted: " + stale);
+        stale.isEmpty(), exemptionsFile + " lists permissions that are not granted: " + stale);
     SortedSet<String> surprising = new TreeSet<>(unused);
     surprising.removeAll(exemptions());
     CheckFailedException.unless(surprising.isEmpty(), "granted and never used: " + surprising);
-    return "%d of %d grants used, %d excused, nothing refused"
+    return "%d of %d permissions used, %d listed as unused, no request denied"
         .formatted(all.size() - unused.size(), all.size(), unused.size());
   }
 

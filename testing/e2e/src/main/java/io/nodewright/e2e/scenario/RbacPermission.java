@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 /// One RBAC permission: a verb on a resource.
 ///

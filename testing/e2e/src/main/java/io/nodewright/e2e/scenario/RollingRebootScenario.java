@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.nodewright.e2e.cluster.RealCluster;
 import io.nodewright.e2e.cluster.TestImages;
@@ -43,18 +43,18 @@ public record RollingRebootScenario(RealCluster cluster) {
     for (RealNode node : cluster.nodes()) {
       CheckFailedException.unless(
           !bootId(after, node).equals(bootId(before, node)),
-          node.name() + ": has its old boot id, so it did not reboot");
+          node.name() + ": the boot ID did not change");
       CheckFailedException.unless(
           boots(node) == 2, node.name() + ": booted " + boots(node) + " times, not twice");
       CheckFailedException.unless(
           bootId(after, node).equals(node.bootId()),
-          node.name() + ": the cluster has another boot id than the node");
+          node.name() + ": the Node's boot ID differs from the host's");
     }
     CheckFailedException.unless(
         least >= Workload.MIN_AVAILABLE,
-        "only %d pods of the workload were ready; its budget says %d"
+        "only %d pods of the workload were ready; its PodDisruptionBudget requires %d"
             .formatted(least, Workload.MIN_AVAILABLE));
-    return "each node rebooted once; of the workload never fewer than %d ready, in %d looks"
+    return "each node rebooted once; at least %d workload pods were ready in all %d samples"
         .formatted(least, samples);
   }
 

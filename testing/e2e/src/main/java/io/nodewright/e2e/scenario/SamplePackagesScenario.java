@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.nodewright.e2e.cluster.ImageRegistry;
 import io.nodewright.e2e.cluster.RealCluster;
@@ -27,12 +27,12 @@ public record SamplePackagesScenario(RealCluster cluster, Path samples) {
   static void has(RealNode node, String path, String text) throws IOException {
     Path file = node.written(path);
     CheckFailedException.unless(
-        Files.exists(file), "%s: /%s is not there".formatted(node.name(), path));
+        Files.exists(file), "%s: /%s is missing".formatted(node.name(), path));
     if (Files.isRegularFile(file)) {
       String content = Files.readString(file);
       CheckFailedException.unless(
           content.contains(text),
-          "%s: /%s has no \"%s\" in it: %s".formatted(node.name(), path, text, content));
+          "%s: /%s does not contain \"%s\": %s".formatted(node.name(), path, text, content));
     }
   }
 }

@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import io.nodewright.e2e.cluster.RealCluster;
 import java.io.IOException;
@@ -32,7 +32,7 @@ public record UninstallScenario(RealCluster cluster, HelmRelease install) {
         List.of("nodewrights.nodewright.nvidia.com", "deploymentpolicies.nodewright.nvidia.com")) {
       CheckFailedException.unless(
           client.apiextensions().v1().customResourceDefinitions().withName(kind).get() != null,
-          kind + ": the CRD is gone; it has to stay");
+          kind + ": the CRD was deleted with the chart");
     }
     List<String> cordoned =
         client.nodes().list().getItems().stream()
@@ -40,6 +40,6 @@ public record UninstallScenario(RealCluster cluster, HelmRelease install) {
             .map(node -> node.getMetadata().getName())
             .toList();
     CheckFailedException.unless(cordoned.isEmpty(), "nodes are left cordoned: " + cordoned);
-    return "%d NodeWrights deleted in order, CRDs left, no cordon left".formatted(before);
+    return "%d NodeWright(s) deleted in order, CRDs kept, no node cordoned".formatted(before);
   }
 }

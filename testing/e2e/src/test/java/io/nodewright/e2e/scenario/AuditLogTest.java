@@ -1,4 +1,4 @@
-package io.nodewright.e2e.story;
+package io.nodewright.e2e.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

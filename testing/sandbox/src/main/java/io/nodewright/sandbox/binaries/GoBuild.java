@@ -73,7 +73,7 @@ final class GoBuild {
     run(work, log, List.of(go, "mod", "download", "-json", program.moduleAtVersion()));
     Matcher found = GO_MOD.matcher(Files.readString(log));
     if (!found.find()) {
-      throw new IOException(log + ": go names no go.mod of " + program.moduleAtVersion());
+      throw new IOException(log + ": go reports no go.mod for " + program.moduleAtVersion());
     }
     Files.writeString(
         work.resolve("go.mod"),
@@ -105,7 +105,7 @@ final class GoBuild {
       int status = builder.start().waitFor();
       if (status != 0) {
         throw new IOException(
-            "%s: ended with status %d; the end of %s:%n%s"
+            "%s: exited with code %d; last lines of %s:%n%s"
                 .formatted(
                     String.join(" ", command.subList(0, 2)),
                     status,

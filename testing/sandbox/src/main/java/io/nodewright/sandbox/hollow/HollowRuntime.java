@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.sandbox.kubelet.ContainerExit;
 import io.nodewright.sandbox.kubelet.ContainerRuntime;
-import io.nodewright.sandbox.kubelet.PodHome;
-import io.nodewright.sandbox.kubelet.PodOpening;
+import io.nodewright.sandbox.kubelet.PodSandbox;
+import io.nodewright.sandbox.kubelet.PodSandboxResult;
 import io.nodewright.sandbox.kubelet.RunningContainer;
 import io.nodewright.sandbox.kubelet.StartOutcome;
 import java.time.Instant;
@@ -24,8 +24,8 @@ public final class HollowRuntime implements ContainerRuntime {
   }
 
   @Override
-  public PodOpening open(Pod pod) {
-    return new PodOpening.Opened(new HollowPod(pod));
+  public PodSandboxResult open(Pod pod) {
+    return new PodSandboxResult.Opened(new HollowPod(pod));
   }
 
   @Override
@@ -38,7 +38,7 @@ public final class HollowRuntime implements ContainerRuntime {
     return true;
   }
 
-  private final class HollowPod implements PodHome {
+  private final class HollowPod implements PodSandbox {
     private final Pod pod;
 
     private HollowPod(Pod pod) {

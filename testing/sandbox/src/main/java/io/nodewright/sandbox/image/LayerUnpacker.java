@@ -99,7 +99,7 @@ final class LayerUnpacker {
   private Path below(String name) throws IOException {
     Path path = root.resolve(name.replaceFirst("^/+", "")).normalize();
     if (!path.startsWith(root)) {
-      throw new IOException(name + ": leads out of the image");
+      throw new IOException(name + ": path escapes the image root");
     }
     return path;
   }
@@ -118,7 +118,7 @@ final class LayerUnpacker {
                 : at.resolveSibling(target);
         at = next.normalize();
         if (hops > MAX_LINKS || !at.startsWith(root)) {
-          throw new IOException(path + ": leads out of the image by a link");
+          throw new IOException(path + ": a link escapes the image root");
         }
       }
       Files.createDirectories(at);

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 public interface ContainerRuntime {
   /// Prepares what the containers of `pod` share, such as volumes. Does not wait if something is
   /// missing, such as a ConfigMap; the kubelet retries later.
-  PodOpening open(Pod pod);
+  PodSandboxResult open(Pod pod);
 
   /// Which status changes of `pod` the kubelet reports to the API server.
   Reporting reporting(Pod pod);

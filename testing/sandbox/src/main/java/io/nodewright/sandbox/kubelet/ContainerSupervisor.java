@@ -54,11 +54,12 @@ final class ContainerSupervisor {
   private static final Duration CREATE_RETRY_DELAY = Duration.ofSeconds(1);
 
   private final PodContext work;
-  private final PodHome home;
+  private final PodSandbox home;
   private final Container container;
   private final RestartPolicy restart;
 
-  ContainerSupervisor(PodContext work, PodHome home, Container container, RestartPolicy restart) {
+  ContainerSupervisor(
+      PodContext work, PodSandbox home, Container container, RestartPolicy restart) {
     this.work = work;
     this.home = home;
     this.container = container;

@@ -87,11 +87,11 @@ final class PodWorker implements Runnable {
   private void work() {
     Outcome outcome;
     do {
-      Optional<PodHome> home = open();
+      Optional<PodSandbox> home = open();
       if (home.isEmpty()) {
         return;
       }
-      try (PodHome opened = home.get()) {
+      try (PodSandbox opened = home.get()) {
         outcome = runContainers(opened);
       }
     } while (outcome == Outcome.NODE_LOST && restartable());
@@ -101,19 +101,19 @@ final class PodWorker implements Runnable {
     return !pod.getSpec().getRestartPolicy().equals("Never");
   }
 
-  private Optional<PodHome> open() {
+  private Optional<PodSandbox> open() {
     while (termination.ending().isEmpty()) {
       switch (node.runtime().open(pod)) {
-        case PodOpening.Opened(var home) -> {
+        case PodSandboxResult.Opened(var home) -> {
           return Optional.of(home);
         }
-        case PodOpening.Waiting _ -> termination.pause(OPEN_RETRY_DELAY);
+        case PodSandboxResult.Waiting _ -> termination.pause(OPEN_RETRY_DELAY);
       }
     }
     return Optional.empty();
   }
 
-  private Outcome runContainers(PodHome home) {
+  private Outcome runContainers(PodSandbox home) {
     String policy = pod.getSpec().getRestartPolicy();
     for (Container container : pod.getSpec().getInitContainers()) {
       Outcome outcome =

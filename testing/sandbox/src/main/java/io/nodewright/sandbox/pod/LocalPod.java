@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.sandbox.image.Image;
 import io.nodewright.sandbox.image.ImageStore;
-import io.nodewright.sandbox.kubelet.PodHome;
+import io.nodewright.sandbox.kubelet.PodSandbox;
 import io.nodewright.sandbox.kubelet.StartOutcome;
 import io.nodewright.sandbox.machine.ContainerPlan;
 import io.nodewright.sandbox.machine.ContainerProcess;
@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A pod whose volumes are set up on its node. Starts its containers as local processes.
-final class LocalPod implements PodHome {
+final class LocalPod implements PodSandbox {
   private static final Logger LOG = LoggerFactory.getLogger(LocalPod.class);
 
   private final DownwardApiValues values;

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.sandbox.image.ImageStore;
 import io.nodewright.sandbox.kubelet.ContainerRuntime;
-import io.nodewright.sandbox.kubelet.PodOpening;
+import io.nodewright.sandbox.kubelet.PodSandboxResult;
 import io.nodewright.sandbox.machine.Host;
 import io.nodewright.sandbox.machine.Machine;
 import java.io.IOException;
@@ -40,13 +40,13 @@ public final class NamespaceRuntime implements ContainerRuntime {
   }
 
   @Override
-  public PodOpening open(Pod pod) {
+  public PodSandboxResult open(Pod pod) {
     Optional<Machine> machine = host.machine();
     if (machine.isEmpty()) {
-      return new PodOpening.Waiting("the node is down");
+      return new PodSandboxResult.Waiting("the node is down");
     }
     try {
-      return new PodOpening.Opened(
+      return new PodSandboxResult.Opened(
           LocalPod.open(
               new DownwardApiValues(pod, address),
               host.folder(),
@@ -55,11 +55,11 @@ public final class NamespaceRuntime implements ContainerRuntime {
               cluster,
               logs));
     } catch (ConfigurationMissing e) {
-      return new PodOpening.Waiting(String.valueOf(e.getMessage()));
+      return new PodSandboxResult.Waiting(String.valueOf(e.getMessage()));
     } catch (KubernetesClientException e) {
-      return new PodOpening.Waiting("API request failed: " + e.getMessage());
+      return new PodSandboxResult.Waiting("API request failed: " + e.getMessage());
     } catch (IOException e) {
-      return new PodOpening.Waiting("MountVolume.SetUp failed: " + e.getMessage());
+      return new PodSandboxResult.Waiting("MountVolume.SetUp failed: " + e.getMessage());
     }
   }
 }

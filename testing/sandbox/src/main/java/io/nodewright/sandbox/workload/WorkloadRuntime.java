@@ -3,8 +3,8 @@ package io.nodewright.sandbox.workload;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.sandbox.kubelet.ContainerRuntime;
-import io.nodewright.sandbox.kubelet.PodHome;
-import io.nodewright.sandbox.kubelet.PodOpening;
+import io.nodewright.sandbox.kubelet.PodSandbox;
+import io.nodewright.sandbox.kubelet.PodSandboxResult;
 import io.nodewright.sandbox.kubelet.StartOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -25,13 +25,13 @@ public final class WorkloadRuntime implements ContainerRuntime {
   }
 
   @Override
-  public PodOpening open(Pod pod) {
+  public PodSandboxResult open(Pod pod) {
     if (!Workload.is(pod)) {
       return others.open(pod);
     }
     return up()
-        ? new PodOpening.Opened(new WorkloadPod(pod, Workload.of(pod), down.get()))
-        : new PodOpening.Waiting("the node is down");
+        ? new PodSandboxResult.Opened(new WorkloadPod(pod, Workload.of(pod), down.get()))
+        : new PodSandboxResult.Waiting("the node is down");
   }
 
   @Override
@@ -44,7 +44,7 @@ public final class WorkloadRuntime implements ContainerRuntime {
     return others.up();
   }
 
-  private final class WorkloadPod implements PodHome {
+  private final class WorkloadPod implements PodSandbox {
     private final Pod pod;
     private final Workload workload;
     private final CompletableFuture<Void> nodeDown;

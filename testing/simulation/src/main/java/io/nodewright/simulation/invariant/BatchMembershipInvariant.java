@@ -28,7 +28,7 @@ final class BatchMembershipInvariant implements Invariant {
       findings.checked(id());
       if (!nodeWright.status().nodePriority().containsKey(entry.nodeName())) {
         findings.violated(
-            id(), context.at(), entry + " begins, though the node is no stored member");
+            id(), context.at(), entry + " starts on a node that is not in the stored batch");
       }
     }
   }

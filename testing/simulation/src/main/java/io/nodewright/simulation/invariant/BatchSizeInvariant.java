@@ -121,7 +121,7 @@ final class BatchSizeInvariant implements Invariant {
 
   /// Whether the decision must have seen the node as neither complete nor failed.
   private boolean isUnprocessed(CheckContext context, NodeWrightView view, Node node) {
-    return context.known(Fact.incomplete(view.name(), node.getMetadata().getName()))
+    return context.known(TrackedCondition.incomplete(view.name(), node.getMetadata().getName()))
         && !drainTimedOut(context, view, node)
         && context.state().entries(node, view.name()).values().stream()
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
@@ -158,10 +158,10 @@ final class BatchSizeInvariant implements Invariant {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
     boolean out =
-        context.possible(Fact.ignored(name))
-            || context.possible(Fact.tainted(name))
-            || (context.possible(Fact.lost(name)) && !begun(state, view, node))
-            || context.possible(Fact.unreadable(view.name(), name))
+        context.possible(TrackedCondition.ignored(name))
+            || context.possible(TrackedCondition.tainted(name))
+            || (context.possible(TrackedCondition.lost(name)) && !begun(state, view, node))
+            || context.possible(TrackedCondition.unreadable(view.name(), name))
             || nameTaken(context, view, node)
             || mayAwaitMaintenance(state, view, node);
     boolean failedPermanently =
@@ -182,7 +182,7 @@ final class BatchSizeInvariant implements Invariant {
         && !drainTimedOut(context, view, node)
         && !deletionFinished(state, view, node)
         && !PriorityOrderInvariant.mayBeBlocked(context, view, node)
-        && context.known(Fact.incomplete(view.name(), name));
+        && context.known(TrackedCondition.incomplete(view.name(), name));
   }
 
   /// Batches skip a node that waits for a MaintenancePolicy's slot, which is possible until a stage
@@ -213,11 +213,11 @@ final class BatchSizeInvariant implements Invariant {
             ref ->
                 Arrays.stream(Stage.values())
                     .map(stage -> new JobKey(view.name(), ref, stage, name)))
-        .map(key -> Fact.taken(Names.packageJob(key)))
+        .map(key -> TrackedCondition.taken(Names.packageJob(key)))
         .anyMatch(taken -> context.possible(taken) || recheckMayBePending(context, taken));
   }
 
-  private static boolean recheckMayBePending(CheckContext context, Fact taken) {
+  private static boolean recheckMayBePending(CheckContext context, TrackedCondition taken) {
     return !context
         .state()
         .ceased(taken)

@@ -18,12 +18,12 @@ record CheckContext(
     Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
 
   /// Whether the fact has been true for so long that the decision must have seen it.
-  boolean known(Fact fact) {
+  boolean known(TrackedCondition fact) {
     return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
   }
 
   /// Whether the decision may have seen the fact as true.
-  boolean possible(Fact fact) {
+  boolean possible(TrackedCondition fact) {
     return state.since(fact).isPresent() || mayBeUnknown(state.ceased(fact));
   }
 

@@ -43,8 +43,8 @@ public final class ClusterState {
 
   private final ApiServer server;
   private final StartedWork begun = new StartedWork();
-  private final Map<Fact, Instant> since = new HashMap<>();
-  private final Map<Fact, Instant> ceased = new HashMap<>();
+  private final Map<TrackedCondition, Instant> since = new HashMap<>();
+  private final Map<TrackedCondition, Instant> ceased = new HashMap<>();
   private final Map<RecordKey, PackageRecord> userWritten = new HashMap<>();
   private final Map<String, Instant> touched = new HashMap<>();
   private final SortedMap<String, Node> nodes = new TreeMap<>();
@@ -81,12 +81,12 @@ public final class ClusterState {
   }
 
   /// Since when the fact has been true; empty if it is false.
-  public Optional<Instant> since(Fact fact) {
+  public Optional<Instant> since(TrackedCondition fact) {
     return Optional.ofNullable(since.get(fact));
   }
 
   /// When the fact last became false; [Instant#MIN] if it never has.
-  Instant ceased(Fact fact) {
+  Instant ceased(TrackedCondition fact) {
     return ceased.getOrDefault(fact, Instant.MIN);
   }
 
@@ -315,19 +315,19 @@ public final class ClusterState {
     }
     String name = change.name();
     set(
-        Fact.ignored(name),
+        TrackedCondition.ignored(name),
         Keys.TRUE.equals(NullDefaults.map(after.getMetadata().getLabels()).get(Keys.IGNORE)),
         change.at());
     set(
-        Fact.tainted(name),
+        TrackedCondition.tainted(name),
         hasTaint(after, "example.com/") || hasTaint(after, UserAction.TaintForRemoval.KEY),
         change.at());
     set(
-        Fact.lost(name),
+        TrackedCondition.lost(name),
         hasTaint(after, "node.kubernetes.io/not-ready")
             || hasTaint(after, "node.kubernetes.io/unreachable"),
         change.at());
-    set(Fact.awaitsAutoTaint(name), awaitsAutoTaint(after), change.at());
+    set(TrackedCondition.awaitsAutoTaint(name), awaitsAutoTaint(after), change.at());
     nodeWrights.values().forEach(each -> onNode(each, after, change.at()));
     userWritten.entrySet().removeIf(each -> each.getKey().node.equals(name) && moved(each, after));
     if (!ClientNames.isOperator(change.who()) && change.before() instanceof Node before) {
@@ -370,8 +370,8 @@ public final class ClusterState {
     }
     NodeWrightView view = views().nodeWright(after);
     boolean gated = autoTaints(nodeWrights.put(name, view));
-    set(Fact.paused(name), view.paused(), change.at());
-    set(Fact.disabled(name), view.disabled(), change.at());
+    set(TrackedCondition.paused(name), view.paused(), change.at());
+    set(TrackedCondition.disabled(name), view.disabled(), change.at());
     boolean sameSpec =
         change.before() instanceof NodeWright before
             && Objects.equals(before.getSpec(), after.getSpec())
@@ -387,7 +387,8 @@ public final class ClusterState {
 
   /// Recomputes the facts that depend on which nodes await the runtime-required taint.
   private void autoTaintChanged(Instant at) {
-    nodes.forEach((name, node) -> set(Fact.awaitsAutoTaint(name), awaitsAutoTaint(node), at));
+    nodes.forEach(
+        (name, node) -> set(TrackedCondition.awaitsAutoTaint(name), awaitsAutoTaint(node), at));
     nodeWrights.values().forEach(each -> nodes.values().forEach(node -> onNode(each, node, at)));
   }
 
@@ -400,7 +401,10 @@ public final class ClusterState {
     Optional<JobFacts> after =
         change.after() instanceof Job job ? views().job(job) : Optional.empty();
     after.ifPresent(facts -> jobs.put(change.name(), facts));
-    set(Fact.taken(change.name()), change.after() != null && after.isEmpty(), change.at());
+    set(
+        TrackedCondition.taken(change.name()),
+        change.after() != null && after.isEmpty(),
+        change.at());
   }
 
   private void onNode(NodeWrightView nodeWright, Node node, Instant at) {
@@ -408,16 +412,16 @@ public final class ClusterState {
     String nodeName = node.getMetadata().getName();
     NodeState record = record(node, name);
     boolean inScope = selects(nodeWright, node) && !awaitsAutoTaint(node);
-    set(Fact.unreadable(name, nodeName), record instanceof NodeState.Unreadable, at);
-    set(Fact.incomplete(name, nodeName), inScope && !complete(nodeWright, node), at);
-    set(Fact.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
+    set(TrackedCondition.unreadable(name, nodeName), record instanceof NodeState.Unreadable, at);
+    set(TrackedCondition.incomplete(name, nodeName), inScope && !complete(nodeWright, node), at);
+    set(TrackedCondition.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
     SortedMap<PackageRef, PackageRecord> entries = entries(node, name);
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      set(Fact.notDone(name, spec.name(), nodeName), !done(spec, entries), at);
+      set(TrackedCondition.notDone(name, spec.name(), nodeName), !done(spec, entries), at);
     }
   }
 
-  private void set(Fact fact, boolean holds, Instant at) {
+  private void set(TrackedCondition fact, boolean holds, Instant at) {
     if (holds) {
       since.putIfAbsent(fact, at);
     } else if (since.remove(fact) != null) {

@@ -55,7 +55,8 @@ final class ConfigMapUpdateInvariant implements Invariant {
   }
 
   private Optional<String> hold(CheckContext context, NodeWrightView view, ConfigMapView map) {
-    if (context.known(Fact.paused(view.name())) || context.known(Fact.disabled(view.name()))) {
+    if (context.known(TrackedCondition.paused(view.name()))
+        || context.known(TrackedCondition.disabled(view.name()))) {
       return Optional.of("the NodeWright is paused or disabled");
     }
     if (context.mayBeUnknown(context.state().lastTouched("Node"))

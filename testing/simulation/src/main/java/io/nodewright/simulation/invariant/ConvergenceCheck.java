@@ -53,7 +53,7 @@ public final class ConvergenceCheck {
         return Optional.of("Job " + job.name() + " is not recorded");
       }
       if (!state.nodes().containsKey(job.key().node())) {
-        return Optional.of("Job " + job.name() + " is left of a node that is gone");
+        return Optional.of("Job " + job.name() + " remains for a deleted node");
       }
     }
     return Optional.empty();
@@ -84,10 +84,10 @@ public final class ConvergenceCheck {
     if (asked // only a runtime-required NodeWright removes this annotation
         && annotations.containsKey(Keys.RUNTIME_REQUIRED_CORDON)
         && !UncordonInvariant.cordoned(node)) {
-      return Optional.of(name + " is marked as cordoned, and is not");
+      return Optional.of(name + " is marked as cordoned, but is schedulable");
     }
     if (state.awaitsAutoTaint(node)) {
-      return Optional.of(name + " is new and not gated");
+      return Optional.of(name + " is new but has no runtime-required taint");
     }
     boolean gated =
         NullDefaults.list(node.getSpec() == null ? null : node.getSpec().getTaints()).stream()
@@ -96,7 +96,7 @@ public final class ConvergenceCheck {
             && (asked
                 || annotations.containsKey(
                     Keys.OWN_TAINT)) // every NodeWright is known to be complete
-        ? Optional.of(name + " keeps its gate, with everybody through")
+        ? Optional.of(name + " keeps its runtime-required taint after completion")
         : Optional.empty();
   }
 
@@ -132,7 +132,8 @@ public final class ConvergenceCheck {
           "%s says %s of %d nodes".formatted(name, nodeWright.status().completeNodes(), selected));
     }
     if (!nodeWright.status().configUpdates().isEmpty()) {
-      return Optional.of(name + " still rolls config out: " + nodeWright.status().configUpdates());
+      return Optional.of(
+          name + " is still rolling out config: " + nodeWright.status().configUpdates());
     }
     return missingConfig(nodeWright);
   }

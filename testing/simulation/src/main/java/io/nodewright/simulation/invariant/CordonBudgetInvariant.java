@@ -63,7 +63,9 @@ final class CordonBudgetInvariant implements Invariant {
             .toList();
     List<String> held =
         population.stream()
-            .filter(node -> holds(view, node) && !context.possible(Fact.ignored(name(node))))
+            .filter(
+                node ->
+                    holds(view, node) && !context.possible(TrackedCondition.ignored(name(node))))
             .filter(
                 node ->
                     compartments.failureThreshold(compartment) == 0

@@ -67,7 +67,7 @@ final class CordonInvariant implements Invariant {
       findings.violated(
           id(),
           context.at(),
-          "%s leaves %s cordoned, and nobody holds it".formatted(change.who(), change.name()));
+          "%s leaves %s cordoned without an owner".formatted(change.who(), change.name()));
     }
     if (takes) {
       findings.checked(id());
@@ -75,8 +75,7 @@ final class CordonInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "%s takes the cordon of %s, which somebody else placed"
-                .formatted(change.who(), change.name()));
+            "%s claims the foreign cordon of %s".formatted(change.who(), change.name()));
       }
     }
   }
@@ -90,13 +89,13 @@ final class CordonInvariant implements Invariant {
       return;
     }
     findings.checked(id());
-    String description = "%s makes %s go from %s".formatted(change.who(), change.name(), node);
+    String description = "%s removes %s from %s".formatted(change.who(), change.name(), node);
     Instant since = cordonedSince.get(node);
     if ((since == null || since.isAfter(context.decidedAt())) && context.knewLatest("Node", node)) {
-      findings.violated(id(), context.at(), description + ", whose cordon was not seen");
+      findings.violated(id(), context.at(), description + ", whose cordon was not observed");
     }
     if (WorkloadPods.skippedByDrain(before) || WorkloadPods.isProtected(before, nodeWright)) {
-      findings.violated(id(), context.at(), description + ", though it is to stay");
+      findings.violated(id(), context.at(), description + ", though it must not be evicted");
     }
     Duration grace = nodeWright.spec().drain().gracePeriod();
     long wanted =

@@ -33,11 +33,12 @@ final class DependencyOrderInvariant implements Invariant {
                 && change.after() instanceof Node after
                 && ClusterState.done(needed, context.state().entries(after, entry.nodeWright()));
         if (!doneByThis
-            && context.known(Fact.notDone(entry.nodeWright(), dependency, entry.nodeName()))
+            && context.known(
+                TrackedCondition.notDone(entry.nodeWright(), dependency, entry.nodeName()))
             && context.knewLatest("NodeWright", entry.nodeWright())
             && context.knewLatest("Node", entry.nodeName())) {
           findings.violated(
-              id(), context.at(), entry + " begins, though " + dependency + " is not done there");
+              id(), context.at(), entry + " starts, though " + dependency + " is not done there");
         }
       }
     }

@@ -43,7 +43,7 @@ final class DrainBeforeInterruptInvariant implements Invariant {
     findings.checked(id());
     if (!UncordonInvariant.cordoned(node)) {
       findings.violated(
-          id(), context.at(), "%s begins on %s without a cordon".formatted(job.name(), name));
+          id(), context.at(), "%s starts on %s without a cordon".formatted(job.name(), name));
     }
     Instant seen = context.decidedAt().minus(context.lag());
     for (Pod pod : context.state().server().list(Kind.POD)) {
@@ -55,7 +55,7 @@ final class DrainBeforeInterruptInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "%s begins on %s, where %s still is"
+            "%s starts on %s before %s is evicted"
                 .formatted(job.name(), name, pod.getMetadata().getName()));
       }
     }

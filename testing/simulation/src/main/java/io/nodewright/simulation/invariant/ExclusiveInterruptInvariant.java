@@ -31,7 +31,7 @@ final class ExclusiveInterruptInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "%s begins on %s beside %s".formatted(job.name(), job.key().node(), other.name()));
+            "%s starts on %s while %s runs".formatted(job.name(), job.key().node(), other.name()));
       }
     }
   }

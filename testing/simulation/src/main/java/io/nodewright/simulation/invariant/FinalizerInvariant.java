@@ -63,7 +63,7 @@ final class FinalizerInvariant implements Invariant {
           findings.violated(
               "V-uninstalled",
               context.at(),
-              "the finalizer of %s goes while %s is recorded on %s"
+              "the finalizer of %s is removed while %s is recorded on %s"
                   .formatted(name, spec.ref(), nodeName));
         }
       }
@@ -80,7 +80,7 @@ final class FinalizerInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "the finalizer of %s goes while %s has %s".formatted(name, nodeName, key));
+            "the finalizer of %s is removed while %s has %s".formatted(name, nodeName, key));
       }
     }
   }

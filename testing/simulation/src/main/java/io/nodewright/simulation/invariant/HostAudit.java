@@ -104,7 +104,7 @@ final class HostAudit {
       return List.of();
     }
     if (!of.files().equals(Installed.NOTHING)) {
-      return List.of("%s is to be uninstalled, but the host has %s".formatted(of, of.files()));
+      return List.of("%s should be uninstalled, but the host has %s".formatted(of, of.files()));
     }
     return of.running().stream()
         .filter(running -> !running.version().isEmpty())

@@ -32,7 +32,7 @@ final class NewRecordInvariant implements Invariant {
               && after.state() == StageState.IN_PROGRESS
               && after.restarts() == 0;
       if (!begins) {
-        findings.violated(id(), context.at(), entry + ": that is no beginning");
+        findings.violated(id(), context.at(), entry + ": that is not a first stage");
       }
     }
   }

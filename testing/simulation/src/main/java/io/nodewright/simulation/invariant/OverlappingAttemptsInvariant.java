@@ -57,7 +57,7 @@ final class OverlappingAttemptsInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "%s is created while %s of an earlier one still runs"
+            "%s is created while %s of an earlier Job still runs"
                 .formatted(name, pod.getMetadata().getName()));
       }
     }

@@ -40,11 +40,14 @@ final class PausedJobsInvariant implements Invariant {
     findings.checked(id());
     String nodeWright = job.get().key().nodeWright();
     String node = job.get().key().node();
-    List<Fact> holds =
+    List<TrackedCondition> holds =
         created
-            ? List.of(Fact.paused(nodeWright), Fact.disabled(nodeWright), Fact.ignored(node))
-            : List.of(Fact.paused(nodeWright));
-    for (Fact fact : holds) {
+            ? List.of(
+                TrackedCondition.paused(nodeWright),
+                TrackedCondition.disabled(nodeWright),
+                TrackedCondition.ignored(node))
+            : List.of(TrackedCondition.paused(nodeWright));
+    for (TrackedCondition fact : holds) {
       if (context.known(fact)) {
         findings.violated(
             id(),
@@ -64,14 +67,16 @@ final class PausedJobsInvariant implements Invariant {
       return;
     }
     findings.checked(id());
-    for (Fact fact :
+    for (TrackedCondition fact :
         List.of(
-            Fact.paused(nodeWright.get()),
-            Fact.disabled(nodeWright.get()),
-            Fact.ignored(before.getSpec().getNodeName()))) {
+            TrackedCondition.paused(nodeWright.get()),
+            TrackedCondition.disabled(nodeWright.get()),
+            TrackedCondition.ignored(before.getSpec().getNodeName()))) {
       if (context.known(fact)) {
         findings.violated(
-            id(), context.at(), "%s is made to go, though %s".formatted(change.name(), fact));
+            id(),
+            context.at(),
+            "%s is started or resumed, though %s".formatted(change.name(), fact));
       }
     }
   }

@@ -20,14 +20,14 @@ final class PausedStagesInvariant implements Invariant {
         continue;
       }
       findings.checked(id());
-      for (Fact fact :
+      for (TrackedCondition fact :
           List.of(
-              Fact.paused(entry.nodeWright()),
-              Fact.disabled(entry.nodeWright()),
-              Fact.ignored(entry.nodeName()),
-              Fact.unreadable(entry.nodeWright(), entry.nodeName()))) {
+              TrackedCondition.paused(entry.nodeWright()),
+              TrackedCondition.disabled(entry.nodeWright()),
+              TrackedCondition.ignored(entry.nodeName()),
+              TrackedCondition.unreadable(entry.nodeWright(), entry.nodeName()))) {
         if (context.known(fact)) {
-          findings.violated(id(), context.at(), entry + " begins, though " + fact);
+          findings.violated(id(), context.at(), entry + " starts, though " + fact);
         }
       }
     }

@@ -69,7 +69,7 @@ final class PendingConfigInvariant implements Invariant {
             .flatMap(node -> audit.pendingConfig(other, node).stream())
             .findFirst()
             .ifPresent(
-                why -> findings.violated(id(), context.at(), entry + " begins, though " + why));
+                why -> findings.violated(id(), context.at(), entry + " starts, though " + why));
       }
     }
   }

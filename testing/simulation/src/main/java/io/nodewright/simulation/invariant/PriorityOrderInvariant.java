@@ -65,7 +65,7 @@ final class PriorityOrderInvariant implements Invariant {
     context.state().nodeWrights().values().stream()
         .filter(other -> earlier(other, subject))
         .flatMap(other -> holds(context, other, subject, node).stream())
-        .forEach(why -> findings.violated(id(), context.at(), what + " begins, though " + why));
+        .forEach(why -> findings.violated(id(), context.at(), what + " starts, though " + why));
   }
 
   /// Whether the decision may have seen `subject` as blocked on the node by an earlier NodeWright,
@@ -90,7 +90,7 @@ final class PriorityOrderInvariant implements Invariant {
         && held(context, other, subject, node)
             .anyMatch(
                 name ->
-                    context.possible(Fact.holdsBack(other.name(), name))
+                    context.possible(TrackedCondition.holdsBack(other.name(), name))
                         || ClusterState.rebootUnhandled(
                             other, Objects.requireNonNull(context.state().nodes().get(name))));
   }
@@ -108,7 +108,7 @@ final class PriorityOrderInvariant implements Invariant {
         || !context.knewLatest("NodeWright", subject.name())) {
       return Optional.empty();
     }
-    if (context.known(Fact.paused(other.name()))) {
+    if (context.known(TrackedCondition.paused(other.name()))) {
       return selects ? Optional.of(other.name() + " is paused") : Optional.empty();
     }
     if (other.disabled()) {
@@ -117,8 +117,9 @@ final class PriorityOrderInvariant implements Invariant {
     // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
     boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
     return waitsFor(context, other, subject, node)
-        .filter(name -> context.known(Fact.holdsBack(other.name(), name)))
-        .filter(name -> !passesEdits || context.known(Fact.incomplete(other.name(), name)))
+        .filter(name -> context.known(TrackedCondition.holdsBack(other.name(), name)))
+        .filter(
+            name -> !passesEdits || context.known(TrackedCondition.incomplete(other.name(), name)))
         .findFirst()
         .map(name -> other.name() + " is not complete on " + name);
   }

@@ -37,7 +37,7 @@ final class RestartAllowanceInvariant implements Invariant {
       findings.violated(
           id(),
           context.at(),
-          "%s is ended after %s restarts of %s".formatted(change.name(), count, allowance));
+          "%s is failed after %s restarts of %s".formatted(change.name(), count, allowance));
     }
   }
 }

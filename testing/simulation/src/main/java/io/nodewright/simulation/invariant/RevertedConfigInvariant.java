@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// V-revert: a config that was reverted or replaced before any node began it never reaches a host.
-/// It counts as begun if the package had a Job at any time while the config was in the spec.
+/// V-revert: a config that was reverted or replaced before any node started it never reaches a
+/// host. It counts as begun if the package had a Job at any time while the config was in the spec.
 final class RevertedConfigInvariant implements Invariant {
 
   /// A config, and the period during which it was in the spec.
@@ -95,7 +95,7 @@ final class RevertedConfigInvariant implements Invariant {
       findings.violated(
           id(),
           context.at(),
-          "%s runs config of %s with %s, which was withdrawn at %s before any node began it"
+          "%s runs config of %s with %s, which was withdrawn at %s before any node started it"
               .formatted(node, run.ref().key(), run.config(), same.getLast().withdrawn));
     }
   }

@@ -53,7 +53,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
                   findings.violated(
                       id(),
                       context.at(),
-                      "%s opens the gate of %s, though %s"
+                      "%s removes the runtime-required taint of %s, though %s"
                           .formatted(change.who(), change.name(), why)));
     }
     if (!old.containsAll(now)) {
@@ -67,11 +67,11 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
                       "%s gates %s, though %s".formatted(change.who(), change.name(), why)));
     } else if (ClusterState.untouched(before) && !ClusterState.untouched(after)) {
       findings.checked(id());
-      if (context.known(Fact.awaitsAutoTaint(change.name()))) {
+      if (context.known(TrackedCondition.awaitsAutoTaint(change.name()))) {
         findings.violated(
             id(),
             context.at(),
-            "%s writes on %s, which is new and not gated".formatted(change.who(), change.name()));
+            "%s writes on %s, which is new but not tainted".formatted(change.who(), change.name()));
       }
     }
   }
@@ -95,7 +95,9 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
       }
       if (!each.spec().runtimeRequired()
           || each.disabled()
-          || (ours && each.deleting() && !context.known(Fact.holdsBack(each.name(), name)))
+          || (ours
+              && each.deleting()
+              && !context.known(TrackedCondition.holdsBack(each.name(), name)))
           || !context.state().selects(each, node)) {
         continue;
       }
@@ -105,15 +107,15 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
         return why;
       }
     }
-    return asked || unsure || ours ? Optional.empty() : Optional.of("nobody asks for that");
+    return asked || unsure || ours ? Optional.empty() : Optional.of("no NodeWright requires it");
   }
 
   private Optional<String> whyStillRequired(CheckContext context, NodeWrightView by, Node node) {
     String name = node.getMetadata().getName();
-    if (context.known(Fact.incomplete(by.name(), name))) {
+    if (context.known(TrackedCondition.incomplete(by.name(), name))) {
       return Optional.of(by.name() + " is not complete there");
     }
-    if (context.known(Fact.paused(by.name()))) {
+    if (context.known(TrackedCondition.paused(by.name()))) {
       return Optional.of(by.name() + " is paused");
     }
     if (by.deleting()) {

@@ -41,7 +41,7 @@ final class SpecUnchangedInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "%s changes what people wrote in %s".formatted(change.who(), change.name()));
+            "%s changes user-owned fields of %s".formatted(change.who(), change.name()));
       }
     }
   }

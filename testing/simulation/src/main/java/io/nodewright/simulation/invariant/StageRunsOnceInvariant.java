@@ -92,7 +92,7 @@ final class StageRunsOnceInvariant implements Invariant {
           findings.violated(
               id(),
               context.at(),
-              "%s of %s runs again on %s; it had run to its end at %s in Job %s"
+              "%s of %s runs again on %s; it had finished at %s in Job %s"
                   .formatted(run.stage().word(), run.ref(), node, before.at(), before.job()));
         }
       }

@@ -80,7 +80,7 @@ final class StoppedRolloutInvariant implements Invariant {
           && !deleted
           && !mayResume(context, compartments, each, after)) {
         findings.violated(
-            id(), context.at(), "%s lets compartment %s go on by itself".formatted(name, each));
+            id(), context.at(), "%s resumes compartment %s without a reset".formatted(name, each));
       }
       if (now.contains(each)) {
         SortedSet<String> admitted = admitted(each, before, after);
@@ -131,7 +131,9 @@ final class StoppedRolloutInvariant implements Invariant {
                         each -> messages.getFirst().contains("compartment " + each + " stopped"));
     if (!right) {
       findings.violated(
-          id(), context.at(), "%s is stopped in %s and says %s".formatted(name, stopped, messages));
+          id(),
+          context.at(),
+          "%s is stopped in %s but reports %s".formatted(name, stopped, messages));
     }
   }
 

@@ -33,7 +33,7 @@ record WriteDelays(Scenario scenario) {
   private static boolean delays(Disturbance disturbance) {
     return switch (disturbance) {
       case Disturbance.FaultWindow window ->
-          !(window.fault() instanceof Fault.StepGoesWrong
+          !(window.fault() instanceof Fault.FailingSteps
               || window.fault() instanceof Fault.NodesFail
               || window.fault() instanceof Fault.SlowShutdown
               || window.fault() instanceof Fault.SlowSteps);

@@ -124,7 +124,7 @@ public final class Kubelet {
         server.get(Kind.POD, pod).map(each -> workers.get(each.getMetadata().getUid()));
     if (up && work.isPresent()) {
       counts.fired("pod evicted by its kubelet");
-      work.get().evict(reason, "The node had to end it: " + reason);
+      work.get().evict(reason, "The node evicted the pod: " + reason);
     }
   }
 

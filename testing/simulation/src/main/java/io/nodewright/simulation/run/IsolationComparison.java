@@ -61,7 +61,8 @@ final class IsolationComparison {
         findings.violated(
             ID,
             scenario.begin().plus(at),
-            "%s is complete after %s, with %s sick after %s".formatted(pair, at, broken, other));
+            "%s is complete after %s, but with %s faulty after %s"
+                .formatted(pair, at, broken, other));
       }
     }
   }
@@ -112,13 +113,13 @@ final class IsolationComparison {
                 all.size(),
                 Duration.ZERO,
                 made.faultsEnd(),
-                new Fault.StepGoesWrong(name, of, "", where, 1_000, Fault.StepFailure.WORK_FAILS)));
+                new Fault.FailingSteps(name, of, "", where, 1_000, Fault.StepFailure.WORK_FAILS)));
       }
       all.add(
           new Disturbance.TimedAction(
               all.size(),
               Duration.ofSeconds(20),
-              new UserAction.SpoilRecord(node, name, "{not-json")));
+              new UserAction.CorruptRecord(node, name, "{not-json")));
     }
     return all;
   }

@@ -184,7 +184,7 @@ public final class ScenarioRun {
         findings.violated(
             "V-live",
             system.queue().now(),
-            "not settled %d minutes after the calm: %s"
+            "not settled %d minutes after the last fault: %s"
                 .formatted(bound.toMinutes(), missing.get()));
         return false;
       }
@@ -226,7 +226,7 @@ public final class ScenarioRun {
       findings.violated(
           "V-quiet",
           system.queue().now(),
-          "%d writes in a settled world, %d of them changes, the last one: %s"
+          "%d writes in a settled cluster, %d of them changes, the last one: %s"
               .formatted(
                   plan.writes() - writesBefore,
                   operatorChanges - changesBefore,
@@ -238,7 +238,7 @@ public final class ScenarioRun {
       findings.violated(
           "V-quiet",
           system.queue().now(),
-          "%d events in a settled world".formatted(after - events));
+          "%d events in a settled cluster".formatted(after - events));
     }
     convergence
         .missing()

@@ -56,7 +56,7 @@ public final class Timeline extends RunObserver {
 
   @Override
   void faultsEnded(Instant at) {
-    line(at, "calm", "everything is put right", "");
+    line(at, "calm", "all faults end", "");
   }
 
   @Override

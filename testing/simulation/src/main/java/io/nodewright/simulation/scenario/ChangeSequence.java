@@ -116,18 +116,18 @@ final class ChangeSequence {
             && NullDefaults.flag(definition.uninstall().enabled(), false);
     if (uninstalls) {
       // Admission accepts the lower version only once the uninstall has finished.
-      next(new UserAction.AskUninstall(nodeWright, name, true));
+      next(new UserAction.SetUninstall(nodeWright, name, true));
       now = now.plus(between(20, 90));
     }
     if (roll(2) == 0) {
       Fault.StepFailure how =
           pick(List.of(Fault.StepFailure.WORK_FAILS, Fault.StepFailure.CHECK_FAILS));
-      Fault fails = new Fault.StepGoesWrong(nodeWright, name, "upgrade", "", 1_000, how);
+      Fault fails = new Fault.FailingSteps(nodeWright, name, "upgrade", "", 1_000, how);
       all.add(new Disturbance.FaultWindow(nextId++, from, now, fails));
     }
     next(new UserAction.ChangeVersion(nodeWright, name, previous));
     if (uninstalls) {
-      next(new UserAction.AskUninstall(nodeWright, name, false));
+      next(new UserAction.SetUninstall(nodeWright, name, false));
     }
   }
 
@@ -139,12 +139,12 @@ final class ChangeSequence {
     next(
         deletes
             ? new UserAction.DeleteNodeWright(nodeWright)
-            : new UserAction.AskUninstall(nodeWright, name, true));
+            : new UserAction.SetUninstall(nodeWright, name, true));
     if (roll(4) > 0) {
       next(
           deletes
               ? new UserAction.CreateNodeWright(nodeWright)
-              : new UserAction.AskUninstall(nodeWright, name, false));
+              : new UserAction.SetUninstall(nodeWright, name, false));
     }
   }
 

@@ -16,7 +16,7 @@ public sealed interface Fault {
   record Outage() implements Fault {}
 
   /// Some of the operator's writes are stored, but their responses are lost.
-  record LostAnswers(double share) implements Fault {}
+  record LostResponses(double share) implements Fault {}
 
   /// Some of the operator's requests never reach the API server.
   record LostRequests(double share) implements Fault {}
@@ -57,7 +57,7 @@ public sealed interface Fault {
   /// @param stage empty for all stages
   /// @param node empty for all nodes
   /// @param times how many attempts fail
-  record StepGoesWrong(
+  record FailingSteps(
       String nodeWright, String name, String stage, String node, int times, StepFailure how)
       implements Fault {}
 

@@ -51,7 +51,7 @@ final class FaultGenerator {
           new Fault.ApiErrors(
               share(number), List.of(429, 500, 503).get(random.roll(3, "code", number)));
       case 2 -> new Fault.Outage();
-      case 3, 4 -> new Fault.LostAnswers(share(number));
+      case 3, 4 -> new Fault.LostResponses(share(number));
       case 5 -> new Fault.LostRequests(share(number));
       default -> {
         String kind = random.pick(WRITTEN, "kind", number);
@@ -94,7 +94,7 @@ final class FaultGenerator {
     NodeWright nodeWright = random.pick(of.nodeWrights(), "of nodewright", number);
     List<String> names =
         List.copyOf(Objects.requireNonNull(nodeWright.getSpec().packages()).keySet());
-    return new Fault.StepGoesWrong(
+    return new Fault.FailingSteps(
         nodeWright.getMetadata().getName(),
         random.pick(names, "of package", number),
         random.pick(STAGES, "stage", number),

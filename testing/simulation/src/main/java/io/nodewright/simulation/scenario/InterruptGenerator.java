@@ -198,7 +198,7 @@ final class InterruptGenerator {
         id,
         Duration.ZERO,
         of.faultsEnd(),
-        new Fault.StepGoesWrong(
+        new Fault.FailingSteps(
             nodeWright.getMetadata().getName(),
             random.pick(packages.stream().sorted().toList(), "wrong package"),
             "",

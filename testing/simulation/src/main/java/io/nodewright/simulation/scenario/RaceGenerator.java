@@ -62,7 +62,7 @@ final class RaceGenerator {
 
   /// Writes are stored but their responses are lost, and their watch events arrive late.
   private void unseenWrites() {
-    during(new Fault.LostAnswers(0.7));
+    during(new Fault.LostResponses(0.7));
     during(new Fault.LateWatches("", Duration.ofSeconds(30)));
   }
 

@@ -68,7 +68,7 @@ public class ScenarioFaults implements FaultPlan {
         case Fault.Outage() -> {
           return new RequestOutcome.RequestLost(CLIENT_TIMEOUT);
         }
-        case Fault.LostAnswers(double share) -> {
+        case Fault.LostResponses(double share) -> {
           if (request.writes() && random.happens(share, "lost answer", keys)) {
             return new RequestOutcome.ResponseLost(there, CLIENT_TIMEOUT);
           }
@@ -179,7 +179,7 @@ public class ScenarioFaults implements FaultPlan {
               takes.plus(
                   random.between(Duration.ZERO, most, "slow", window.id(), step.node(), step.at()));
         }
-        case Fault.StepGoesWrong wrong when isFor(wrong, step) -> {
+        case Fault.FailingSteps wrong when isFor(wrong, step) -> {
           Optional<StepOutcome> result = outcome(wrong.how(), step.step(), takes);
           if (result.isPresent()) {
             return result.get();
@@ -190,7 +190,7 @@ public class ScenarioFaults implements FaultPlan {
                 && nodeWright.equals(step.nodeWright())
                 && isFor(version, step.version())
                 && random.happens(share, "node fails", window.id(), step.node()) -> {
-          counts.fired("node fails by luck");
+          counts.fired("random node failure");
           return new StepOutcome.Exits(takes, 1);
         }
         default -> {}
@@ -217,7 +217,7 @@ public class ScenarioFaults implements FaultPlan {
         : FaultPlan.super.shutdownTime(pod);
   }
 
-  private static boolean isFor(Fault.StepGoesWrong wrong, StepFacts step) {
+  private static boolean isFor(Fault.FailingSteps wrong, StepFacts step) {
     return step.earlier() < wrong.times()
         && wrong.nodeWright().equals(step.nodeWright())
         && wrong.name().equals(step.packageName())

@@ -40,7 +40,7 @@ public sealed interface UserAction {
   record AddPackage(String nodeWright, String name) implements UserAction {}
 
   /// Sets or clears a package's `uninstall.apply`.
-  record AskUninstall(String nodeWright, String name, boolean apply) implements UserAction {}
+  record SetUninstall(String nodeWright, String name, boolean apply) implements UserAction {}
 
   record DeleteNodeWright(String nodeWright) implements UserAction {}
 
@@ -143,9 +143,9 @@ public sealed interface UserAction {
   record RestartKubelet(String node, Duration down) implements UserAction {}
 
   /// Overwrites a node's `nodeState` annotation, usually with unreadable text.
-  record SpoilRecord(String node, String nodeWright, String text) implements UserAction {}
+  record CorruptRecord(String node, String nodeWright, String text) implements UserAction {}
 
-  /// Restores the annotation that [SpoilRecord] overwrote.
+  /// Restores the annotation that [CorruptRecord] overwrote.
   record RepairRecord(String node, String nodeWright) implements UserAction {}
 
   // Manual changes to the operator's Jobs, Pods and ConfigMaps.
@@ -174,7 +174,7 @@ public sealed interface UserAction {
       implements UserAction {}
 
   /// Deletes the Jobs that [TakeJobName] created.
-  record GiveNamesBack() implements UserAction {}
+  record ReleaseJobNames() implements UserAction {}
 
   // Actions on the operator's processes.
 

@@ -67,11 +67,11 @@ final class UserActionGenerator {
                   later(number, at, 90), new UserAction.AddPackage(nodeWright, name)));
       default ->
           random.roll(3, "cancel", number) == 0
-              ? one(at, new UserAction.AskUninstall(nodeWright, name, true))
+              ? one(at, new UserAction.SetUninstall(nodeWright, name, true))
               : List.of(
-                  new ScheduledAction(at, new UserAction.AskUninstall(nodeWright, name, true)),
+                  new ScheduledAction(at, new UserAction.SetUninstall(nodeWright, name, true)),
                   new ScheduledAction(
-                      later(number, at, 30), new UserAction.AskUninstall(nodeWright, name, false)));
+                      later(number, at, 30), new UserAction.SetUninstall(nodeWright, name, false)));
     };
   }
 
@@ -158,7 +158,8 @@ final class UserActionGenerator {
     return List.of(
         new ScheduledAction(
             at,
-            new UserAction.SpoilRecord(node, nodeWright, random.pick(BAD_RECORDS, "text", number))),
+            new UserAction.CorruptRecord(
+                node, nodeWright, random.pick(BAD_RECORDS, "text", number))),
         new ScheduledAction(later(number, at, 60), new UserAction.RepairRecord(node, nodeWright)));
   }
 
@@ -182,7 +183,7 @@ final class UserActionGenerator {
                       name(number, nodeWright),
                       random.pick(JOB_STAGES, "stage", number),
                       node)),
-              new ScheduledAction(later(number, at, 60), new UserAction.GiveNamesBack()));
+              new ScheduledAction(later(number, at, 60), new UserAction.ReleaseJobNames()));
     };
   }
 

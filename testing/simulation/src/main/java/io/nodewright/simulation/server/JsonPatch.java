@@ -126,7 +126,7 @@ final class JsonPatch {
     try {
       return Integer.parseInt(name);
     } catch (NumberFormatException e) {
-      throw ApiFailure.unprocessable("no index of a list: " + name);
+      throw ApiFailure.unprocessable("not a list index: " + name);
     }
   }
 

@@ -179,7 +179,7 @@ final class ObjectUserActions {
         String uid = pod.getMetadata().getUid();
         queue.after(
             STUCK,
-            "a stuck Pod is forced",
+            "a stuck Pod is force-deleted",
             () -> {
               boolean still =
                   client

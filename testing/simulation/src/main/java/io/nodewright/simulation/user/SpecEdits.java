@@ -111,7 +111,7 @@ final class SpecEdits {
   }
 
   /// Has no effect on a package whose uninstall is not enabled.
-  void askUninstall(UserAction.AskUninstall edit) {
+  void askUninstall(UserAction.SetUninstall edit) {
     packages(
         edit.nodeWright(),
         packages -> {
@@ -209,7 +209,7 @@ final class SpecEdits {
           .forEach(
               name ->
                   askUninstall(
-                      new UserAction.AskUninstall(each.getMetadata().getName(), name, false)));
+                      new UserAction.SetUninstall(each.getMetadata().getName(), name, false)));
     }
     for (DeploymentPolicy first : scenario.policies()) {
       if (client.get(Kind.DEPLOYMENT_POLICY, first.getMetadata().getName()).isEmpty()) {

@@ -98,7 +98,7 @@ public final class Users {
       case UserAction.ChangeAgentImage edit -> specs.changeAgentImage(edit);
       case UserAction.RemovePackage edit -> specs.remove(edit);
       case UserAction.AddPackage edit -> specs.add(edit);
-      case UserAction.AskUninstall edit -> specs.askUninstall(edit);
+      case UserAction.SetUninstall edit -> specs.askUninstall(edit);
       case UserAction.DeleteNodeWright(String name) -> specs.delete(name);
       case UserAction.CreateNodeWright(String name) -> specs.create(name);
       case UserAction.Pause(String name, boolean on) -> commands.pause(name, on);
@@ -142,7 +142,7 @@ public final class Users {
       case UserAction.PowerOn(String node) -> nodes.powerOn(node);
       case UserAction.RestartKubelet(String node, Duration down) ->
           nodes.restartKubelet(node, down);
-      case UserAction.SpoilRecord(String node, String name, String text) ->
+      case UserAction.CorruptRecord(String node, String name, String text) ->
           nodes.corruptRecord(node, name, text);
       case UserAction.RepairRecord(String node, String name) -> nodes.repairRecord(node, name);
       case UserAction.DeleteJob(String node, String name) -> objects.deleteJob(node, name);
@@ -153,7 +153,7 @@ public final class Users {
       case UserAction.DeleteConfigMap(String name, String of) -> objects.deleteConfigMap(name, of);
       case UserAction.EditConfigMap(String name, String of) -> objects.editConfigMap(name, of);
       case UserAction.TakeJobName take -> objects.takeJobName(take);
-      case UserAction.GiveNamesBack() -> objects.deleteConflictingJobs();
+      case UserAction.ReleaseJobNames() -> objects.deleteConflictingJobs();
       case UserAction.KillOperator(Duration down) -> operators.killLeader(down);
       case UserAction.TakeOver(Duration warmUp, Duration overlap, Duration standstill) ->
           operators.takeOver(warmUp, overlap, standstill);

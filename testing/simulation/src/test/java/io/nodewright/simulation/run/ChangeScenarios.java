@@ -13,8 +13,8 @@ final class ChangeScenarios {
   private static final UserAction OPEN = new UserAction.CloseWindows(false);
   private static final UserAction EDIT =
       new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second");
-  private static final UserAction UNINSTALL = new UserAction.AskUninstall("alpha", "aide", true);
-  private static final UserAction CANCEL = new UserAction.AskUninstall("alpha", "aide", false);
+  private static final UserAction UNINSTALL = new UserAction.SetUninstall("alpha", "aide", true);
+  private static final UserAction CANCEL = new UserAction.SetUninstall("alpha", "aide", false);
   private static final Fault SLOW_DRAINS = new Fault.SlowShutdown("web");
 
   private ChangeScenarios() {}
@@ -164,6 +164,6 @@ final class ChangeScenarios {
   }
 
   private static Fault fails(String stage, Fault.StepFailure how) {
-    return new Fault.StepGoesWrong("alpha", "aide", stage, "", 1_000, how);
+    return new Fault.FailingSteps("alpha", "aide", stage, "", 1_000, how);
   }
 }

@@ -34,19 +34,19 @@ enum NamedScenario {
       nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)))),
   WRITES_STORED_BUT_UNANSWERED(
       nodes(3)
-          .from(1, new Fault.LostAnswers(0.7))
+          .from(1, new Fault.LostResponses(0.7))
           .from(1, new Fault.LateWatches("", ofSeconds(30)))),
   RESET_UNDOES_AN_UNANSWERED_WRITE(
       nodes(6)
           .budget(1)
-          .from(1, new Fault.LostAnswers(0.5))
+          .from(1, new Fault.LostResponses(0.5))
           .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
           .every(3, new UserAction.Reset("alpha", ""))),
   NODE_PATCHES_CONFLICT(nodes(2).from(1, new Fault.Conflicts("Node", "", 0.7))),
   NODE_RESET_IS_SEEN_LATE(
       nodes(1)
           .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
-          .at(2, new UserAction.SpoilRecord("n0", "alpha", "{}"))),
+          .at(2, new UserAction.CorruptRecord("n0", "alpha", "{}"))),
   STATUS_RESET_DURING_A_WRITE(
       nodes(2)
           .from(1, new Fault.SlowApi(ofSeconds(3)))
@@ -125,7 +125,7 @@ enum NamedScenario {
           .at(45, new UserAction.Taint("n2", true))
           .from(
               45,
-              new Fault.StepGoesWrong("alpha", "aide", "uninstall", "", 1, Fault.StepFailure.HANGS))
+              new Fault.FailingSteps("alpha", "aide", "uninstall", "", 1, Fault.StepFailure.HANGS))
           .at(50, new UserAction.DeleteNodeWright("alpha"))
           .at(90, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
   PACKAGE_RETURNS_WITH_OTHER_CONFIG_BEFORE_POST_INTERRUPT(
@@ -139,7 +139,7 @@ enum NamedScenario {
           .at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))
           .from(
               30,
-              new Fault.StepGoesWrong(
+              new Fault.FailingSteps(
                   "alpha", "aide", "post-interrupt", "", 9, Fault.StepFailure.HANGS))
           .at(55, new UserAction.RemovePackage("alpha", "aide"))
           .at(60, new UserAction.Taint("n0", true))
@@ -159,7 +159,7 @@ enum NamedScenario {
           .interrupt("service")
           .from(
               0,
-              new Fault.StepGoesWrong(
+              new Fault.FailingSteps(
                   "alpha", "aide", "", "", 1, Fault.StepFailure.INTERRUPT_FAILS))),
   CORDONED_NODE_GETS_A_FOREIGN_TAINT(
       nodes(3).budget(1).interrupt("reboot").at(12, new UserAction.Taint("n0", true))),

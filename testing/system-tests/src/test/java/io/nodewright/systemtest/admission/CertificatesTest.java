@@ -194,7 +194,7 @@ class CertificatesTest {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.EXTERNAL);
     until("the first reconcile has run", () -> replica.webhooks().certificateReconciles() > 0);
-    assertFalse(replica.webhooks().ready(), "no certificate, and nobody makes one");
+    assertFalse(replica.webhooks().ready(), "no certificate is issued");
     cluster.stop(replica);
     Replica own = cluster.start(LONG, CertificateSource.OPERATOR);
     until("it is ready", () -> own.webhooks().ready());

@@ -83,7 +83,7 @@ class SchemaAloneTest {
         spec: {default: {}}
         """;
     Await.until(
-        "the older schema holds",
+        "the older schema is enforced",
         Duration.ofSeconds(30),
         () -> requests.tryCreate("deploymentpolicies", wrongBudget).accepted());
     sandbox.apply(INVALID);
@@ -91,7 +91,7 @@ class SchemaAloneTest {
       sandbox.apply(crd);
     }
     Await.until(
-        "the schema holds",
+        "the schema is enforced",
         Duration.ofSeconds(30),
         () -> !requests.tryCreate("deploymentpolicies", wrongBudget).accepted());
   }

@@ -273,10 +273,10 @@ class ChartTest {
     List<String> found = found(kind, pointer, "--set=" + value);
     if (expected.isEmpty()) {
       assertEquals(List.of(), found);
-      assertNotEquals(found, found(kind, pointer), "it is not there without the value either");
+      assertNotEquals(found, found(kind, pointer), "also absent without the value");
     } else {
       assertTrue(found.contains(expected), () -> expected + " is not among " + found);
-      assertNotEquals(found, found(kind, pointer), "it is there without the value too");
+      assertNotEquals(found, found(kind, pointer), "also present without the value");
     }
   }
 

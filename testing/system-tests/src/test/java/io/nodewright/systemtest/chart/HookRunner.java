@@ -105,7 +105,7 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
 
   @Override
   public void onClose(WatcherException cause) {
-    throw new IllegalStateException("the watch of hooks broke", cause);
+    throw new IllegalStateException("the hook watch failed", cause);
   }
 
   @Override

@@ -186,7 +186,9 @@ class InstalledOperatorTest {
     Instant begin = Instant.now();
     int lines = installed.lines("info").size();
     Await.until(
-        "the time is over", time.plusMinutes(1), () -> Instant.now().isAfter(begin.plus(time)));
+        "the observation period has passed",
+        time.plusMinutes(1),
+        () -> Instant.now().isAfter(begin.plus(time)));
     assertEquals(List.of(), installed.audit().writesSince(begin));
     assertEquals(lines, installed.lines("info").size(), installed.log());
   }

@@ -146,7 +146,7 @@ final class KillDrill implements AutoCloseable {
       if (kills.died(POLL_INTERVAL)) {
         restartOperator();
       } else if (!operator.alive() && !kills.operatorDown()) {
-        throw new AssertionError("the operator has ended by itself; its log:\n" + logTail());
+        throw new AssertionError("the operator exited unexpectedly; its log:\n" + logTail());
       }
       if (Instant.now().isAfter(end)) {
         throw new AssertionError(
@@ -186,7 +186,7 @@ final class KillDrill implements AutoCloseable {
       run(new Scenario.Step(new Scenario.UserAction.Delete(), List.of()));
     }
     Await.until(
-        "Jobs and ConfigMaps go with their resource",
+        "the resource's Jobs and ConfigMaps are deleted",
         Duration.ofSeconds(30),
         () ->
             client().batch().v1().jobs().inNamespace(OPERATOR_NAMESPACE).list().getItems().isEmpty()

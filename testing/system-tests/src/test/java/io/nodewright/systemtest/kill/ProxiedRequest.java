@@ -37,7 +37,7 @@ final class ProxiedRequest {
       lines.add(line);
     }
     if (lines.isEmpty()) {
-      throw new IOException("nothing was asked");
+      throw new IOException("the connection closed without a request");
     }
     String start = lines.removeFirst();
     int length = 0;
@@ -47,7 +47,7 @@ final class ProxiedRequest {
         length = Integer.parseInt(header.substring(header.indexOf(':') + 1).trim());
       }
       if (name.equals("transfer-encoding")) {
-        throw new IllegalStateException("a request in chunks is not understood: " + start);
+        throw new IllegalStateException("chunked requests are not supported: " + start);
       }
     }
     int first = start.indexOf(' ');

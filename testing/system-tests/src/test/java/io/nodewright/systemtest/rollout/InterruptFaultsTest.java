@@ -114,7 +114,8 @@ class InterruptFaultsTest {
   private void assertFailedWithin(String nodeWright, String node, Duration bound) {
     Instant started = Instant.parse(job(nodeWright, node).getStatus().getStartTime());
     Duration took = Duration.between(started, Instant.now());
-    assertTrue(took.compareTo(bound.plus(TOLERANCE)) < 0, () -> "the verdict took " + took);
+    assertTrue(
+        took.compareTo(bound.plus(TOLERANCE)) < 0, () -> "the failure was reported after " + took);
   }
 
   /// Waits until the engine's wait reason for the node's package names the cause.
@@ -125,7 +126,7 @@ class InterruptFaultsTest {
             "nodewright",
             EngineSettings.standard(RolloutCluster.AGENT, "v0.21.0"));
     cluster.until(
-        "the verdict on " + node + " names package, stage and " + cause,
+        "the failure of " + node + " names package, stage and " + cause,
         () ->
             new Engine()
                 .decide(fleet.read(), nodeWright, Instant.now()).verdicts().stream()

@@ -67,12 +67,12 @@ class StaleWritesTest {
 
   @Test
   void aPatchOfARecreatedNodeIsRejected() {
-    NodeView seen = new NodeViews().of(create("anew"));
-    client().nodes().withName("anew").delete();
-    create("anew");
+    NodeView seen = new NodeViews().of(create("recreated"));
+    client().nodes().withName("recreated").delete();
+    create("recreated");
 
     assertEquals(FAILED_TEST, refusal(() -> send(seen, Status.WAITING)));
-    assertEquals("", annotation("anew"));
+    assertEquals("", annotation("recreated"));
   }
 
   @Test

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /// Remembers across restarts which MaintenancePolicies exist, so that losing the permission to list
 /// them does not look like having none.
-final class SeenPolicies {
-  private static final Logger LOG = LoggerFactory.getLogger(SeenPolicies.class);
+final class RememberedPolicies {
+  private static final Logger LOG = LoggerFactory.getLogger(RememberedPolicies.class);
   private static final int ALREADY_EXISTS = 409;
 
   private final KubeApi api;
@@ -29,7 +29,7 @@ final class SeenPolicies {
   /// UIDs of the policies that have a marker ConfigMap.
   private final Set<String> marked = ConcurrentHashMap.newKeySet();
 
-  SeenPolicies(KubeApi api, String namespace) {
+  RememberedPolicies(KubeApi api, String namespace) {
     this.api = api;
     this.namespace = namespace;
   }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Collects a plan's warnings and what it could not check.
-final class Notices {
+final class PlanWarnings {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> relayed = new LinkedHashSet<>();
   private final Set<String> unchecked = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ final class Notices {
   }
 
   List<String> warnings() {
-    Set<String> found = warnings.stream().map(Notices::finding).collect(Collectors.toSet());
+    Set<String> found = warnings.stream().map(PlanWarnings::finding).collect(Collectors.toSet());
     return Stream.concat(
             warnings.stream(), relayed.stream().filter(each -> !found.contains(finding(each))))
         .toList();
