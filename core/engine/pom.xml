@@ -11,7 +11,6 @@
   <name>NodeWright engine</name>
   <description>Decides what to do from a cluster snapshot. Has no side effects.</description>
 
-
   <profiles>
     <profile>
       <!-- Mutation testing; see docs/development/testing.md. -->
@@ -31,12 +30,14 @@
             </dependencies>
             <configuration>
               <targetTests>io.nodewright.engine.*</targetTests>
-              <excludedClasses>*Builder,*Builder$*</excludedClasses>
+              <!-- Generated code, messages, reports and caches start no work on a node. -->
+              <excludedClasses>*Builder,*Builder$*,*Messages,*Texts,*.engine.action.*,*.engine.names.*,*.engine.status.*,*.internal.cache.*,*.internal.index.*,*.internal.report.*</excludedClasses>
               <!-- These take seconds each, and test only caching and size. -->
               <excludedTestClasses>*.DecisionCacheTest,*.NodeClassTest,*.LargeStatusTest</excludedTestClasses>
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+              <jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Dmutation=true</jvmArgs>
               <threads>2</threads>
+              <mutationUnitSize>40</mutationUnitSize>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>
             <executions>

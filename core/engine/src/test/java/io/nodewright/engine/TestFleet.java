@@ -69,6 +69,9 @@ import java.util.stream.Stream;
 /// them.
 public final class TestFleet {
 
+  /// Mutation testing skips this check, which triples the cost of each reconcile.
+  private static final boolean CHECKS_CACHING = !Boolean.getBoolean("mutation");
+
   private Engine engine = new Engine();
   private final SortedMap<String, NodeView> nodes = new TreeMap<>();
   private final SortedMap<String, NodeWrightView> nodeWrights = new TreeMap<>();
@@ -203,6 +206,22 @@ public final class TestFleet {
   public Decision reconcile(String nodeWright) {
     now = now.plusMillis(10);
     last = engine.decide(snapshot(), nodeWright, now, decisionCache, maxStarts);
+    if (CHECKS_CACHING) {
+      assertCachingChangesNothing(nodeWright);
+    }
+    emittedEvents.put(nodeWright, last.emittedEvents());
+    slotsWanted.put(nodeWright, last.slotsWanted());
+    lastActions.clear();
+    for (Action action : all(last)) {
+      if (actionsUntilKill-- == 0) {
+        return last;
+      }
+      applyAction(action);
+    }
+    return last;
+  }
+
+  private void assertCachingChangesNothing(String nodeWright) {
     assertEquals(
         engine.decide(snapshot(), nodeWright, now, new DecisionCache(), maxStarts),
         last,
@@ -217,16 +236,6 @@ public final class TestFleet {
               maxStarts);
       assertEquals(last, later.withRequeueAt(last.requeueAt()), "the decision until its deadline");
     }
-    emittedEvents.put(nodeWright, last.emittedEvents());
-    slotsWanted.put(nodeWright, last.slotsWanted());
-    lastActions.clear();
-    for (Action action : all(last)) {
-      if (actionsUntilKill-- == 0) {
-        return last;
-      }
-      applyAction(action);
-    }
-    return last;
   }
 
   private List<Action> all(Decision decision) {
