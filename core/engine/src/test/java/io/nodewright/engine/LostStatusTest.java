@@ -1,4 +1,6 @@
 package io.nodewright.engine;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -32,7 +34,11 @@ class LostStatusTest {
     return aNodeWright("nw").with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT));
   }
 
-  private void stopAfter(int failedBatches, int batchSize) {
+  private static Fixtures.NodeWrightBuilder canary() { return aNodeWright("nw").policy("canary").with(aPackage("p", "1.0.0")); }
+
+private void stopAfter(int failedBatches, int batchSize) { stopAfter(failedBatches, batchSize, canary()); }
+
+private void stopAfter(int failedBatches, int batchSize, Fixtures.NodeWrightBuilder nodeWright) {
     Strategy strategy =
         new Strategy.Fixed(batchSize, new Strategy.Thresholds(100, failedBatches, 100));
     fleet.policy(
@@ -45,7 +51,7 @@ class LostStatusTest {
                 strategy),
             List.of(),
             true));
-    fleet.nodeWright(aNodeWright("nw").policy("canary").with(aPackage("p", "1.0.0"))).settle();
+    fleet.nodeWright(nodeWright).settle();
   }
 
   private TestFleet fail(String node) {
@@ -59,6 +65,32 @@ class LostStatusTest {
     assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
     assertEquals("1/6", fleet.published("nw").completeNodes());
   }
+
+  @ParameterizedTest(name = "paused: {0}")
+  @ValueSource(booleans = {false, true})
+  void aCanaryThatFailsAfterwardsStillStopsTheRollout(boolean paused) {
+    stopAfter(1, 1);
+    fleet.edit("nw", paused ? canary().paused() : canary()).settle().loseStatus("nw").settle();
+    fleet.edit("nw", canary()).settle();
+    assertEquals(List.of(), fail("n1").nodesWithRunningJobs());
+    assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
+  }
+
+  @ParameterizedTest(name = "paused: {0}")
+  @ValueSource(booleans = {false, true})
+  void aCanaryThatIsFailingItsHealthCheckStillStopsTheRollout(boolean paused) {
+    stopAfter(1, 1, rebooting().policy("canary").paused());
+    fleet.health("policy", new HealthFacts("", new TreeMap<>(Map.of("n1", "gpu: false"))))
+        .maintenance(aPolicy("policy").maxUnavailable(2).healthTimeout(SOAK).build())
+        .edit("nw", rebooting().policy("canary")).runToCompletion();
+    var canary = rebooting().policy("canary");
+    fleet.edit("nw", paused ? canary.paused() : canary).settle().loseStatus("nw").settle();
+    fleet.edit("nw", rebooting().policy("canary")).settle().wait(SOAK).runToCompletion();
+    assertEquals(Map.of(), fleet.entries("n2", "nw"));
+    assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
+  }
+
+
 
   @Test
   void earlierFailedBatchesStillCount() {

@@ -32,7 +32,8 @@ final class FailedBatches {
     this.nodes = nodes;
   }
 
-  /// Adds the rebuilt batch state of each compartment that has a failed node to `stored`.
+  /// Adds the rebuilt batch state of each compartment that has a failed or unfinished node to
+  /// `stored`.
   static Membership restore(
       Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
     if (!scope.context().view().status().compartments().isEmpty()) {
@@ -49,7 +50,7 @@ final class FailedBatches {
               .boxed()
               .toList();
       if (spec.hasBatches()
-          && started.stream().anyMatch(i -> failed.outcome(i) == Outcome.ERRORING)) {
+          && started.stream().anyMatch(i -> failed.outcome(i) != Outcome.COMPLETE)) {
         states.putIfAbsent(
             spec.name(), failed.state(started, Strategy.Thresholds.of(spec.strategy())));
         started.stream()
@@ -81,7 +82,8 @@ final class FailedBatches {
     return !batch(position).equals(Instant.EPOCH)
         && (outcome(position) == Outcome.COMPLETE
             || outcome(position) == Outcome.ERRORING
-            || node.record().statusText().equals(Status.IN_PROGRESS.word()));
+            || nodes.value(position).disruption().job()
+|| node.record().statusText().equals(Status.IN_PROGRESS.word()));
   }
 
   private Instant batch(int position) {
