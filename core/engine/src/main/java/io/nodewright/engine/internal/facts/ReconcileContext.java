@@ -113,7 +113,7 @@ public final class ReconcileContext {
     return graph;
   }
 
-  TaintTolerance tolerance() {
+  public TaintTolerance tolerance() {
     return tolerance;
   }
 
