@@ -210,17 +210,7 @@ public final class Caches {
   }
 
   private static ViewMapper.Difference compareConfigMaps(ConfigMapView before, ConfigMapView now) {
-    ConfigMapView sameVersion =
-        new ConfigMapView(
-            before.nodeWright(),
-            before.ref(),
-            before.name(),
-            before.uid(),
-            now.resourceVersion(),
-            before.ownerUid(),
-            before.deleting(),
-            before.gateOpen(),
-            before.data());
+    ConfigMapView sameVersion = before.toBuilder().resourceVersion(now.resourceVersion()).build();
     return compareVersioned(before, sameVersion, now);
   }
 
