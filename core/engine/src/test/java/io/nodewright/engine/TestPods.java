@@ -1,4 +1,6 @@
 package io.nodewright.engine;
+import java.util.Optional;
+import io.nodewright.engine.rollout.LabelSelector;
 
 import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.drain.PodRef;
@@ -25,6 +27,7 @@ public final class TestPods {
   private final List<Refused> refused = new ArrayList<>();
   private final SortedSet<String> unseen = new TreeSet<>();
   private final List<String> calls = new ArrayList<>();
+  private Optional<LabelSelector> watchedSelector = Optional.empty();
 
   public TestPods add(PodBuilder pod) {
     PodView built = pod.build();
@@ -59,6 +62,9 @@ public final class TestPods {
     }
     return this;
   }
+
+  /// Makes the watch of protected pods lag behind the spec; empty lets it catch up.
+  public TestPods watching(Optional<LabelSelector> selector) { watchedSelector = selector; return this; }
 
   /// Simulates an operator restart, which forgets the denied evictions.
   public TestPods forgetRefusals() {
@@ -114,8 +120,7 @@ public final class TestPods {
       }
     }
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
-    for (NodeWrightView nodeWright : nodeWrights) {
-      var selector = nodeWright.spec().protectedPods();
+    for (NodeWrightView nodeWright : nodeWrights) { var selector = watchedSelector.orElse(nodeWright.spec().protectedPods());
       SortedMap<String, List<PodView>> byNode = new TreeMap<>();
       if (!selector.empty()) {
         pods.values().stream()

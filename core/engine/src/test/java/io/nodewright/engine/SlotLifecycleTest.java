@@ -1,0 +1,140 @@
+package io.nodewright.engine;
+import java.util.Set;
+import io.nodewright.engine.maintenance.Allocation;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static java.util.stream.Collectors.joining;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import org.junit.jupiter.params.provider.EnumSource;
+import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.PolicyOverride;
+import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import java.time.temporal.ChronoUnit;
+import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
+import static io.nodewright.engine.Fixtures.START;
+
+/// A MaintenancePolicy's slot stays taken for as long as its node may be out of service.
+class SlotLifecycleTest extends MaintenancePolicyFixture {
+
+  private void assertSlots(String expected) {
+    assertEquals(expected, fleet.slots("p").entrySet().stream().map(slot -> slot.getKey() + " " + slot.getValue().phase()).collect(joining(", ")));
+  }
+
+  /// One allocation without a reconcile, in which no NodeWright asks for a slot.
+  private Allocation allocate() {
+    Allocation allocation = Engine.allocate(fleet.snapshot(), Map.of(), Map.of(), fleet.now());
+    allocation.updates().forEach(fleet::maintenance);
+    return allocation;
+  }
+
+  private void storeSlot(Phase phase, boolean disrupted) {
+    var slot = new MaintenanceSlot("nw", phase, fleet.now().truncatedTo(ChronoUnit.SECONDS), disrupted, "");
+    fleet.maintenance(aPolicy("p").soak(HOUR).build().withStatus(
+        new MaintenanceStatus(new TreeMap<>(Map.of("n1", slot)), new TreeMap<>(), 4, 1, 1, Instant.MAX, List.of())));
+  }
+
+  @Test
+  void aNodeDeletedDuringItsWorkKeepsItsSlotForFifteenMinutes() {
+    start(aPolicy("p")).deleteNode("n1").settle().wait(Duration.ofMinutes(14));
+    assertCordoned();
+    assertSlots("n1 MISSING");
+    fleet.wait(MINUTE);
+    assertCordoned("n2");
+  }
+
+  @Test
+  void aNodeDeletedDuringItsSoakFreesItsSlot() {
+    start(aPolicy("p").soak(HOUR)).runToCompletion().deleteNode("n1");
+    assertCordoned("n2");
+  }
+
+  @Test
+  void aLostStatusDoesNotForgetACordonInFlight() {
+    start(aPolicy("p").dailyWindowFrom(START.plus(HOUR)), oneByOne()).wait(HOUR);
+    fleet.losePolicyStatus("p").busy("n1", "nw").busy("n2", "nw");
+    allocate();
+    assertSlots("n1 REVOKED");
+  }
+
+  @Test
+  void aRevokedSlotCountsWhileAWriteIsInFlight() {
+    storeSlot(Phase.REVOKED, false);
+    fleet.busy("n1", "nw").wait(MINUTE);
+    allocate();
+    assertSlots("n1 REVOKED");
+    fleet.idle();
+    allocate();
+    assertSlots("");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CLAIMED", "REVOKED"})
+  void aDisruptedNodeSoaksEvenIfItsWorkWasNeverObserved(Phase phase) {
+    fleet.nodeWright(rebooting("nw")).runToCompletion();
+    storeSlot(phase, true);
+    fleet.wait(MINUTE);
+    allocate();
+    assertSlots("n1 SOAKING");
+  }
+
+  @Test
+  void anOverrideEndsTheSoak() {
+    start(aPolicy("p").soak(HOUR)).runToCompletion();
+    var override = new PolicyOverride(fleet.now().plus(HOUR), "", false);
+fleet.maintenance(aPolicy("p").soak(HOUR).overridden(override).build().withStatus(fleet.policyStatus("p")));
+    assertCordoned("n2");
+  }
+
+  @Test
+  void aNodeIsReadLiveBeforeItsSlotIsFreed() {
+    storeSlot(Phase.REVOKED, false);
+    assertEquals(START.plusSeconds(30), allocate().requeueAt());
+    fleet.wait(MINUTE);
+    assertEquals(List.of("n1"), allocate().confirm());
+  }
+
+  @Test
+  void aNodeIsReadLiveBeforeItIsExemptedFromTheBudget() {
+    fleet.cordon("n2", true).maintenance(aPolicy("p").maxUnavailable(2).build()).nodeWright(rebooting("nw"));
+    Allocation allocation = Engine.allocate(fleet.snapshot(), Map.of("nw", List.of("n1", "n2")), Map.of(), fleet.now());
+    assertEquals(Set.of("n1", "n2"), allocation.updates().getFirst().status().slots().keySet());
+    assertEquals(List.of("n2"), allocation.confirm());
+  }
+
+  @Test
+  void aNodeIsReadLiveBeforeItsSoakStarts() {
+    start(aPolicy("p").soak(HOUR)).runToCompletion();
+    storeSlot(Phase.UNHEALTHY, true);
+    assertEquals(List.of("n1"), allocate().confirm());
+    assertSlots("n1 SOAKING");
+    storeSlot(Phase.SOAKING, true);
+    assertEquals(List.of(), allocate().confirm());
+  }
+
+  @Test
+  void aDrainingNodeKeepsItsClaim() {
+    fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod");
+    start(aPolicy("p"));
+    allocate();
+    assertSlots("n1 CLAIMED");
+  }
+
+  @Test
+  void theSoakCountsFromTheUncordon() {
+    var policy = aPolicy("p").soak(HOUR).uncordonAfterHealthy();
+    start(policy, oneByOne()).runToCompletion().edit("nw", oneByOne().paused()).reboot("n1").settle();
+    fleet.wait(Duration.ofMinutes(50)).edit("nw", oneByOne());
+    assertCordoned();
+    fleet.wait(Duration.ofMinutes(59));
+    assertCordoned();
+    fleet.wait(MINUTE);
+    assertCordoned("n2");
+  }
+}
