@@ -37,7 +37,8 @@
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Dmutation=true</jvmArgs>
               <threads>2</threads>
-              <mutationUnitSize>40</mutationUnitSize>
+              <!-- The default counts a slow JVM start as a detected mutation. -->
+              <timeoutConstant>20000</timeoutConstant>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>
             <executions>

@@ -764,7 +764,7 @@ spec:
                         description: What ends the wait. Omitted if it ends by itself.
                         type: string
                       since:
-                        description: When that node began to wait.
+                        description: When the wait or its cause began.
                         type: string
                         format: date-time
                     type: object

@@ -7,7 +7,7 @@ public final class ExitException extends RuntimeException {
   private final int code;
 
   public ExitException(int code) {
-    super("told", null, false, false);
+    super("already reported", null, false, false);
     this.code = code;
   }
 

@@ -11,7 +11,7 @@ public record WaitStatus(
     @JsonPropertyDescription("First node, by name, that has this reason.") @Nullable String node,
     @JsonPropertyDescription("Package that waits on that node. Omitted if the whole node waits.")
         @Nullable String packageName,
-    @JsonPropertyDescription("When that node began to wait.") @Nullable String since,
+    @JsonPropertyDescription("When the wait or its cause began.") @Nullable String since,
     @JsonPropertyDescription("Cause of that node's wait.") @Nullable String message,
     @JsonPropertyDescription("What ends the wait. Omitted if it ends by itself.")
         @Nullable String remedy,

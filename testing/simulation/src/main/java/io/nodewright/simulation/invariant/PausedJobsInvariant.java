@@ -76,7 +76,7 @@ final class PausedJobsInvariant implements Invariant {
         findings.violated(
             id(),
             context.at(),
-            "%s is started or resumed, though %s".formatted(change.name(), fact));
+            "%s is evicted or deleted, though %s".formatted(change.name(), fact));
       }
     }
   }

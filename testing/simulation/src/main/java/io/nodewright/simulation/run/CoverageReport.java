@@ -52,7 +52,7 @@ public final class CoverageReport {
           "V-drained",
           "V-exclusive",
           "V-health",
-          "V-quorum",
+          
           "V-ready",
           "V-record-first",
           "V-result-first",

@@ -105,7 +105,7 @@ public final class DrainWait {
       case DrainStep.TimedOut(var since, var remaining, var by) ->
           verdict(
               Reason.DRAIN_TIMED_OUT,
-              "the drain timed out with %d pods left: %s%s"
+              "the drain timed out with %d pod(s) left: %s%s"
                   .formatted(
                       remaining.size(),
                       DrainTexts.pods(remaining),
