@@ -54,7 +54,7 @@ public final class Reconcile {
   private final SortedSet<String> podsWanted = new TreeSet<>();
   private final Verdicts.Builder verdicts;
 
-  /// The parts of a decision, and how long it can be cached.
+  /// The result of a reconcile, and how long it can be cached. `own` has the non-node actions.
   public record Result(
       List<NodeActions> nodes,
       List<Action> own,
@@ -113,8 +113,8 @@ public final class Reconcile {
     return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
   }
 
-  /// Whether the status was lost while a write that may cordon a node is in flight. A pending
-  /// cordon counts against the budget only for batch members, and membership is kept in the status.
+  /// Whether the status was lost while a write that may cordon a node is in flight. The lost status
+  /// listed the batch, so that cordon would not count against the budget, and admission must wait.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
@@ -127,7 +127,7 @@ public final class Reconcile {
 
   /// Releases every node, then removes the finalizer.
   private PublishedStatus finishDeletion() {
-    // A write in flight may still add a cordon or Job that has to be released.
+    // Wait for writes in flight: they may add a cordon or Job that would be left behind.
     boolean released = !context.snapshot().busyNodes().containsValue(context.name());
     for (NodeContext node : cleanup.touchedAnywhere(scope).values()) {
       cleanup.releaseNode(node).ifPresent(nodeActions::add);
@@ -174,9 +174,9 @@ public final class Reconcile {
             : validity);
   }
 
-  /// Prepends a live read of the nodes that are in the stored status but missing from the cache. An
-  /// incomplete node list must not deliver a config edit, drop a batch member or remove the
-  /// finalizer.
+  /// Prepends a live read that confirms the deletion of nodes that the status lists but the cache
+  /// lacks. Acting on an incomplete cache could deliver a config edit, drop a batch member or
+  /// remove the finalizer too early.
   private List<Action> confirmMissingNodes(List<Action> actions) {
     if (actions.isEmpty()) {
       return actions;

@@ -34,8 +34,8 @@ record CachedNode(
         plan);
   }
 
-  /// Whether the entry was derived from the same inputs as `now`. The caller also checks the node's
-  /// admission and pending config edits.
+  /// Whether this entry still applies to the node as it is `now`. The caller must also check that
+  /// the node's admission is unchanged and no config edit is pending.
   @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
   boolean validFor(NodeContext now) {
     return view == now.node()

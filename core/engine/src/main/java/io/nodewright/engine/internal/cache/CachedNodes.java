@@ -22,8 +22,7 @@ final class CachedNodes {
   private Instant at = Instant.MIN;
   private ByName<CachedNode> nodes = ByName.empty();
 
-  /// Starts a reconcile. Clears the cache if its inputs have changed or the clock has gone
-  /// backwards.
+  /// Starts a reconcile. Clears the cache if the inputs changed or the clock went backwards.
   void begin(PlanInputs now, Instant time) {
     if (!now.equals(inputs) || time.isBefore(at)) {
       nodes = ByName.empty();

@@ -27,7 +27,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Derives facts, runs admission and plans actions for the nodes of one reconcile. Facts and plans
-/// are reused from an identical node or from the previous reconcile; admission never is.
+/// are reused from an identical node or the previous reconcile, but admission checks always run.
 public final class CachingPlanner {
   private final OrderGate order;
   private final CachedNodes cache;
@@ -90,7 +90,6 @@ public final class CachingPlanner {
     return order;
   }
 
-  /// Runs the admission checks and the batch algorithm.
   public Batches admit(Checks checks) {
     return new Batches(scope, checks, i -> entries.get(i).rollout());
   }

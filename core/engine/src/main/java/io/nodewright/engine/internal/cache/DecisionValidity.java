@@ -9,12 +9,12 @@ import java.util.SortedMap;
 ///
 /// @param deadline when time alone can change the decision; [Instant#MAX] for never
 public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant deadline) {
-  /// Whether the decision can be reused. It also expires after the resync interval, which limits
-  /// the cost of a missed deadline.
+  /// Whether the decision can be reused. A decision expires after the resync interval at the
+  /// latest, so that a wrong `deadline` cannot stall work for long.
   public boolean covers(FleetSnapshot current, Instant now) {
     return !now.isBefore(from)
         && now.isBefore(requeueAt(from))
-        // The record pattern stops compiling if the snapshot gains a field that is not compared.
+        // A new FleetSnapshot field breaks this pattern, as a reminder to compare that field.
         && current
             instanceof
             FleetSnapshot(

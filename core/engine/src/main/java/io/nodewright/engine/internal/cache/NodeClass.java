@@ -15,13 +15,14 @@ import java.util.Optional;
 /// An equivalence class of nodes with identical facts. The first node is planned, and the others
 /// share its plan.
 final class NodeClass {
-  /// Keeps the linear search short if a check gives each node its own message.
+  /// The most plans kept per class. Bounds the search if a check gives each node its own message.
   private static final int MAX_VARIANTS = 16;
 
   private final NodeContext first;
   private final RolloutNode rollout;
   private final List<Variant> variants = new ArrayList<>(2);
 
+  /// The shared plan for one admission result; empty if that plan cannot be shared.
   private record Variant(NodeAdmission admission, Optional<NodePlan> plan) {}
 
   NodeClass(NodeContext first) {
@@ -44,7 +45,7 @@ final class NodeClass {
         return variant.plan();
       }
     }
-    // The plan of a running node also depends on other NodeWrights' Jobs and records.
+    // A running node needs its own plan, which depends on other NodeWrights' Jobs and records.
     if (admission.running() || variants.size() == MAX_VARIANTS) {
       return Optional.empty();
     }

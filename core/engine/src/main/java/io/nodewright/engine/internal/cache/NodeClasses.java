@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Groups idle nodes that have the same signature and batch membership, and wait for the same
-/// earlier NodeWright.
+/// Groups idle nodes that can share a plan: they have the same [NodeSignature] and batch
+/// membership, and wait for the same earlier NodeWright.
 final class NodeClasses {
 
   private final NodeIndex index;

@@ -12,8 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Results that are reused across reconciles. Views are immutable, so they are compared by
-/// identity.
+/// Keeps the node index, node plans and each NodeWright's progress between reconciles.
 public final class PlanCache {
   private final SortedMap<String, CachedNodes> nodes = new TreeMap<>();
   private final SortedMap<String, CachedProgress> progress = new TreeMap<>();
@@ -56,7 +55,7 @@ public final class PlanCache {
     return cached.value();
   }
 
-  /// Drops the entries of all other NodeWrights.
+  /// Drops the cached results of every NodeWright that is not in `nodeWrights`.
   public void retain(Set<String> nodeWrights) {
     nodes.keySet().retainAll(nodeWrights);
     progress.keySet().retainAll(nodeWrights);

@@ -1,5 +1,4 @@
-/// Reuses facts, plans and decisions. No rule depends on this package, and it never changes a
-/// result.
+/// Caches facts, plans and decisions for speed. Results are the same with or without it.
 @NullMarked
 package io.nodewright.engine.internal.cache;
 

@@ -26,12 +26,12 @@ import java.util.List;
 public final class AdmissionChecks {
   private AdmissionChecks() {}
 
-  /// The checks of a compartment's next batch.
+  /// The checks that a compartment must pass before its next batch is admitted.
   public static List<BatchCheck> batchChecks(Scope scope) {
     return List.of(new FailureThresholdCheck(scope.context()));
   }
 
-  /// The checks of each node. The batch algorithm chooses among the nodes that they leave eligible.
+  /// The checks that every node must pass before work starts on it, in order of precedence.
   public static List<AdmissionCheck> nodeChecks(Scope scope) {
     ReconcileContext context = scope.context();
     List<AdmissionCheck> checks =

@@ -18,11 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Indexes a snapshot's nodes once for all NodeWrights. The next snapshot reuses the entries of
-/// unchanged nodes.
+/// Precomputes each node's selector matches, Jobs and signatures once for all NodeWrights. A node's
+/// position is its index in name order. The next snapshot reuses the entries of unchanged nodes.
 public final class NodeIndex {
 
-  /// How many more signatures than nodes may accumulate before the index is rebuilt.
+  /// The index is rebuilt once a NodeWright has this many more signatures than there are nodes.
   private static final int SPARE_SIGNATURES = 1_000;
 
   private final FleetSnapshot snapshot;
@@ -113,7 +113,6 @@ public final class NodeIndex {
     return snapshot.nodes() == now.nodes() && snapshot.jobs() == now.jobs();
   }
 
-  /// Whether so many unused signatures have accumulated that the index should be rebuilt.
   private boolean tooManySignatures() {
     for (NodeSignatures each : signatures.values()) {
       if (each.count() > nodes.size() + SPARE_SIGNATURES) {
@@ -244,8 +243,8 @@ public final class NodeIndex {
     throw new IllegalArgumentException("no selector " + selector + " in the snapshot");
   }
 
-  /// Like [#selected(LabelSelector)], but restricted to `among`, and with positions counted within
-  /// that subset.
+  /// Like [#selected(LabelSelector)], but only for the nodes in `among`. Bit `n` of the result
+  /// stands for the `n`th of those nodes.
   public BitSet selected(LabelSelector selector, BitSet among) {
     BitSet all = selected(selector);
     if (among.cardinality() == nodes.size()) {
@@ -266,7 +265,7 @@ public final class NodeIndex {
     return linux;
   }
 
-  /// Whether any node has none of our annotations.
+  /// Whether any node is new, meaning that it has none of the operator's annotations.
   public boolean anyUntouched() {
     return !untouched.isEmpty();
   }

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The result of an [AdmissionCheck].
+/// Whether work may start on a node: the result of an [AdmissionCheck].
 public sealed interface Admission {
   /// Work may start, until the snapshot changes.
   Admission OPEN = new Open(Instant.MAX);
@@ -17,7 +17,7 @@ public sealed interface Admission {
   /// Work may start.
   record Open(Instant until) implements Admission {}
 
-  /// No cordon, eviction or stage may start. Running Jobs finish.
+  /// A hold: no cordon, eviction or stage may start. Running Jobs finish.
   ///
   /// @param cause must use absolute times, because it is stored in the status
   record Held(
@@ -53,8 +53,8 @@ public sealed interface Admission {
 
   /// What a hold does besides keeping work from starting.
   enum Option {
-    /// The node waits for its turn. It counts as `waiting` even in a batch, and leaves a batch that
-    /// skips it.
+    /// The node is queued behind other nodes. Its status is `waiting` even in a batch, and it loses
+    /// its membership if the batch continues without it.
     QUEUE,
     /// The node is uncordoned while it waits.
     RELEASE_CORDON,
@@ -68,7 +68,7 @@ public sealed interface Admission {
     DELAY,
     /// Batches continue without the node.
     SKIP,
-    /// As [#SKIP], and the node counts as `blocked`.
+    /// Batches continue without the node, whose status is `blocked`.
     BLOCK
   }
 }

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 /// never cached, so they may read anything in the snapshot.
 ///
 /// A hold also stops a cordoned node between stages. A check that should only prevent new
-/// disruptions must be open for nodes whose work has begun.
+/// disruptions must return [Admission#OPEN] for nodes whose work has begun.
 @FunctionalInterface
 public interface AdmissionCheck {
   Admission check(NodeContext node);

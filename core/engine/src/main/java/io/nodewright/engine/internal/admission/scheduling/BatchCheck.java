@@ -7,8 +7,8 @@ import io.nodewright.engine.rollout.BatchState;
 @FunctionalInterface
 public interface BatchCheck {
 
-  /// Called before a batch is admitted, and again to explain why nodes wait. The effect of a hold
-  /// is ignored.
+  /// Called before a batch is admitted, and again to explain why nodes wait. Any hold stops the
+  /// next batch, whatever its [Admission.Effect].
   ///
   /// @param batch the compartment's state after its last batch was evaluated
   Admission check(String compartment, BatchState batch);

@@ -48,7 +48,7 @@ public final class Batches {
   private final SortedMap<String, Holds> compartmentHolds = new TreeMap<>();
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
-  /// @param unrestricted returns [RolloutNodes#of] for each position in the scope
+  /// @param unrestricted maps a node's index in the scope to its [RolloutNodes#of]
   public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
@@ -61,7 +61,7 @@ public final class Batches {
 
     List<String> departed = RolloutNodes.departed(context, scope.outside());
     this.compartments = compartments(context, scope.representatives().size() + departed.size());
-    // Without the policy the compartments are unknown, so their stored state is left alone.
+    // While the DeploymentPolicy is missing, the compartments are unknown: keep their state.
     this.step =
         context.heldByPolicy()
             ? RolloutStep.unchanged(storedMembership())
@@ -98,8 +98,8 @@ public final class Batches {
     return holds;
   }
 
-  /// Removes the queued members that their batch has skipped. They must join a later batch, or
-  /// their results would never count towards a failure threshold.
+  /// Drops the queued nodes that their batch has continued without. They must be admitted to a
+  /// later batch, or their results would never count towards a failure threshold.
   private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
@@ -123,25 +123,25 @@ public final class Batches {
         : new Membership(kept, stored.orderOffset() + dropped, stored.order(), stored.batches());
   }
 
-  /// The results of the node checks for a position in the scope.
+  /// The holds that the admission checks put on the node at this index in the scope.
   public Holds holds(int position) {
     return checked.get(position);
   }
 
-  /// The positions of the batch members that may run.
+  /// The indexes in the scope of the batch members that may run.
   public IntStream running() {
     return running.stream();
   }
 
-  /// Combines the node's checks with its batch. A node may run only once its membership has been
-  /// read back from the status.
+  /// Combines the node's holds with those of its batch. A newly admitted node may run only in a
+  /// later reconcile, once the stored status lists it as a batch member.
   ///
   /// @param position the node's position in the scope
   @SuppressWarnings("ReferenceEquality") // most nodes share one instance, which is quick to compare
   public NodeAdmission admission(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
-      // A queued member does not count as running, so that such nodes can share one plan.
+      // Treat a queued member as not running: only nodes that do not run can share a plan.
       boolean queued = holds.has(Admission.Option.QUEUE) && !node.unfinishedJob();
       return new NodeAdmission(!queued, false, holds);
     }
@@ -206,8 +206,8 @@ public final class Batches {
         List.of());
   }
 
-  /// The membership in the stored status. A new package version restarts the node order, and the
-  /// batches if so configured.
+  /// The batch membership in the stored status. A new package version restarts the node numbering,
+  /// and with `resetBatchStateOnCompletion` also resets the batch state.
   private Membership storedMembership() {
     PublishedStatus status = context.view().status();
     SortedMap<String, BatchState> batches = RolloutStopBackup.restored(context.view());
@@ -232,8 +232,8 @@ public final class Batches {
     };
   }
 
-  /// The membership to store. Batches start over once no node has work left, so that a held
-  /// `configMap` edit begins with the first batch. The last batch is evaluated before that.
+  /// The membership to store. With `resetBatchStateOnCompletion`, batch state is reset after the
+  /// last batch is evaluated and no work is left, so a held `configMap` edit starts at batch 1.
   public Membership membership(boolean everyNodeSettled) {
     boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
     return over && resets(context) ? step.membership().withBatchesReset() : step.membership();

@@ -32,8 +32,7 @@ final class FailedBatches {
     this.nodes = nodes;
   }
 
-  /// Adds the rebuilt batch state of each compartment that has a failed or unfinished node to
-  /// `stored`.
+  /// Returns `stored` plus the rebuilt state of each compartment with a failed or unfinished node.
   static Membership restore(
       Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
     if (!scope.context().view().status().compartments().isEmpty()) {
@@ -61,7 +60,7 @@ final class FailedBatches {
     return new Membership(members, stored.orderOffset(), stored.order(), states);
   }
 
-  /// Counts the consecutive failed batches before the latest one, which is then evaluated again.
+  /// Counts the consecutive failed batches, except the latest, which is left to be evaluated again.
   private BatchState state(List<Integer> started, Strategy.Thresholds limits) {
     List<List<Integer>> batches =
         List.copyOf(

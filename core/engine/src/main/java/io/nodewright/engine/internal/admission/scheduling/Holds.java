@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Every hold on one node, in order of precedence. The node's batch, status, conditions and wait
-/// reason all derive from this value.
+/// Every reason why work may not start on one node, in order of precedence. The node's batch,
+/// status, conditions and wait reason all derive from this value.
 ///
 /// @param until the earliest expiry of any check's result, open or held
 public record Holds(List<Held> all, Instant until) {
@@ -40,8 +40,8 @@ public record Holds(List<Held> all, Instant until) {
     return earlier ? new Holds(all, result.until()) : this;
   }
 
-  /// Adds the holds of the node's compartment. They take precedence over waiting in a queue, whose
-  /// remedy would not help while they last.
+  /// Adds the holds of the node's compartment. They rank before [Admission.Option#QUEUE] holds,
+  /// because a free place in the queue would not help while the compartment is held.
   Holds withBatchHolds(Holds batch) {
     List<Held> merged = new ArrayList<>(all);
     merged.addAll(
@@ -66,7 +66,7 @@ public record Holds(List<Held> all, Instant until) {
     return any(held -> held.has(option));
   }
 
-  /// Whether batches skip the node while it is queued.
+  /// Whether the node is queued, and its batch continues without it.
   boolean skippedInQueue() {
     return any(held -> held.has(Admission.Option.QUEUE) && held.effect() == Effect.SKIP);
   }
@@ -90,7 +90,7 @@ public record Holds(List<Held> all, Instant until) {
         new Verdict(node.name(), "", held.reason(), cause, held.since(), held.remedy()));
   }
 
-  /// Applies the holds' effects to the node as the batch algorithm sees it.
+  /// Makes the node ineligible for batches if a hold skips or blocks it.
   public RolloutNode restrict(RolloutNode node) {
     if (isOpen() || !any(held -> held.effect() != Effect.DELAY)) {
       return node;

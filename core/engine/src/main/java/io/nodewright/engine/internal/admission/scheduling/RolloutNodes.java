@@ -18,18 +18,18 @@ public final class RolloutNodes {
 
   private RolloutNodes() {}
 
-  /// The node before [Holds#restrict] applies its holds.
+  /// The node as if nothing held it. [Holds#restrict] applies the holds afterwards.
   public static RolloutNode of(NodeContext node) {
     return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node));
   }
 
-  /// Whether the node has no cordon, Job or outcome from this NodeWright.
+  /// Whether the node has no cordon or Job from this NodeWright, and is neither done nor failed.
   public static boolean idle(NodeContext node) {
     return !node.record().cordons() && !node.unfinishedJob() && outcome(node) == Outcome.NONE;
   }
 
-  /// How the node counts against the budget. An ignored node does not, which is how users free its
-  /// slot.
+  /// How the node counts against the budget. An ignored node does not count, so that users can free
+  /// the slot of a stuck node by ignoring it.
   private static Disruption disruption(NodeContext node) {
     return node.ignored()
         ? Disruption.NONE
@@ -66,16 +66,16 @@ public final class RolloutNodes {
     }
 
     boolean failed = FailedStages.anyFailed(node, node.entries()) || node.drain().timedOut();
-    // Earlier failures do not count on a node that is being reset after a reboot, because it has to
-    // run again.
+    // Ignore failures from before a reboot that is about to reset the node: its packages will run
+    // again.
     if (failed && !node.reboot().due() && !node.ignored()) {
       return Outcome.ERRORING;
     }
     return Outcome.NONE;
   }
 
-  /// Whether a deletion has finished on this node, which can then return to service while other
-  /// nodes are still uninstalling.
+  /// Whether the NodeWright is being deleted and has nothing left to run on this node, which can
+  /// then return to service while other nodes are still uninstalling.
   public static boolean releasedByDeletion(NodeContext node) {
     return node.deletionFinished() && !node.context().suspended();
   }
@@ -92,8 +92,8 @@ public final class RolloutNodes {
     return Work.STRAY_POD;
   }
 
-  /// Whether the node keeps its slot for its health checks. An unhealthy node does, so that a fix
-  /// reaches it first.
+  /// Whether the node keeps its budget slot until its health checks end. An unhealthy node always
+  /// keeps it, so that a fix reaches that node first.
   private static boolean awaitsResult(NodeContext node) {
     NodeHealth health = node.health();
     return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 public final class RolloutStopBackup {
   private RolloutStopBackup() {}
 
-  /// Batch states rebuilt from the copy. Empty while the status has compartments: a reset edits
-  /// only the status, which therefore takes precedence.
+  /// Batch states rebuilt from the copy. Empty while the status has compartments: the status takes
+  /// precedence, because `deployment-policy reset` does not edit the copy.
   static SortedMap<String, BatchState> restored(NodeWrightView view) {
     SortedMap<String, BatchState> batches = new TreeMap<>();
     if (view.status().compartments().isEmpty()) {
@@ -28,7 +28,7 @@ public final class RolloutStopBackup {
     return batches;
   }
 
-  /// The write that makes the copy match `status`; empty if it does.
+  /// The write that makes the copy match `status`; empty if the copy is up to date.
   public static Optional<Action> update(NodeWrightView view, PublishedStatus status) {
     if (status.compartments().isEmpty()) {
       return Optional.empty(); // the DeploymentPolicy has not been restored from backup yet

@@ -10,8 +10,8 @@ import io.nodewright.engine.status.Verdict.Reason;
 
 /// Back-pressure: limits how many idle nodes one reconcile writes to. Nodes in progress are exempt.
 ///
-/// This is not an [AdmissionCheck], because it counts plans: a node that has nothing to write must
-/// not use up the limit, or stuck nodes would starve the rest.
+/// This is not an [AdmissionCheck], because only planning shows whether a node needs a write. If
+/// nodes without writes counted too, stuck nodes would use up the limit and starve the rest.
 public final class StartLimit {
 
   private static final Held THROTTLED =
@@ -23,7 +23,7 @@ public final class StartLimit {
 
   private int starts;
 
-  /// Counted separately, so that marking thousands of nodes as waiting does not delay a batch.
+  /// A separate limit, so that marking thousands of nodes as waiting does not delay a batch.
   private int statusUpdates;
 
   private boolean reached;
@@ -46,7 +46,7 @@ public final class StartLimit {
         true);
   }
 
-  /// Counts a node whose plan has actions.
+  /// Counts the node against the limit. Call it only if the node's plan has actions.
   public void count(NodeContext node, NodeAdmission admission) {
     if (limited(node, admission)) {
       if (admission.running()) {
