@@ -53,7 +53,7 @@ public final class DeletionReadiness {
     return Optional.empty();
   }
 
-  /// Whether the NodeWright is being deleted and has nothing left to uninstall or verify.
+  /// Whether the NodeWright is being deleted and waits for no uninstall or health check.
   public boolean readyToRelease() {
     return context.view().deleting()
         && hold().isEmpty()

@@ -12,10 +12,9 @@ public final class DisruptiveWork {
 
   private DisruptiveWork() {}
 
-  /// Whether the node's next work needs permission from the policies that select it.
+  /// Whether the node's next work needs a slot from any MaintenancePolicy that selects the node.
   ///
-  /// @param representative a node with identical facts, which is queried instead to avoid deriving
-  ///   them again
+  /// @param representative a node with identical facts that are already derived
   public static boolean governed(NodeContext node, NodeContext representative) {
     return (node.member() ? representative.drain().needed() : upcoming(representative))
         && !PolicyExemption.applies(node);
@@ -37,9 +36,8 @@ public final class DisruptiveWork {
                         && !node.entries().containsKey(spec.ref()));
   }
 
-  /// Whether a stage that needs a drained node has started under the present cordon. An in-progress
-  /// package record does not prove that, because a rerun or an uninstall writes it before the
-  /// drain.
+  /// Whether a stage that needs a drained node has started since the node was last cordoned. An
+  /// in-progress package record is no proof: a rerun or uninstall writes one before the drain.
   public static boolean begun(NodeContext node) {
     return node.node().unschedulable()
         && (node.rollout().disrupting()

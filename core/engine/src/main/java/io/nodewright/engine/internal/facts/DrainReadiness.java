@@ -33,8 +33,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Whether a node has to be cordoned and drained, and how far that has got. Uses observed state
-/// only, so each step waits until the previous one is stored.
+/// Whether a node has to be cordoned and drained, and how far that has got. Only observed state
+/// counts, so no pod is evicted until the cordon has been read back.
 public final class DrainReadiness {
 
   private final NodeContext node;
@@ -61,7 +61,7 @@ public final class DrainReadiness {
     return waitingPackages;
   }
 
-  /// The protected pods that delay the node's drain, or would once it is cordoned.
+  /// The pods matching `podNonInterruptLabels`, which must finish before the node is drained.
   public List<PodRef> heldBy() {
     LabelSelector selector = context.view().spec().protectedPods();
     if (!needed() || selector.empty()) {
@@ -152,8 +152,8 @@ public final class DrainReadiness {
     return step() instanceof QuietStep.Quiet;
   }
 
-  /// Whether the drain has timed out. It cannot while the NodeWright is suspended, and the timeout
-  /// restarts afterwards.
+  /// Whether the drain has timed out. Never true while the NodeWright is paused, disabled or
+  /// missing its DeploymentPolicy; the timeout restarts afterwards.
   public boolean timedOut() {
     return needed()
         && !context.suspended()
@@ -161,7 +161,7 @@ public final class DrainReadiness {
         && drain instanceof DrainStep.TimedOut;
   }
 
-  /// The protected pods; empty unless their watch uses the spec's current selector.
+  /// The watched protected pods; empty until the watch uses the current `podNonInterruptLabels`.
   private Optional<PodsSeen.Guarded> watchedProtectedPods() {
     return Optional.ofNullable(context.snapshot().pods().guarded().get(context.name()))
         .filter(seen -> seen.selector().equals(context.view().spec().protectedPods()));
@@ -190,7 +190,7 @@ public final class DrainReadiness {
     return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec))
         && runnable(spec, record)
         && fits(record)
-        && context.configMapRefusal(spec.ref()).isEmpty(); // otherwise the stage could not start
+        && context.configMapRefusal(spec.ref()).isEmpty(); // no ConfigMap, so no stage to drain for
   }
 
   /// Whether the record fits in the node's annotations. If not, the stage cannot start, so there is
@@ -245,8 +245,8 @@ public final class DrainReadiness {
         .toList();
   }
 
-  /// When to repeat each denied eviction as a dry run. A timed-out drain evicts nothing, and would
-  /// otherwise keep reporting a cause that no longer applies.
+  /// When to repeat each denied eviction as a dry run. A timed-out drain evicts nothing, so only a
+  /// dry run can show that a reported blocker is gone.
   public SortedMap<PodRef, Instant> rechecks(DrainStep.TimedOut drain) {
     SortedMap<PodRef, Instant> due = new TreeMap<>();
     if (context.view().spec().drain().disableEviction()) {

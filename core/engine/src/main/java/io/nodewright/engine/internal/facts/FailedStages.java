@@ -28,7 +28,7 @@ public final class FailedStages {
   }
 
   /// Whether the record's stage has failed permanently. Unlike [#failedJob], this also counts a
-  /// failed Job that is only being processed in this reconcile.
+  /// failed Job that is not yet marked as processed.
   public static boolean hasFailed(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry)) {
@@ -59,7 +59,7 @@ public final class FailedStages {
     return false;
   }
 
-  /// Whether the failed Job is kept. If it is deleted, the stage runs again.
+  /// Whether the stage has a failed Job that is not about to be deleted, which would retry it.
   private static boolean failedJobKept(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry) && node.keeps(job)) {

@@ -19,9 +19,9 @@ final class InheritedRecords {
 
   private InheritedRecords() {}
 
-  /// Returns `stored` with the spec's version made current wherever the previous operator reported
-  /// it as complete. That operator looked only at this version's record, and a takeover must not
-  /// restart or reboot anything.
+  /// Where a package has records of several versions, ranks the spec's version as the newest if its
+  /// record is complete. The previous operator read only that record, and taking over its nodes
+  /// must not restart or reboot anything.
   static SortedMap<PackageRef, PackageRecord> order(
       SortedMap<PackageRef, PackageRecord> stored,
       NodeRecord record,

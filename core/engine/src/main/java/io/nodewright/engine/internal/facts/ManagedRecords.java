@@ -12,13 +12,14 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The annotation `managed_<nw>`. A reset or rerun deletes package records but changes nothing on
-/// the host, so this copy keeps track of the installed versions and their pending interrupts.
+/// The Node annotation `managed_<nw>`, a backup of the package records. A reset or rerun deletes
+/// records without changing the host. The backup preserves which versions are installed and which
+/// interrupts are pending.
 public final class ManagedRecords {
 
   private ManagedRecords() {}
 
-  /// The annotation's content.
+  /// The annotation's content: a copy of each `current` record, plus the `cleared` copies.
   ///
   /// @param cleared the saved copies for packages whose record was deleted
   public static NodeState.Known of(
@@ -35,7 +36,7 @@ public final class ManagedRecords {
     return new NodeState.Known(all);
   }
 
-  /// Leaves out the progress of the run, so that the annotation changes rarely.
+  /// Copies a record without its stage and restart count, so that the annotation changes rarely.
   static PackageRecord copy(PackageRecord entry) {
     return new PackageRecord(
         entry.ref(),
@@ -51,7 +52,7 @@ public final class ManagedRecords {
         entry.pending().withInterruptId(""));
   }
 
-  /// Restores the fields that another tool dropped when it rewrote the records in `stored`.
+  /// Restores from the `managed` copies any fields that another tool dropped from `stored`.
   static SortedMap<PackageRef, PackageRecord> repair(
       SortedMap<PackageRef, PackageRecord> stored, SortedMap<PackageRef, PackageRecord> managed) {
     SortedMap<PackageRef, PackageRecord> repaired = stored;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// One node during a reconcile. Derived facts are computed on first use.
+/// One node as seen by one NodeWright's reconcile. Derived facts are computed on first use.
 public final class NodeContext {
 
   private final ReconcileContext context;
@@ -32,7 +32,7 @@ public final class NodeContext {
   private @Nullable NodeFacts facts;
   private @Nullable DrainReadiness drain;
 
-  /// A node that waits for no earlier NodeWright.
+  /// Creates a context that ignores the order of NodeWrights, so [#order] is empty.
   public NodeContext(ReconcileContext context, NodeView node) {
     this(
         context,
@@ -131,8 +131,8 @@ public final class NodeContext {
     return facts().packages().cleared();
   }
 
-  /// By package, the changed config keys that still need an interrupt although no record lists
-  /// them.
+  /// For each package whose record was deleted, the changed config keys that still need an
+  /// interrupt.
   public SortedMap<String, List<String>> changedKeys() {
     return facts().packages().changedKeys();
   }
@@ -141,12 +141,12 @@ public final class NodeContext {
     return changedKeys().getOrDefault(spec.name(), List.of());
   }
 
-  /// The annotation `rollout_<nw>`. It differs from node to node, so it is not among the shared
-  /// [#facts].
+  /// The Node annotation `rollout_<nw>`. It is not in [#facts], which identical nodes share.
   public RolloutRecord rollout() {
     return node.record(context.name()).rollout().value();
   }
 
+  /// The parse error of the annotation `nodeState_<nw>`; empty if it is readable.
   public Optional<String> unreadable() {
     return switch (record().state()) {
       case NodeState.Known _ -> Optional.empty();
@@ -186,9 +186,9 @@ public final class NodeContext {
     return context.view().deleting() && !uninstallWork() && !unfinishedJob() && !busy();
   }
 
-  /// Whether nothing is left to run with the config in the ConfigMaps. Health checks aside, such a
-  /// node leaves its batch and is uncordoned, although it is not complete while a `configMap` edit
-  /// is held back.
+  /// Whether no stage is left to run with the config that the ConfigMaps have now. After its health
+  /// checks, such a node leaves its batch and is uncordoned. It is not yet [#complete] if a
+  /// `configMap` edit is still held back.
   public boolean settled() {
     return facts().packages().settled();
   }
@@ -206,15 +206,17 @@ public final class NodeContext {
     return facts().untolerated();
   }
 
+  /// The earlier NodeWright that the node waits for, if any.
   public Optional<OrderGate.Closed> order() {
     return order;
   }
 
+  /// Whether writes to the node from an earlier reconcile are still in flight.
   public boolean busy() {
     return busy;
   }
 
-  /// A name conflict for a Job or ConfigMap that the node still needs.
+  /// The rejected create of a Job or ConfigMap that the node needs, if its name was taken.
   public Optional<Refusal> nameTaken() {
     return facts().nameTaken();
   }
@@ -233,8 +235,7 @@ public final class NodeContext {
     return facts().unfinishedJob();
   }
 
-  /// Whether the host has a package with uninstall enabled. A deletion runs no other work on a
-  /// node.
+  /// Whether a package with uninstall enabled is installed, so a deletion has work to do here.
   public boolean uninstallWork() {
     return facts().packages().uninstallable();
   }
@@ -243,7 +244,7 @@ public final class NodeContext {
     return new Action.Subject.OfNode(name(), node().uid());
   }
 
-  /// An event about this node, for each object that its type is recorded on.
+  /// The actions that emit an event on the Node, the NodeWright or both, depending on `type`.
   public List<Action> events(EventType type, String note) {
     return events(type, type.action(), note);
   }

@@ -22,7 +22,7 @@ import java.util.SortedMap;
 ///
 /// @param record the NodeWright's stored annotations and labels
 /// @param untolerated the node's taints that the NodeWright does not tolerate
-/// @param nameTaken a name conflict for a Job or ConfigMap that the node still needs
+/// @param nameTaken the create of a needed Job or ConfigMap that failed with a name conflict
 /// @param taintStep what to do about the runtime-required taint
 public record NodeFacts(
     NodeRecord record,
@@ -80,8 +80,8 @@ public record NodeFacts(
     return false;
   }
 
-  /// Whether any version of a package is in progress or erroring. A batch member then tolerates the
-  /// not-ready and unreachable taints.
+  /// Whether any version of a package is in progress or erroring. A batch member with such work
+  /// tolerates the not-ready and unreachable taints, which its own reboot may cause.
   private static boolean workBegun(
       ReconcileContext context, SortedMap<PackageRef, PackageRecord> entries) {
     for (PackageRecord entry : entries.values()) {
@@ -105,8 +105,8 @@ public record NodeFacts(
         .findFirst();
   }
 
-  /// Whether the node needs the object with this key. A package's ConfigMap has no node in its key,
-  /// and is needed wherever the package is not done.
+  /// Whether the node needs the Job or ConfigMap that `key` names. A ConfigMap's key names no node,
+  /// and every node on which the package is not done needs that ConfigMap.
   private static boolean needs(NodeContext node, JobKey key, NodePackages packages) {
     PackageSpec spec = packages.specs().get(key.ref().name());
     boolean wanted = spec != null && spec.ref().equals(key.ref());

@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// The health checks that a NodeWright's work on one node has yet to pass. They are part of that
-/// work: the node is not complete, and stays in its batch.
+/// The MaintenancePolicy health checks that a node has yet to pass after a NodeWright's work. Until
+/// they pass, the node is not complete and stays in its batch.
 public final class NodeHealth {
   /// How long a failing node may delay a deletion, or keep other nodes cordoned. Checks often fail
   /// for a few minutes after a reboot.
   public static final Duration FAILING_GRACE = Duration.ofMinutes(10);
 
-  /// How long a deletion waits for checks that have not run at all. Longer than a reboot takes.
+  /// How long a NodeWright's deletion waits for checks that never ran. Longer than a reboot takes.
   private static final Duration PENDING_TIMEOUT = Duration.ofHours(1);
 
   private static final NodeHealth NONE = new NodeHealth(ByName.empty(), false, false);
@@ -58,7 +58,7 @@ public final class NodeHealth {
     return new NodeHealth(awaited, soaking && !deleting && !node.ignored(), deleting);
   }
 
-  /// When a deletion stops waiting for these checks.
+  /// When a NodeWright that is being deleted stops waiting for these checks.
   private static Instant abandonedAt(Verification verification) {
     return switch (verification.state()) {
       case PENDING -> verification.since().plus(PENDING_TIMEOUT);
@@ -81,12 +81,12 @@ public final class NodeHealth {
     return any(each -> each.state() == State.TIMED_OUT);
   }
 
-  /// Whether the NodeWright's cordon stays although its stages have ended.
+  /// Whether a policy keeps the node cordoned after its last stage, until the checks pass.
   public boolean keepsCordon() {
     return any(each -> each.terms().keepCordon());
   }
 
-  /// Whether the node's batch has to wait for its checks or its soak.
+  /// Whether the batch must wait for the node's checks, or for the soak time after they pass.
   public boolean holdsBatch() {
     return pending() || soaking;
   }
@@ -95,12 +95,11 @@ public final class NodeHealth {
     return pending() && awaited.values().stream().anyMatch(test);
   }
 
-  /// The checks that have yet to pass, by policy.
   public SortedMap<String, Verification> awaited() {
     return Collections.unmodifiableSortedMap(awaited);
   }
 
-  /// When time alone changes these answers; [Instant#MAX] for never.
+  /// When a deletion next stops waiting for one of the checks; [Instant#MAX] for never.
   public Instant changesAt() {
     return deleting
         ? awaited.values().stream()

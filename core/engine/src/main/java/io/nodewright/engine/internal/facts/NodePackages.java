@@ -16,11 +16,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// The installed and desired state of a NodeWright's packages on one node. All rules start from
-/// this, so none of them sees the records of earlier versions.
+/// The installed and desired state of a NodeWright's packages on one node. The planning rules read
+/// this instead of the annotations, so they never see the records of superseded versions.
 ///
 /// @param entries the current record of each package, which may differ from the stored one
-/// @param cleared by name, the saved copies for packages whose record was deleted
+/// @param cleared by name, the [ManagedRecords] copies for packages whose record was deleted
 /// @param specs by name, the desired state, with the ConfigMap's data and, for an uninstall, the
 ///   installed version
 /// @param changedKeys by name, the changed config keys of a cleared package that still need an
@@ -35,7 +35,7 @@ public record NodePackages(
     boolean settled,
     boolean complete) {
 
-  /// Reads a node's annotations.
+  /// Derives the state from a node's annotations.
   @SuppressWarnings("ReferenceEquality") // unchanged maps are the same object
   public static NodePackages of(PackageTargets targets, NodeRecord record, boolean selected) {
     if (!(record.state() instanceof NodeState.Known(var stored))) {
@@ -112,8 +112,8 @@ public record NodePackages(
     return false;
   }
 
-  /// Whether the record was deleted by a reset. The record of an older version must not become
-  /// current in its place.
+  /// Whether a reset deleted the record that `kept` is a copy of. If so, a remaining record of an
+  /// older version must not be taken for the current one.
   private static boolean wasCleared(
       PackageRecord kept,
       SortedMap<PackageRef, PackageRecord> stored,
@@ -124,9 +124,9 @@ public record NodePackages(
             .isEmpty();
   }
 
-  /// Fills in the config fields of a record from an older operator. That operator reset all nodes
-  /// on each edit, so the node has the ConfigMap's data, and it kept the pending config interrupts
-  /// in the status.
+  /// Fills in the config digest and changed keys that an older operator's record lacks. That
+  /// operator reset all nodes on each edit, so the node has the ConfigMap's current data. It kept
+  /// the changed keys in the NodeWright's status.
   private static PackageRecord adopt(
       PackageRecord entry,
       PackageSpec spec,
@@ -163,7 +163,7 @@ public record NodePackages(
           targets.uninstalls(delivered) || entry.stage() == Stage.UNINSTALL_INTERRUPT;
       return uninstalls ? targets.asInstalled(delivered, entry.version()) : delivered;
     }
-    // An edit that was reverted while it rolls out does not have to reach the remaining nodes.
+    // If an edit is reverted in mid-rollout, skip it on the nodes that it has not reached.
     PackageSpec wanted = targets.wanted().getOrDefault(delivered.name(), delivered);
     return entry.configOutdated(delivered)
             && !targets.uninstalls(wanted)

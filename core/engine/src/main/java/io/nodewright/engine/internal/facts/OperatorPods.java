@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// How a drain treats the operator's own pods. Only the operator can uncordon the node, so they get
-/// a fallback replica first, and they never block the drain.
+/// How a drain treats the operator's own pods. Only the operator can uncordon the node, so a
+/// fallback replica is started before they are evicted, and the wait for them is limited.
 final class OperatorPods {
-  /// How long the operator's PodDisruptionBudget may wait for a replacement to become ready.
+  /// How long a drain waits for the operator's pod, whose eviction needs a ready replacement.
   private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
   private OperatorPods() {}
@@ -21,7 +21,7 @@ final class OperatorPods {
         && pods.stream().anyMatch(pod -> pod.ofOperator() && !pod.finished() && !pod.terminating());
   }
 
-  /// Removes the operator's own pods from `pods` if the drain leaves them on the node.
+  /// Returns `pods` without the operator pods that the drain will not evict or wait for.
   static List<PodView> withoutStaying(NodeContext node, List<PodView> pods) {
     return pods.stream()
         .filter(pod -> !pod.ofOperator() || (!pod.staysOnCordoned() && leaves(node, pod)))
@@ -41,7 +41,7 @@ final class OperatorPods {
                         && pod.placement().allows(other.labels(), other.taints()));
   }
 
-  /// When the drain stops waiting for the operator's pods; [Instant#MAX] before it starts.
+  /// When the drain stops waiting for the operator's pods; [Instant#MAX] if no drain has started.
   static Instant waitEnds(NodeContext node) {
     DrainSettings settings = node.context().view().spec().drain();
     Duration limit =

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The desired state of a NodeWright's packages: the spec, and the data that its ConfigMaps have
-/// now.
+/// The desired state of a NodeWright's packages: the spec, and its ConfigMaps' current data.
 ///
 /// @param wanted the spec's packages, by name
 /// @param delivered those packages with their ConfigMaps' data; the same instance as `wanted`
@@ -45,8 +44,8 @@ public record PackageTargets(
     return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting());
   }
 
-  /// Whether Jobs may mount the ConfigMap. The ConfigMap of an earlier package version may have
-  /// been orphaned.
+  /// Whether Jobs may mount the ConfigMap. An earlier version's ConfigMap needs no owner, because
+  /// the operator orphans it to keep it for an uninstall.
   static boolean usable(ConfigMapView map, NodeWrightView view) {
     PackageSpec spec = view.spec().packages().get(map.ref().name());
     boolean earlier = spec == null || !spec.ref().equals(map.ref());

@@ -6,7 +6,7 @@ import io.nodewright.engine.names.Fingerprint;
 import java.util.Collection;
 import java.util.Map;
 
-/// Detects an outdated node-metadata ConfigMap without reading its data.
+/// Hashes the packages and agent image, to detect outdated node-metadata ConfigMaps.
 final class PackagesFingerprint {
 
   private PackagesFingerprint() {}

@@ -9,13 +9,13 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.List;
 import java.util.Optional;
 
-/// Exempts nodes that are not yet in service from MaintenancePolicies. The runtime-required taint
-/// alone does not prove that, because it is also added to nodes that run pods.
+/// Exempts new nodes that run no workloads yet from MaintenancePolicies. The runtime-required taint
+/// alone does not prove that a node is new, because nodes that run pods can get it too.
 public final class PolicyExemption {
   private PolicyExemption() {}
 
-  /// Whether the node is exempt, provided that it runs no workloads. Control-plane nodes never are,
-  /// because the control plane runs as static pods.
+  /// Whether the node has the runtime-required taint, and so is exempt if it runs no workloads. A
+  /// control-plane node is never exempt, because its static pods serve despite the taint.
   public static boolean candidate(NodeView node, EngineSettings settings) {
     return !node.taints().isEmpty()
         && !new RuntimeTaint(settings.runtimeRequiredTaint(), settings.legacyEnabled())

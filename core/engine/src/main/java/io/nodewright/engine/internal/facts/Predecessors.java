@@ -47,11 +47,11 @@ public final class Predecessors {
     return new OrderGate(earlier);
   }
 
-  /// Finds the nodes on which `other` is incomplete. Its package records are evaluated once for all
-  /// nodes with the same signature.
+  /// Finds the nodes on which `other` is incomplete. Its package records are evaluated only once
+  /// per [NodeSignature].
   public static Progress progress(
       NodeWrightView other, PackageTargets targets, NodeIndex index, RuntimeTaintRules taintRules) {
-    // A new node that awaits its taint is incomplete too.
+    // Unlike Scope.select, include new nodes that have yet to be tainted: they are incomplete.
     BitSet inScope = (BitSet) index.selected(other.spec().nodeSelector()).clone();
     inScope.and(index.linux());
     NodeSignatures signatures = index.signatures(other.name());
@@ -92,9 +92,9 @@ public final class Predecessors {
             : "");
   }
 
-  /// A node that is in the other NodeWright's status but missing from the cache; empty if there is
-  /// none. An incomplete node list must not end the wait for `sequencing: all`, so the node counts
-  /// until that NodeWright confirms its deletion.
+  /// The name of a node that `other` lists in its status but the cache lacks; empty if there is
+  /// none. The cache may be incomplete, so the node prolongs a `sequencing: all` wait until `other`
+  /// confirms that the Node was deleted.
   private static String firstMissingNode(NodeWrightView other, ByName<NodeView> nodes) {
     Cursor<NodeView> seen = nodes.cursor();
     for (String name : other.status().nodeBootIds().keySet()) {

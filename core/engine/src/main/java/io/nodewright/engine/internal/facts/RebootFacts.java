@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What `REAPPLY_ON_REBOOT` still has to reset on a node. The new boot ID is recorded last, and
-/// nothing starts before that, so a crash cannot reset new work.
+/// What `REAPPLY_ON_REBOOT` still has to reset on a rebooted node. The new boot ID is stored last,
+/// and no stage starts until then, so a reset that is repeated after a crash erases no progress.
 public final class RebootFacts {
 
   private final NodeContext node;
@@ -45,8 +45,8 @@ public final class RebootFacts {
             .anyMatch(job -> job.unfinished() && job.key().stage().isUninstall());
   }
 
-  /// Whether the node's boot ID differs from the last one that the NodeWright handled. The first ID
-  /// it sees is not a reboot.
+  /// Whether the node's boot ID differs from the last one that the NodeWright handled. A node with
+  /// no handled ID yet does not count as rebooted.
   static boolean rebooted(NodeWrightView nodeWright, NodeView node) {
     String handled = handledBootId(nodeWright, node);
     return !handled.isEmpty() && !node.bootId().isEmpty() && !handled.equals(node.bootId());
@@ -69,8 +69,8 @@ public final class RebootFacts {
     return node.ownJobs().stream().filter(job -> !job.deleting()).toList();
   }
 
-  /// Whether the node has the record of an uninstall that cannot finish. It is the only trace of
-  /// what remains on the host, so the reset keeps it.
+  /// Whether the node has the record of an uninstall that cannot finish. The reset keeps that
+  /// record, because it is the only trace of what remains on the host.
   private boolean hasUnfinishedUninstall() {
     return node.entries().values().stream().anyMatch(PackageRecord::inUninstallCycle);
   }

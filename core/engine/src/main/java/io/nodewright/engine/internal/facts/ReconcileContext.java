@@ -121,7 +121,7 @@ public final class ReconcileContext {
     return taintRules;
   }
 
-  /// The spec's packages. Rules for one node use [NodeContext#packages].
+  /// The spec's packages. To plan one node, use [NodeContext#packages] instead.
   public SortedMap<String, PackageSpec> packages() {
     return view.spec().packages();
   }
@@ -130,7 +130,7 @@ public final class ReconcileContext {
     return targets;
   }
 
-  /// Whether a package has another version than when the status was last written.
+  /// Whether any package's version has changed since the status was last written.
   public boolean anyVersionChanged() {
     return anyVersionChanged;
   }
@@ -146,8 +146,7 @@ public final class ReconcileContext {
     return false;
   }
 
-  /// Whether the node's metadata ConfigMap exists but describes outdated packages or an outdated
-  /// agent image.
+  /// Whether the node's metadata ConfigMap exists but has outdated packages or agent image.
   public boolean metadataStale(String node) {
     return staleMetadata.contains(node);
   }
@@ -183,7 +182,7 @@ public final class ReconcileContext {
         || (guarded != null && guarded.onNodes().containsKey(node));
   }
 
-  /// The API server's rejection of a package's ConfigMap, until it accepts one.
+  /// The API server's rejection of the package's ConfigMap; empty once a write has succeeded.
   public Optional<Refusal> configMapRefusal(PackageRef ref) {
     return Optional.ofNullable(snapshot.refusals().get(new JobKey(name(), ref, Stage.APPLY, "")));
   }
@@ -231,8 +230,8 @@ public final class ReconcileContext {
     return mayInterrupt;
   }
 
-  /// The template that the Job should have according to the spec. While the package's ConfigMap is
-  /// missing, the Job's own config keys are assumed to be correct.
+  /// The template that the Job would have if it were created from the spec now. While the package's
+  /// ConfigMap is missing, the Job's own config keys are assumed to be correct.
   public JobTemplate template(JobFacts job, PackageSpec spec) {
     SortedSet<String> keys =
         configMap(spec.ref()).isPresent() ? deliveredKeys(spec) : job.template().configKeys();
@@ -254,8 +253,7 @@ public final class ReconcileContext {
     return policyMissing() && !view.deleting();
   }
 
-  /// The DeploymentPolicy that the spec names; empty if it names none, or the policy does not
-  /// exist.
+  /// The DeploymentPolicy that the spec names; empty if none is named or it does not exist.
   public Optional<PolicyView> policy() {
     return Optional.ofNullable(snapshot.policies().get(view.spec().deploymentPolicy()));
   }
@@ -276,7 +274,7 @@ public final class ReconcileContext {
     return event(type, type.action(), note);
   }
 
-  /// An event on the NodeWright, of a type whose action varies.
+  /// An event on the NodeWright, with `action` in place of the type's default action.
   public Action event(EventType type, String action, String note) {
     return new Action.RecordEvent(
         type.event(action, asEventSubject(), new Action.Subject.Nobody(), note, now));

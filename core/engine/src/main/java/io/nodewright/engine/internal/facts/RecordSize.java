@@ -12,8 +12,8 @@ public final class RecordSize {
   /// The maximum total length of our annotations on one node, in characters.
   static final int MAX_CHARS = 192 * 1024;
 
-  /// The limit for writing `managed_<nw>`. It is higher, because an older operator's records can
-  /// exceed [#MAX_CHARS] once they are copied there.
+  /// The higher limit that applies when `managed_<nw>` is written. An older operator's records may
+  /// exceed [#MAX_CHARS] once that annotation duplicates them.
   private static final int MAX_CHARS_WITH_COPIES = 224 * 1024;
 
   private static final int FIXED_PARTS = 160;
@@ -31,7 +31,7 @@ public final class RecordSize {
             .filter(entry -> !node.entries().containsKey(entry.getKey()))
             .mapToInt(entry -> of(entry.getValue()))
             .sum();
-    // Each record is also in `managed_<nw>`.
+    // Count each record twice, because `managed_<nw>` has a copy.
     return stored(node) + 2 * (grown + of(more)) - MAX_CHARS;
   }
 

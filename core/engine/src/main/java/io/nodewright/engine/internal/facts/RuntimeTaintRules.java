@@ -14,7 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Decides when to add and remove the runtime-required taint. It considers every NodeWright, so all
+/// Decides when to add and remove the runtime-required taint, which keeps workloads off a node
+/// until its `runtimeRequired` NodeWrights are complete. It considers every NodeWright, so that all
 /// reconciles agree.
 public final class RuntimeTaintRules {
 

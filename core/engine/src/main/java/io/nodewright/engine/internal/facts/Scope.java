@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 /// The nodes in a NodeWright's scope: those that it selects and can work on.
 ///
-/// @param inScope their positions in `index`
-/// @param representatives for each of `nodes`, a node with identical facts, so that a scan of a
-///   large cluster touches few objects
+/// @param inScope the positions of those nodes in `index`
+/// @param representatives maps each node's name to a node with identical facts. Many names share
+///   one object, which makes a scan of a large cluster faster.
 /// @param outside all other nodes of the cluster
 public record Scope(
     ReconcileContext context,

@@ -1,4 +1,4 @@
-/// Derives facts about a NodeWright and its nodes from the snapshot. Decides nothing.
+/// Derives facts about a NodeWright and its nodes from the snapshot, without planning any action.
 @NullMarked
 package io.nodewright.engine.internal.facts;
 
