@@ -14,9 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
-/// Disrupts control-plane nodes one at a time, so that etcd keeps its quorum. It counts all of
-/// them, whichever policy selects them. Someone else's cordon stops no static pod, so it does not
-/// count.
+/// Disrupts control-plane nodes one at a time, so that etcd keeps its quorum. The limit covers all
+/// control-plane nodes, whichever policy selects them. A node that someone else has cordoned does
+/// not count as disrupted, because its static pods keep running.
 final class ControlPlaneLimit {
   private final SortedMap<String, DisruptionLevel> levels = new TreeMap<>();
 
@@ -73,8 +73,8 @@ final class ControlPlaneLimit {
     }
   }
 
-  /// The other control-plane nodes that keep this one from starting. A node that is already down
-  /// costs no further etcd member, and two unhealthy nodes must not block each other's fix.
+  /// The other control-plane nodes that `node` must wait for. A NotReady node waits for none, as
+  /// disrupting it costs no further etcd member. Two unhealthy nodes do not block each other's fix.
   List<String> blockers(NodeView node) {
     if (levels.isEmpty() || !ControlPlane.isMember(node.labels()) || !node.ready()) {
       return List.of();
@@ -89,8 +89,8 @@ final class ControlPlaneLimit {
                 switch (other.getValue()) {
                   case RETURNED -> !cordoned && !unhealthy;
                   case CLAIMED -> !cordoned;
-                  // Both nodes may have been cordoned before there was a policy, so the name breaks
-                  // the tie.
+                  // If both nodes were cordoned before the policy existed, the one whose name sorts
+                  // first proceeds.
                   case DRAINING -> !cordoned || other.getKey().compareTo(node.name()) < 0;
                   case DOWN -> true;
                 })

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
 ///
-/// Only running batch members request slots, so held nodes normally join a batch and queue there.
-/// While a compartment has a node that could proceed, its batches skip the held ones instead.
+/// Only batch members request slots, so a held node normally joins a batch and waits there. But if
+/// another node of its compartment could start, batches skip the held node in favor of that one.
 public final class MaintenanceCheck implements AdmissionCheck {
 
   private static final Set<Option> QUEUED = EnumSet.of(Option.QUEUE);
@@ -122,13 +122,13 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   private Admission evaluate(NodeContext node) {
     NodeView view = node.node();
-    // A cordon annotation can outlive both the cordon and the slot, as on a node that was ignored.
+    // The cordon annotation alone is no proof: on an ignored node it can outlive cordon and slot.
     boolean cordoned =
         node.record().cordons()
             && (view.unschedulable()
                 || ledgers.stream()
                     .allMatch(each -> !each.selects(view) || each.slot(view.name()).isPresent()));
-    // A node that someone has uncordoned must be drained again, within a window.
+    // Work that has begun may finish, unless someone has uncordoned the node since.
     if (begun(node)) {
       return Admission.OPEN;
     }
@@ -160,7 +160,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return DisruptiveWork.begun(node) || (node.node().unschedulable() && slotRecordsStart(node));
   }
 
-  /// Older operators recorded the start of the work only in the slot.
+  /// Whether a slot shows that the work has begun. Older operators recorded that nowhere else.
   private static boolean slotRecordsStart(NodeContext node) {
     return node.context().snapshot().maintenancePolicies().values().stream()
         .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
@@ -178,8 +178,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return result instanceof Held held && held.reason() != Reason.MAINTENANCE_SLOT;
   }
 
-  /// Whether the node should request a slot. This check's own holds do not prevent that, because
-  /// the allocator enforces them too.
+  /// Whether the node should request a slot. A node that only this check holds still requests one,
+  /// because [SlotAllocator] enforces the same limits.
   private boolean wantsSlot(NodeContext node, Holds holds) {
     boolean onlyHeldHere = holds.all().stream().allMatch(check(node)::equals);
     return onlyHeldHere

@@ -15,13 +15,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Watches the pods of nodes with the runtime-required taint, which decide whether a
-/// MaintenancePolicy applies to them.
+/// Holds a node with the runtime-required taint until its pods have been listed. The pods show
+/// whether the node is new, and so exempt from MaintenancePolicies.
 public record NewNodePodsCheck(Scope scope) implements AdmissionCheck {
-  /// Each watch is a connection, and a whole pool can be tainted at once.
+  /// Limits the extra pod watches: each is a connection, and a whole pool can be tainted at once.
   private static final int MAX_WAITING = 64;
 
-  /// Holds a node until it is known whether it is in service.
   @Override
   public Admission check(NodeContext node) {
     return PolicyExemption.unknown(node) && concerns(node)
@@ -39,9 +38,9 @@ public record NewNodePodsCheck(Scope scope) implements AdmissionCheck {
         && !PolicyExemption.policies(node).isEmpty();
   }
 
-  /// Requests pod watches for the batch members that appear to be new, then for a limited number of
-  /// the other nodes. A node that was in service comes last, and is watched only to notice that its
-  /// pods have finished.
+  /// Requests pod watches for the batch members that appear to be new, then for up to `MAX_WAITING`
+  /// other nodes. Nodes that ran workloads come last: they are watched only because they become
+  /// exempt once those pods have finished.
   @Override
   public void request(Batches batches, Requests requests) {
     List<NodeContext> waiting = new ArrayList<>();

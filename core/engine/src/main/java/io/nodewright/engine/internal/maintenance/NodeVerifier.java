@@ -33,7 +33,7 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         since,
         failure,
         stored.reboot(),
-        // An invalid spec may have lost fields, so keep the stored terms.
+        // Keep the stored terms if the policy is invalid, because some fields may not have parsed.
         policy.problems().isEmpty() ? Verification.Terms.of(policy.spec()) : stored.terms());
   }
 
@@ -43,8 +43,8 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         && !now.isBefore(verification.since().plus(policy.spec().soak()));
   }
 
-  /// Rebuilds a verification from the slot. Older operators kept it only there, and the node's
-  /// annotation is removed before its slot.
+  /// Rebuilds a verification from the slot, for a node without the `unverified` annotation. Older
+  /// operators never wrote that annotation, and this one removes it before freeing the slot.
   private Verification fromSlot(MaintenanceSlot slot) {
     State state =
         switch (slot.phase()) {

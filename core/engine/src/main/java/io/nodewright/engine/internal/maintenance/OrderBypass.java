@@ -6,15 +6,15 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. A node may wait for
-/// an earlier NodeWright only because of other nodes or a health check, while that NodeWright needs
-/// this node's slot. So work that has begun may finish, and a node that is merely cordoned is
-/// uncordoned.
+/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. An earlier
+/// NodeWright may have run all its stages on this node, yet wait for other nodes or a health check,
+/// and need this node's slot to finish. To free the slot, the later NodeWright finishes any work
+/// that it has begun, or else uncordons the node.
 public final class OrderBypass {
   private OrderBypass() {}
 
-  /// Whether the node's work continues despite the earlier NodeWright. That includes fixing a
-  /// failed health check.
+  /// Whether the node's work continues without waiting for the earlier NodeWright. Work that may
+  /// fix a failed health check continues too.
   public static boolean passes(NodeContext node) {
     boolean begun = node.health().unhealthy() || (usesBudget(node) && MaintenanceCheck.begun(node));
     return begun && earlierFinishedHere(node);

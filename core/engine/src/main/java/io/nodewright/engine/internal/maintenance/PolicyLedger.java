@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// One MaintenancePolicy's slots and limits at one point in time. The admission check and the
-/// allocator both ask it whether a node may be disrupted, so they cannot disagree.
+/// One MaintenancePolicy's slots and limits at one point in time. [MaintenanceCheck] and
+/// [SlotAllocator] both use it to decide whether a node may be disrupted, so they cannot disagree.
 final class PolicyLedger {
   private final MaintenancePolicyView policy;
   private final FleetSnapshot snapshot;
@@ -32,7 +32,7 @@ final class PolicyLedger {
   private final SortedSet<String> unavailable = new TreeSet<>();
   private final SortedSet<String> domains = new TreeSet<>();
 
-  /// Cached, because thousands of nodes share each message.
+  /// The hold for each reason, cached because thousands of nodes share its message.
   private final SortedMap<Reason, Held> holds = new TreeMap<>();
 
   private int selected;
@@ -69,8 +69,8 @@ final class PolicyLedger {
         });
   }
 
-  /// Whether disrupting the node costs no further capacity. A node that is being removed does not
-  /// qualify, because it may still be serving.
+  /// Whether the node is cordoned or NotReady, so that disrupting it costs no further capacity. A
+  /// node that is merely marked for removal may still be serving.
   static boolean outOfService(NodeView node) {
     return node.unschedulable() || !node.ready();
   }
@@ -99,7 +99,7 @@ final class PolicyLedger {
     return slot(node.name()).filter(slot -> slot.phase() == phase).isPresent();
   }
 
-  /// Whether the node's slot permits a drain. NodeWrights share the slot of a cordoned node.
+  /// Whether the node's slot permits a drain. All NodeWrights share a cordoned node's slot.
   boolean granted(NodeView node) {
     return inPhase(node, Phase.CLAIMED) || (node.unschedulable() && inPhase(node, Phase.WORKING));
   }
@@ -126,7 +126,7 @@ final class PolicyLedger {
   /// Why a disruption of the node may not start, whether or not it has a slot.
   Optional<Reason> obstacle(NodeView node) {
     return obstacleForAll()
-        // A firing alert may be about this very node, and must not block its fix.
+        // A failing cluster-wide check may be caused by this node, so it must not block the fix.
         .filter(reason -> reason != Reason.MAINTENANCE_HEALTH || !failing(node))
         .or(() -> exceededLimit(node))
         .or(() -> quorum(node));
@@ -207,7 +207,7 @@ final class PolicyLedger {
     return overridden() && policy.override().ignoreLimits();
   }
 
-  /// Describes a node's wait for this policy.
+  /// The hold, with cause and remedy, for a node that this policy makes wait.
   Held hold(Reason reason, NodeView node) {
     return reason == Reason.MAINTENANCE_CONTROL_PLANE
         ? messages().controlPlane(controlPlane.blockers(node))

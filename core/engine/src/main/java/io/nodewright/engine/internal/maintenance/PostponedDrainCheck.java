@@ -27,7 +27,7 @@ import java.util.TreeMap;
 public final class PostponedDrainCheck implements AdmissionCheck {
   private final SortedMap<String, Admission> holds = new TreeMap<>();
 
-  /// Nodes that wait for the same slots.
+  /// Identifies a group of nodes that compete for the same slots.
   private record Queue(String compartment, List<String> policies, boolean controlPlane) {}
 
   public PostponedDrainCheck(Scope scope, List<AdmissionCheck> earlier) {

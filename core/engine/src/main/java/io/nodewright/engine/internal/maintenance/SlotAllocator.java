@@ -42,7 +42,7 @@ public final class SlotAllocator {
   private record PolicyState(
       PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
 
-  /// One NodeWright's waiting nodes that have the same policies.
+  /// The nodes of one NodeWright that wait for a slot and are selected by the same policies.
   private record Request(String nodeWright, List<PolicyState> policies, Deque<NodeView> nodes) {
     long lastServed() {
       return policies.stream()
@@ -86,7 +86,7 @@ public final class SlotAllocator {
     next.ifPresentOrElse(each -> all.put(policy, each), () -> all.remove(policy));
   }
 
-  /// Grants the requested slots, and revokes the claims that are no longer requested.
+  /// Grants the requested slots, and revokes the unused slots that are no longer requested.
   ///
   /// @param wanted the nodes that wait for a slot, by NodeWright
   public Allocation run(Map<String, List<String>> wanted) {
@@ -136,7 +136,7 @@ public final class SlotAllocator {
     return node.record(nodeWright).rollout().value().drain().suspended();
   }
 
-  /// Grants slots to the request's first node that all of its policies allow.
+  /// Takes the request's first node that every policy allows, and grants it a slot in each.
   private void serve(Request request) {
     while (!request.nodes().isEmpty()) {
       NodeView node = request.nodes().removeFirst();
@@ -157,8 +157,8 @@ public final class SlotAllocator {
     }
   }
 
-  /// Revokes the claims that were not granted again. A node never keeps one while it waits for
-  /// something else, which rules out deadlock.
+  /// Revokes the claimed slots that this run did not grant again, unless the node is cordoned. So
+  /// no node keeps a slot while it waits for something else, which rules out deadlock.
   private void revokeUnused(PolicyLedger ledger) {
     for (NodeView node : ledger.claimed()) {
       MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();
@@ -196,7 +196,8 @@ public final class SlotAllocator {
         updates, List.copyOf(confirm), deadlines.tailSet(now, false).first(), unverified);
   }
 
-  /// A stale view of a node must not free its slot, start its soak or exempt it from the budget.
+  /// Whether this slot change is unsafe if the cached Node is stale: it frees the slot, starts the
+  /// health checks or soak, or exempts the node from the budget.
   private boolean needsLiveRead(
       String name, @Nullable MaintenanceSlot before, @Nullable MaintenanceSlot after) {
     NodeView node = snapshot.nodes().get(name);

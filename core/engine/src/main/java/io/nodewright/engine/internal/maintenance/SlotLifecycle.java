@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Advances one policy's slots from the observed state of the nodes, so that a missed event cannot
-/// leak a slot.
+/// Moves one policy's slots through their phases. It reads the nodes' current state instead of
+/// reacting to events, so that a missed event cannot leak a slot.
 final class SlotLifecycle {
-  /// How long a revoked slot still counts. Longer than a cordon request can be in flight, including
-  /// one from a former leader.
+  /// How long a revoked slot still counts against the budget. It outlasts any cordon request in
+  /// flight, even one from a former leader.
   private static final Duration REVOCATION = Duration.ofSeconds(30);
 
   /// How long a deleted Node keeps its slot. Covers the reboot of a large server, during which a
@@ -67,7 +67,7 @@ final class SlotLifecycle {
     return slots;
   }
 
-  /// The nodes whose verification changes; an empty value removes it.
+  /// The verifications that [#advance()] changed, by node name; an empty value means removal.
   SortedMap<String, Optional<Verification>> changes() {
     return changes;
   }
@@ -82,7 +82,8 @@ final class SlotLifecycle {
     return node.ignored() ? Optional.empty() : advance(node, slot).map(next -> located(next, node));
   }
 
-  /// Deleting a node whose work has ended, or has not begun, frees its slot at once.
+  /// The slot of a deleted Node. It is freed at once, unless the node's work was in progress and no
+  /// override is active.
   private Optional<MaintenanceSlot> absent(MaintenanceSlot slot) {
     return Optional.of(slot)
         .filter(
@@ -97,8 +98,8 @@ final class SlotLifecycle {
     return slot.at(MaintenanceSlot.Location.of(policy.spec(), node.labels()));
   }
 
-  /// The slot of a node that is disrupted without one, because the policy is new or lost its
-  /// status.
+  /// Creates a slot for a node that is being disrupted without one, because the policy is new or
+  /// its status was lost.
   private Optional<MaintenanceSlot> missingSlot(NodeView node) {
     if (node.unschedulable() && governs(node)) {
       Optional<NodeContext> user = user(node);
@@ -107,13 +108,13 @@ final class SlotLifecycle {
             inUse(user.get(), claim(user.get().context().name(), unverified(node), now)));
       }
     }
-    // Not while a cordon annotation is left over: its NodeWright would take the slot as permission
-    // to cordon again.
+    // Recreate the slot of an unverified node, unless a NodeWright left its cordon annotation
+    // there: that NodeWright would take the slot as permission to cordon again.
     if (unverified(node) && user(node).isEmpty()) {
       String nodeWright = node.records().isEmpty() ? "" : node.records().firstKey();
       return Optional.of(revoke(claim(nodeWright, true, now), now));
     }
-    // If the status was lost, a cordon for one of its slots may still be in flight.
+    // If the policy's status was lost, a write in flight may be a cordon that a lost slot allowed.
     String writer = snapshot.busyNodes().get(node.name());
     return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
         ? Optional.empty()
@@ -168,7 +169,7 @@ final class SlotLifecycle {
         .findFirst();
   }
 
-  /// Whether the NodeWright's cordon is there only until this policy's checks have passed.
+  /// Whether the NodeWright has ended its work here, and only waits for this policy's checks.
   private boolean awaitsChecks(NodeContext node) {
     Verification verification = node.node().verifications().get(policy.name());
     boolean selected = node.context().view().spec().nodeSelector().matches(node.node().labels());
@@ -201,8 +202,8 @@ final class SlotLifecycle {
     if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
       changes.put(node.name(), kept);
     }
-    // Keep the slot until the annotation is removed. Otherwise the annotation would look like a
-    // lost slot, and recreate it.
+    // Keep the slot until the node's `unverified` annotation is removed. Otherwise missingSlot
+    // would see the annotation and recreate the slot.
     return kept.isEmpty() && !unverified(node)
         ? Optional.empty()
         : Optional.of(
@@ -214,8 +215,8 @@ final class SlotLifecycle {
                 next.failure()));
   }
 
-  /// Whether an override waives the node's checks. It does not while the cordon cannot be lifted,
-  /// because the node would return unchecked after the override has ended.
+  /// Whether an override waives the node's checks. It waives none while a suspended NodeWright
+  /// keeps the node cordoned, or the node could return to service unchecked after the override.
   private boolean waived(NodeView node) {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()
@@ -255,7 +256,7 @@ final class SlotLifecycle {
         "");
   }
 
-  /// When the slot's phase ends or times out if nothing else happens.
+  /// When the slot's phase ends or times out by itself; [Instant#MAX] for never.
   static Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) {
     return switch (slot.phase()) {
       case REVOKED -> slot.since().plus(REVOCATION);

@@ -4,13 +4,13 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.Optional;
 import java.util.Set;
 
-/// Why a node counts against `maxUnavailable` without a slot.
+/// Why a node counts against a MaintenancePolicy's `maxUnavailable` even if it has no slot.
 enum Unavailability {
   NOT_READY("NotReady"),
   DEPARTING("being removed"),
   CORDONED("cordoned");
 
-  /// Controllers that remove nodes set these, and most of them never cordon.
+  /// Taints that mark a node for removal. Most controllers that set them never cordon the node.
   private static final Set<String> REMOVAL_TAINTS =
       Set.of(
           "ToBeDeletedByClusterAutoscaler",
@@ -26,7 +26,7 @@ enum Unavailability {
     this.shown = shown;
   }
 
-  /// Empty for a node that is in service.
+  /// Why the node is unavailable; empty if it is in service.
   static Optional<Unavailability> of(NodeView node) {
     if (!node.ready()) {
       return Optional.of(NOT_READY);

@@ -21,9 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// While a node fails a policy's checks after a NodeWright's work, that NodeWright disrupts no
-/// other node of the policy. After `healthTimeout` the node counts as failed, and the budget
-/// decides.
+/// While a node fails a policy's health checks after a NodeWright's work, that NodeWright disrupts
+/// no other node of the policy. The hold ends after `healthTimeout`: the node then counts as
+/// failed, and the budget limits further work.
 public final class UnhealthyNodeCheck implements AdmissionCheck {
   private final Scope scope;
 
@@ -87,8 +87,8 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         .orElse(Admission.OPEN);
   }
 
-  /// Whether a node that this check holds in mid-drain is uncordoned. It is if the failure has
-  /// lasted too long to be transient, or if its fix may need the budget.
+  /// Whether to uncordon a node that this check holds in mid-drain. True if another node's failure
+  /// has lasted too long to be transient, or if fixing that node may need this node's slot.
   private static boolean releases(NodeContext node) {
     ReconcileContext context = node.context();
     return node.record().cordons()
