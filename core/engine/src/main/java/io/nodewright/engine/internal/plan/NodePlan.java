@@ -13,8 +13,7 @@ import java.util.SortedMap;
 /// The actions for one node, and its resulting status.
 ///
 /// @param actions empty if there is nothing to do
-/// @param status based on the stored records, so that it never reports a write that has yet to
-///   succeed
+/// @param status derived from the stored records, so that it never reflects an unconfirmed write
 /// @param complete whether the host matches the spec, according to the stored records
 /// @param settled whether nothing is left to run now, according to the stored records
 /// @param published the package records to copy to `status.nodeState`
@@ -22,8 +21,8 @@ import java.util.SortedMap;
 /// @param verdicts the wait reasons of the node and its packages
 /// @param podsWanted whether the node's pods must be watched
 /// @param emittedEvents the ongoing situations for which an event was emitted
-/// @param unremarkable whether the node adds nothing to the NodeWright's conditions and depends on
-///   no pods, so that the plan can be cached
+/// @param unremarkable whether the node is in none of the NodeWright's conditions and its plan
+///   depends on no pods; only such a plan can be cached
 /// @param changesAt when time alone can change the plan; [Instant#MAX] for never
 public record NodePlan(
     Optional<NodeActions> actions,

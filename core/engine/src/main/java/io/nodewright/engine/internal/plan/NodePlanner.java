@@ -41,7 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// Runs the rules for one node, in order.
+/// Plans one node's actions, status and wait reasons by running the planning rules in order.
 public final class NodePlanner {
 
   private final NodeContext node;
@@ -71,7 +71,7 @@ public final class NodePlanner {
     }
     List<StageJob> started = node.busy() ? reportOnly(shared) : applyRules(shared);
     Progress progress = progress();
-    // A node that is being reset has no status until its new boot ID is recorded.
+    // During a reset after a reboot, write no status or conditions until the boot ID is recorded.
     boolean reset = node.reboot().due() && node.unreadable().isEmpty();
     if (!reset) {
       release(progress.settled());
@@ -79,7 +79,7 @@ public final class NodePlanner {
     }
     HealthWork.run(node, work);
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
-    // A newly admitted node is patched by the next reconcile anyway.
+    // Don't write a newly admitted node's status: the next reconcile patches that node anyway.
     if (!admission.admittedNow() && !reset) {
       work.publish(progress.status());
     }
@@ -88,7 +88,7 @@ public final class NodePlanner {
     return result(started, progress.status());
   }
 
-  /// A node with writes in flight gets no actions, but must not drop out of `status.waits`.
+  /// Collects only the wait reasons of a node with writes in flight, so it stays in `status.waits`.
   private List<StageJob> reportOnly(SharedPlanState shared) {
     if (HeldNodes.reported(node.context().view().status())) {
       NodePlanner discarded = new NodePlanner(node, admission);
@@ -125,9 +125,9 @@ public final class NodePlanner {
         : admission.holds().waitReason(node);
   }
 
-  /// Polls a name conflict. Nothing is created on such a node, so only a read can show that the
-  /// conflict has ended. A package's ConfigMap needs no polling, because its create is retried
-  /// anyway.
+  /// Checks again whether another object still has the name that the node's Job needs. No create is
+  /// retried on such a node, so only a read can show that the name is free. A package's ConfigMap
+  /// needs no such check, because its create is retried.
   private void checkNameConflict() {
     node.nameTaken()
         .filter(refusal -> !refusal.key().node().isEmpty())
@@ -155,7 +155,7 @@ public final class NodePlanner {
         new NodeState.Known(work.entries()), packages, node.context().view().deleting(), Map.of());
   }
 
-  /// Returns the node to service if its work has ended, or cannot begin for now.
+  /// Returns the node to service if its work has ended, or a hold asks for an uncordon.
   private void release(boolean settled) {
     boolean over =
         settled
@@ -229,8 +229,8 @@ public final class NodePlanner {
         work.retryAt().isBefore(changesAt) ? work.retryAt() : changesAt);
   }
 
-  /// The pod watch stays open between stages, because reopening it takes a list and a TLS
-  /// handshake.
+  /// Whether to watch the node's pods. The watch stays open between stages, because reopening it
+  /// costs a list request and a TLS handshake.
   private boolean podsWanted() {
     return node.drain().needed() || (node.record().cordons() && !node.settled());
   }
@@ -245,8 +245,8 @@ public final class NodePlanner {
         && node.entries().values().stream().noneMatch(PackageRecord::inUninstallCycle);
   }
 
-  /// Whether the plan depends on the node's pods. Until a schedulable node may run, only protected
-  /// pods matter.
+  /// Whether the plan depends on the node's pods. For a node that is neither cordoned nor allowed
+  /// to run yet, only protected pods and a possible [PolicyExemption] matter.
   private boolean dependsOnPods() {
     if (!node.settled()
         && PolicyExemption.candidate(node)
@@ -261,7 +261,7 @@ public final class NodePlanner {
   }
 
   private SortedMap<String, String> emittedBefore() {
-    // The node's keys start with its name and a space, and "!" is the next character.
+    // Select the keys that start with "<node name> ". In ASCII, "!" follows the space.
     return node.context().emittedBefore().subMap(node.name() + " ", node.name() + "!");
   }
 }

@@ -9,6 +9,5 @@ import java.util.List;
 /// @param individual the nodes that do not share a plan, by name
 /// @param changesAt the earliest deadline of any plan or admission check
 public record NodePlans(ByName<NodePlan> all, List<PlannedNode> individual, Instant changesAt) {
-  /// No node was planned.
   public static final NodePlans NONE = new NodePlans(ByName.empty(), List.of(), Instant.MAX);
 }

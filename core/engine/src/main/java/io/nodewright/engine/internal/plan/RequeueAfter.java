@@ -79,7 +79,7 @@ public final class RequeueAfter {
     }
   }
 
-  /// Adds the timeouts and retry times of the node's drain.
+  /// Adds the timeouts and retry times of the node's drain to `next`.
   private static void drain(NodeContext node, EarliestTime next) {
     if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
       return;

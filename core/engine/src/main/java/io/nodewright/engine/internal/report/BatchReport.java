@@ -78,7 +78,7 @@ record BatchReport(ReconcileContext context, Batches batches) {
     return spec == null ? new Budget.Unset() : spec.budget();
   }
 
-  /// The message of `RolloutStopped`; empty when no compartment is stopped.
+  /// The message of the `RolloutStopped` condition; empty if no compartment is stopped.
   String stopped(SortedMap<String, CompartmentStatus> published, ByName<NodePlan> plans) {
     List<String> items = new ArrayList<>();
     published.forEach(

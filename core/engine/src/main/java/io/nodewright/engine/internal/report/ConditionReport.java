@@ -47,8 +47,6 @@ final class ConditionReport {
     }
   }
 
-  /// Builds the conditions.
-  ///
   /// @param status the NodeWright's overall status
   /// @param complete the nodes on which every package is complete
   /// @param applied the message for the latest stage start; empty if none started in this reconcile
@@ -136,8 +134,8 @@ final class ConditionReport {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
-      // The recorded blockers of a held node may be stale. If its state is unreadable, they are
-      // reported anyway, because nothing newer is known.
+      // Skip a held node, whose stored blockers may be stale. But report those of a suspended
+      // drain, or of a node with unreadable state, because nothing newer is known.
       boolean current =
           each.holds().isOpen()
               || each.holds().has(Reason.STATE_UNREADABLE)

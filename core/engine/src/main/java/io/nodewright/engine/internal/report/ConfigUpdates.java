@@ -23,7 +23,7 @@ final class ConfigUpdates {
     SortedSet<String> digests = new TreeSet<>();
     for (NodeContext node : scope.representatives().values()) {
       if (!node.record().managed().present() && !(node.settled() && node.entries().isEmpty())) {
-        return before; // keep an older operator's keys until the node has its own copy
+        return before; // keep an older operator's keys until every node has `managed_<nw>`
       }
       for (PackageSpec spec : node.settled() ? List.<PackageSpec>of() : node.packages().values()) {
         PackageRecord entry = node.entries().get(spec.ref());

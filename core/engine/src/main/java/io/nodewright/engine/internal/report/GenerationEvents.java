@@ -10,7 +10,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Events for spec changes that have no immediate effect, emitted once per generation.
+/// Emits events, once per generation, for held `configMap` edits and uninstalls of absent packages.
 final class GenerationEvents {
 
   private final ReconcileContext context;

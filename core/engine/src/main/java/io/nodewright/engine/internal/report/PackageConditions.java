@@ -26,7 +26,7 @@ final class PackageConditions {
     dependencyGraph(conditions, context.graph());
   }
 
-  /// Leaves out the kubelet's message, which changes with every retry. The event has it.
+  /// Sets `ImagePullFailed`, without the kubelet's message, which changes with every retry.
   private static void imagePulls(Conditions conditions, Instant now, List<PlannedNode> planned) {
     SortedMap<String, SortedSet<String>> nodesByImage = new TreeMap<>();
     for (PlannedNode each : planned) {

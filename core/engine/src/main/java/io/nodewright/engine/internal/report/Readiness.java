@@ -14,8 +14,8 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Optional;
 
-/// Decides what kstatus and other tools that wait for a NodeWright see: done, in progress or
-/// stalled.
+/// Decides whether tools that wait for a NodeWright, such as those built on the kstatus library,
+/// see it as done, in progress or stalled.
 final class Readiness {
   private final ReconcileContext context;
   private final Scope scope;
@@ -30,7 +30,7 @@ final class Readiness {
     this.configDelivery = configDelivery;
   }
 
-  /// Corrects the overall status for pending work that the nodes' records do not show yet.
+  /// Overrides a `complete` status if work is pending that the nodes' records do not show yet.
   Status status(Status rollUp) {
     if (rollUp != Status.COMPLETE) {
       return rollUp;
@@ -91,9 +91,9 @@ final class Readiness {
         : Optional.empty();
   }
 
-  /// The last generation that completed, or 0 to omit the field. kstatus ignores `Stalled` while
-  /// the field names an older generation, and naming the current one would report pending work as
-  /// done.
+  /// The value of `status.observedGeneration`: the last generation that completed. If a newer one
+  /// stalls, returns 0 to omit the field. kstatus ignores `Stalled` while the field names an older
+  /// generation, and naming the current one would report pending work as done.
   long observedGeneration(Status status, boolean stalled) {
     long current = context.view().generation();
     long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();

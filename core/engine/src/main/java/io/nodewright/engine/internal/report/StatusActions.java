@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Adds the status write, and the events that accompany it, to the NodeWright's own actions.
+/// Adds the status write and its events to the actions that concern the NodeWright as a whole.
 public final class StatusActions {
   private final ReconcileContext context;
   private final Scope scope;
@@ -68,13 +68,13 @@ public final class StatusActions {
   public void publish(PublishedStatus status, BatchReport rollout, ConfigDelivery configDelivery) {
     String version = context.settings().operatorVersion();
     if (!context.view().operatorVersion().equals(version)) {
-      // Both writes test the same resourceVersion, so the status is written in the next reconcile.
+      // Write the status in the next reconcile: this write changes the resourceVersion it needs.
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }
     Optional<Action> stops = RolloutStopBackup.update(context.view(), status);
     if (stops.isPresent()) {
-      own.addFirst(stops.get()); // first, so that reported stops survive a restore
+      own.addFirst(stops.get()); // back up a stop before the status reports it
       return;
     }
     StatusChange change = new StatusChange(context.view().status(), status);
@@ -106,8 +106,8 @@ public final class StatusActions {
         condition.message());
   }
 
-  /// Reports what keeps a deleted NodeWright from releasing its nodes. The rest of the status stays
-  /// as it is.
+  /// Reports why a NodeWright that is being deleted cannot release its nodes. The rest of the
+  /// status stays as it is.
   public PublishedStatus publishDeletion(List<Verdict> verdicts) {
     PublishedStatus before = context.view().status();
     Conditions conditions =

@@ -15,7 +15,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
     return !after.equals(before);
   }
 
-  /// Whether work or an alert waits for the write. Counts and per-node details can follow later.
+  /// Whether work or an alert depends on this change. Counts and node details can be written later.
   boolean urgent(boolean reapplyOnReboot) {
     return !before.present()
         || before.status() != after.status()
@@ -30,14 +30,14 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
   /// selected again do not count.
   boolean firstNodes() {
     return before.present()
-        && !before.packageList().isEmpty() // a migration hold writes only conditions
+        && !before.packageList().isEmpty() // a migration writes a status with only conditions
         && before.nodeStatus().isEmpty()
         && !before.truncated()
         && before.nodeOrderOffset() == 0
         && !after.nodeStatus().isEmpty();
   }
 
-  /// The note of the event for a status change; empty if the overall status is unchanged or new.
+  /// The event message for a change of the overall status; empty if it is unchanged or new.
   Optional<String> transitionNote() {
     return before.present() && before.status() != after.status()
         ? Optional.of(
@@ -80,8 +80,8 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         .toList();
   }
 
-  /// Whether the boot IDs need an urgent write. The keys record which nodes exist; the values
-  /// matter only with `REAPPLY_ON_REBOOT`.
+  /// Whether the boot IDs need an urgent write. An added or removed node always does, because the
+  /// keys record which nodes exist. A changed ID does only with `REAPPLY_ON_REBOOT`.
   private boolean bootIdsMatter(boolean reapplyOnReboot) {
     return !before.nodeBootIds().equals(after.nodeBootIds())
         && (reapplyOnReboot || !before.nodeBootIds().keySet().equals(after.nodeBootIds().keySet()));

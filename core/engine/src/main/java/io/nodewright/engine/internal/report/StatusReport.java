@@ -162,8 +162,8 @@ public final class StatusReport {
         .status();
   }
 
-  /// Each batch member's `SKYHOOK_NODE_ORDER`, or its position in the rollout until its first Job
-  /// has a number.
+  /// Each batch member's `SKYHOOK_NODE_ORDER`. Until the member's first Job is created, the value
+  /// is provisional: its position in the order of admission.
   private ByName<Integer> nodeOrder(Membership membership) {
     ByName<Integer> admitted = ByName.copyOf(membership.order());
     ByName.Builder<Integer> order = new ByName.Builder<>(admitted);

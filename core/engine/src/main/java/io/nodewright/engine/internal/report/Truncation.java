@@ -6,7 +6,7 @@ import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.StatusLimit;
 import java.util.stream.Stream;
 
-/// Applies the [StatusLimit], and reports what it omitted in a condition.
+/// Shrinks the status to fit the [StatusLimit], and adds a condition that says what was omitted.
 final class Truncation {
 
   private Truncation() {}

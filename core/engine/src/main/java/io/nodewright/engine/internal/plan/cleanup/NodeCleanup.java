@@ -148,7 +148,7 @@ public final class NodeCleanup {
         && !node.node().conditionsOf(context.name()).present();
   }
 
-  /// The wait for a Job or pod that delays the node's release; empty if there is none.
+  /// The wait reason if a Job or pod delays the node's release; otherwise empty.
   public Optional<Verdict> blockingJob(NodeContext node) {
     return node.ownJobs().stream()
         .filter(JobFacts::unfinished)
@@ -159,7 +159,8 @@ public final class NodeCleanup {
                 job.waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "will be released once %s is gone"));
   }
 
-  /// NodeWrights that are deleted together must not each leave the taint to the other.
+  /// Whether no NodeWright needs the runtime-required taint. A NodeWright that is being deleted
+  /// counts only while it may uninstall, or two deleted together would each leave it to the other.
   private boolean taintAbandoned(NodeView node) {
     return context
         .taintRules()
@@ -169,8 +170,8 @@ public final class NodeCleanup {
   }
 
   private void release(NodeContext node, NodeWork work, boolean permanently) {
-    // The node may have been deselected because its hardware failed and a discovered label
-    // vanished. So keep a cordon that a health check needs.
+    // Keep a cordon that waits for a health check: failed hardware can remove a label, and so be
+    // the very reason that the node was deselected.
     if (permanently || !node.health().keepsCordon()) {
       Uncordon.run(node, work);
     }
@@ -200,8 +201,8 @@ public final class NodeCleanup {
     addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
     if (permanently) {
       addIf(keys, NodeEdit.Key.REBOOTED, record.rebootedText());
-      // Keep these annotations only if a recreated NodeWright could not derive them from the
-      // package records.
+      // Keep `managed_<nw>` and `rollout_<nw>` only if they hold something that a recreated
+      // NodeWright could not derive from the package records.
       if (node.cleared().isEmpty() && node.unreadable().isEmpty()) {
         addIf(keys, NodeEdit.Key.MANAGED, record.managed().text());
       }

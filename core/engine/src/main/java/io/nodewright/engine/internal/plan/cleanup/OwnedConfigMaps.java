@@ -22,7 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Creates the ConfigMaps of the NodeWright and deletes unused ones.
+/// Manages the NodeWright's package ConfigMaps, and deletes unused node-metadata ConfigMaps.
 public final class OwnedConfigMaps {
 
   private final ReconcileContext context;
@@ -58,7 +58,7 @@ public final class OwnedConfigMaps {
     return actions;
   }
 
-  /// Deletes the ConfigMaps that the garbage collector will not delete with the NodeWright.
+  /// Deletes the ownerless package ConfigMaps, which the garbage collector would leave behind.
   public List<Action> deleteOrphans() {
     return context.configMaps().keySet().stream()
         .flatMap(ref -> context.configMap(ref).stream())
@@ -82,9 +82,9 @@ public final class OwnedConfigMaps {
     return existing.ownerUid().isEmpty() && !existing.deleting() ? List.of(create) : List.of();
   }
 
-  /// Orphans the ConfigMap of an earlier package version. A foreground deletion removes the
-  /// NodeWright's dependents before any uninstall starts, and the spec cannot restore that
-  /// version's config.
+  /// Removes the owner reference from an earlier package version's ConfigMap. A foreground deletion
+  /// would otherwise delete that ConfigMap before the uninstall that needs it, and the spec no
+  /// longer has its data.
   private List<Action> keepForUninstall(PackageSpec earlier) {
     ConfigMapView map = context.configMap(earlier.ref()).orElse(null);
     if (map == null) {
@@ -100,7 +100,7 @@ public final class OwnedConfigMaps {
   private SortedMap<PackageRef, PackageSpec> earlierVersions() {
     SortedMap<PackageRef, PackageSpec> versions = new TreeMap<>();
     for (PackageSpec spec : context.packages().values()) {
-      // Keep existing ConfigMaps even if no uninstall is requested, because one may be later.
+      // Keep existing ConfigMaps of earlier versions: an uninstall may be requested later.
       boolean stored =
           context.configMaps().keySet().stream()
               .anyMatch(ref -> ref.name().equals(spec.name()) && !ref.equals(spec.ref()));
@@ -125,8 +125,8 @@ public final class OwnedConfigMaps {
     return versions;
   }
 
-  /// Repeats the `ConfigNotKnown` check when the first nodes appear. If the node list was empty
-  /// when the ConfigMaps were created, the check could not see any records.
+  /// Repeats the `ConfigNotKnown` check when the NodeWright first has nodes. The check that ran
+  /// when the ConfigMaps were created had no nodes to inspect.
   public List<Action> firstNodeEvents() {
     return context.packages().values().stream()
         .filter(spec -> context.configMaps().containsKey(spec.ref()))
@@ -134,10 +134,10 @@ public final class OwnedConfigMaps {
         .toList();
   }
 
-  /// Warns about nodes that were configured from a ConfigMap that no longer exists, as under a
-  /// deleted NodeWright of the same name. Their config may differ from the spec, but the package
-  /// still counts as done. The event precedes the create, so a crash repeats it rather than losing
-  /// it.
+  /// Warns about nodes that were configured from a ConfigMap that no longer exists, for example by
+  /// a deleted NodeWright of the same name. Their config may differ from the spec, but the package
+  /// still counts as done. The event is emitted before the ConfigMap is recreated, so that a crash
+  /// cannot lose the warning.
   private Optional<Action> configNotKnown(PackageSpec spec) {
     List<String> nodes =
         scope.nodes().values().stream()
@@ -149,7 +149,7 @@ public final class OwnedConfigMaps {
                         .isPresent())
             .map(NodeContext::name)
             .toList();
-    // Other operators create no ConfigMap for a package without config.
+    // Don't warn about a package without config: other operators create no ConfigMap for it.
     return nodes.isEmpty() || spec.configMap().isEmpty() || context.view().deleting()
         ? Optional.empty()
         : Optional.of(
@@ -159,7 +159,7 @@ public final class OwnedConfigMaps {
                     .formatted(spec.ref().shown(), Texts.some(nodes), spec.name())));
   }
 
-  /// Warns that an earlier version's uninstall gets the spec's config, which its nodes never had.
+  /// Warns that an earlier version's ConfigMap is gone, so its uninstall uses the spec's config.
   private Optional<Action> configLost(PackageSpec earlier) {
     String note =
         "Package [%s]: its ConfigMap no longer exists, so its uninstall runs with the spec's configMap"

@@ -26,7 +26,7 @@ public final class ConfigDelivery {
 
   private final ReconcileContext context;
 
-  /// By package name, only for packages whose ConfigMap has to change.
+  /// The next step for each package whose ConfigMap has to change, by package name.
   private final SortedMap<String, ConfigStep> steps = new TreeMap<>();
 
   public ConfigDelivery(ReconcileContext context, Scope scope) {
@@ -60,7 +60,7 @@ public final class ConfigDelivery {
         .map(problem -> new ConfigStep.Held(problem, "correct the spec"));
   }
 
-  /// Whether the package's data is about to change, so that none of its stages may start.
+  /// Whether the package's ConfigMap is about to change, so that none of its stages may start.
   public boolean aboutToChange(PackageSpec spec) {
     return steps.containsKey(spec.name()) && !(steps.get(spec.name()) instanceof ConfigStep.Held);
   }

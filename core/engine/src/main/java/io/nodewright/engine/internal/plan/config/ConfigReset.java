@@ -10,13 +10,13 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.util.Objects;
 
-/// Returns a package to `config` on a node that was in the middle of a run when the data changed. A
-/// node between stages needs no reset: its digest shows that `config` is due.
+/// Moves a package back to the `config` stage if its ConfigMap changed during a stage. A node
+/// between stages needs no reset: its outdated config digest makes `config` run again.
 public final class ConfigReset {
 
   private ConfigReset() {}
 
-  /// Deletes the Jobs that ran with the old data, whatever their result, and reopens the record.
+  /// Deletes the Jobs that used the old data, whatever their result, and restarts at `config`.
   public static void run(PackageSpec spec, NodeContext node, NodeWork work) {
     if (!due(spec, node)) {
       return;
@@ -31,7 +31,7 @@ public final class ConfigReset {
     work.resultApplied(spec.ref());
   }
 
-  /// A deselected node finishes its stage, with whichever data its pod has mounted.
+  /// Lets a deselected node finish `config`, and records that it may have used the old or new data.
   public static void letFinish(NodeContext node, NodeWork work) {
     for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = node.entries().get(spec.ref());

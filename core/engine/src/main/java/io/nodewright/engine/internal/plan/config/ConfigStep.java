@@ -30,11 +30,11 @@ sealed interface ConfigStep {
   /// Replace the ConfigMap's data now.
   record Deliver() implements ConfigStep {}
 
-  /// An edit waits until every node has finished the previous one, unless that one is failing or no
-  /// node has begun it.
+  /// Decides the next step. An edit waits until every node has finished the previous edit, unless
+  /// the previous edit is failing or no node has begun it.
   ///
   /// @param delivered the package with the ConfigMap's data
-  /// @param due whether an earlier release had already decided to deliver it
+  /// @param due whether an earlier operator release had already begun to deliver this edit
   static ConfigStep of(PackageSpec delivered, ByName<NodeContext> nodes, boolean due) {
 
     List<String> uninstalling =
@@ -62,15 +62,15 @@ sealed interface ConfigStep {
         && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
-    // A write in flight may start the previous edit on a node, even if a reset has emptied the
-    // batch since.
+    // Also wait for writes in flight: one may start the previous edit on a node, even if a reset
+    // has since removed that node from the batch.
     List<String> unprepared =
         names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
   }
 
-  /// Whether the node's record is stored and needs no reset. A digest that was written after the
-  /// delivery would describe the wrong data.
+  /// Whether the node's stored record already shows which config it has, and needs no reset. A
+  /// digest that was filled in after the delivery would wrongly describe the new data.
   private static boolean prepared(PackageSpec delivered, NodeContext node) {
     PackageRecord entry = node.entries().get(delivered.ref());
     return entry == null
@@ -95,7 +95,7 @@ sealed interface ConfigStep {
     if (entry.state() != StageState.ERRORING || entry.stage().before(Stage.CONFIG)) {
       return false;
     }
-    // A successful reboot kills its own container, sometimes twice, so that is not a failure yet.
+    // A successful reboot kills the Job's container once or twice, so allow one restart.
     return entry.stage() != Stage.INTERRUPT
         || entry.restarts() > 1
         || FailedStages.hasFailed(node, entry);

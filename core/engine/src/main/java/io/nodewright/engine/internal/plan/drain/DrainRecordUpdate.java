@@ -36,8 +36,8 @@ public final class DrainRecordUpdate {
     return suspends ? suspended(node, drain, started) : drain;
   }
 
-  /// Records that a closing window suspended the drain. A drain that has timed out starts over, or
-  /// it could never evict a pod again.
+  /// Records that a closing maintenance window suspended the drain. If the drain had timed out, its
+  /// elapsed time is reset, or it could never evict a pod again.
   private static DrainRecord suspended(
       NodeContext node, DrainRecord drain, Optional<Instant> started) {
     Instant now = DrainStart.of(node.context().now());

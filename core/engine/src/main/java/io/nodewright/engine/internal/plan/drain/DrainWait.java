@@ -36,12 +36,12 @@ public final class DrainWait {
     return new DrainWait(node, packageName).why(node.drain().step());
   }
 
-  /// The wait for the node's protected pods, whether or not it has been admitted yet.
+  /// The wait reason that lists the node's protected pods, even before the node is in a batch.
   public static Verdict forProtectedPods(NodeContext node) {
     return new DrainWait(node, "").why(new QuietStep.Held(node.drain().heldBy()));
   }
 
-  /// The wait for the blockers recorded on the node, which outlast an operator restart.
+  /// The wait reason built from the drain blockers stored on the Node, which survive a restart.
   public static Verdict forRecordedBlockers(NodeContext node) {
     Since since =
         DrainStart.read(node.record().drainStartText())
@@ -52,8 +52,8 @@ public final class DrainWait {
         : new DrainWait(node, "").blocked(since, node.record().drainBlocked());
   }
 
-  /// Whether to report the node's recorded drain blockers although it is queued. Between
-  /// maintenance windows, they are what the user has to fix.
+  /// Whether to report the stored drain blockers of a queued node whose drain was suspended. The
+  /// user has to fix them before the next maintenance window.
   public static boolean outlastsHold(NodeContext node, Holds holds) {
     return node.rollout().drain().wasSuspended()
         && !node.record().drainBlocked().isEmpty()

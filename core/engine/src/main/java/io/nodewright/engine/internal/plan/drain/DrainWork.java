@@ -127,7 +127,7 @@ public final class DrainWork {
 
   private void drained(boolean foreign) {
     boolean operatorStays = !node.drain().operatorPods().isEmpty();
-    // Keep the drain's start time, or the wait for the operator's pod would start over.
+    // While the operator's pod remains, keep the drain's start time, or the wait for it restarts.
     if (operatorStays && !node.rollout().disrupting()) {
       removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
     } else {
@@ -150,7 +150,7 @@ public final class DrainWork {
     removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
   }
 
-  /// Reports once that someone else has cordoned the node.
+  /// Emits one event if the drain runs under a cordon that someone else set.
   private void emitForeign() {
     if (!node.record().cordons()) {
       work.emitOnChange(
@@ -158,7 +158,7 @@ public final class DrainWork {
     }
   }
 
-  /// Reports protected pods when the wait starts and whenever the pods change.
+  /// Emits an event when the wait for protected pods starts, and whenever those pods change.
   private void emitHeld(List<PodRef> by) {
     for (PackageSpec spec : node.drain().waitingPackages()) {
       String note = DrainTexts.held(context.name(), spec.ref().key(), by);
@@ -166,7 +166,7 @@ public final class DrainWork {
     }
   }
 
-  /// Reports each timeout once.
+  /// Emits one event per timed-out drain.
   private void emitTimeout(Instant since, List<PodRef> remaining) {
     String note =
         DrainTexts.timedOut(

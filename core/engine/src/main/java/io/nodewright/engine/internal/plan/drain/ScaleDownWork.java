@@ -9,7 +9,7 @@ import io.nodewright.engine.internal.plan.work.NodeWork;
 public final class ScaleDownWork {
   private ScaleDownWork() {}
 
-  /// Call after the cordon edits, so that both go into one patch.
+  /// Adds or removes the protection. Call after the cordon edits, so that one patch has both.
   public static void run(NodeContext node, NodeWork work) {
     boolean guarded = node.node().marks().scaleDown().ours();
     if (work.holdsCordon()) {

@@ -20,7 +20,8 @@ import java.util.TreeSet;
 /// Holds a reboot until the volumes of evicted pods have detached. A volume that is still attached
 /// to a node that is down keeps the replacement pod from starting for minutes.
 public final class VolumeWait {
-  /// The kubelet reports every ten seconds which volumes are in use.
+  /// How long to wait if all volumes seem to belong to pods that stay. The list of volumes in use
+  /// may be stale, because the kubelet reports it only every ten seconds.
   private static final Duration STATUS_DELAY = Duration.ofSeconds(15);
 
   private VolumeWait() {}
@@ -56,7 +57,7 @@ public final class VolumeWait {
             "wait, check the CSI driver, or lower drainConfig.volumeDetachTimeout"));
   }
 
-  /// Call when the reboot starts.
+  /// Ends the wait when the reboot starts, and warns if volumes are still attached.
   public static void end(NodeContext node, NodeWork work) {
     if (!work.rollout().drain().volumesSince().equals(Instant.EPOCH) && outstanding(node)) {
       String note =
@@ -67,8 +68,8 @@ public final class VolumeWait {
     work.put(work.rollout().withDrain(work.rollout().drain().withVolumesSince(Instant.EPOCH)));
   }
 
-  /// Whether a volume cannot belong to a pod that stays, such as a DaemonSet's. Matching volumes to
-  /// pods exactly would need access to every claim and PersistentVolume.
+  /// Whether some volume has yet to detach: it is unused, or the remaining pods have fewer claims
+  /// than the node has volumes. An exact match would need access to every PVC and PersistentVolume.
   private static boolean outstanding(NodeContext node) {
     NodeTeardown teardown = node.node().teardown();
     long staying =

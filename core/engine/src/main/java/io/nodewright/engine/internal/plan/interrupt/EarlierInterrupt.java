@@ -14,8 +14,8 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Map;
 import java.util.Optional;
 
-/// An earlier interrupt Job that could be mistaken for the next one. It is deleted before any
-/// record changes.
+/// An earlier interrupt Job whose result could be mistaken for that of the next interrupt. It is
+/// deleted before any package record changes.
 ///
 /// @param failed whether it failed permanently, in which case the user has to delete it
 record EarlierInterrupt(JobFacts job, boolean failed) {
@@ -31,7 +31,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
         .map(job -> new EarlierInterrupt(job, failed(job, entries)));
   }
 
-  /// The name depends on the interrupt type, so a Job whose type is unknown may have any name.
+  /// Whether the Jobs may share a name. Names depend on the interrupt type, which may be unknown.
   private static boolean sameName(JobFacts job, InterruptJob next) {
     return switch (job.run().interrupt()) {
       case Interrupt.Of(var type, var _) -> type == next.interrupt().type();
@@ -39,8 +39,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
     };
   }
 
-  /// Whether the Job succeeded for one of the packages of `next`. Its success would be mistaken for
-  /// that of the new interrupt.
+  /// Whether the Job succeeded for one of the packages that `next` covers.
   private static boolean ranBefore(JobFacts job, InterruptJob next) {
     return job.phase() instanceof JobPhase.Complete
         && job.processed()

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The last checks of a node's pods before its interrupt Job is created. A check that fails ends
-/// the node's action sequence.
+/// Adds the last live checks of a node's pods before its interrupt Job is created. If a check
+/// fails, the node's remaining actions are skipped, so the interrupt does not start.
 final class InterruptChecks {
   private InterruptChecks() {}
 

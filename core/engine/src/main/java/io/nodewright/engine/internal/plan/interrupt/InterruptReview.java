@@ -39,7 +39,7 @@ public final class InterruptReview {
     return InterruptResult.of(job, work.entries(), node.context().now());
   }
 
-  /// Stores the resource ID of a Job that an older operator created, so that a retry reuses it.
+  /// Copies the Job's resource ID to records that an older operator left without one, for retries.
   public void adoptId(JobFacts job) {
     for (PackageRef ref : job.covers()) {
       PackageRecord entry = work.entries().get(ref);
@@ -81,8 +81,8 @@ public final class InterruptReview {
     work.emitOnChange("interrupt " + job.uid(), "", EventType.INTERRUPT_STARTED, note);
   }
 
-  /// Emits `NodeNeverBack`, once per process, for a Job that is failing but cannot terminate. No
-  /// other event follows while its node is unreachable.
+  /// Emits `NodeNeverBack` for a Job that is failing but cannot terminate because its node is
+  /// unreachable. No other event would report that. It is emitted again after an operator restart.
   public void emitUnreachable(JobFacts job) {
     if (!InterruptResult.neverBack(job, node.context().now())) {
       return;
@@ -124,7 +124,7 @@ public final class InterruptReview {
     }
   }
 
-  /// Completes the `skipped` packages whose shared interrupt Job has already succeeded.
+  /// Completes the packages that are `skipped` because they share an interrupt Job that succeeded.
   public void completeSkipped() {
     if (node.ownJobs().isEmpty()) {
       return; // only a successful Job can complete a package
@@ -158,7 +158,7 @@ public final class InterruptReview {
     return job.covers().stream().map(PackageRef::name).collect(Collectors.joining(", "));
   }
 
-  /// The deadline according to the current spec, because the snapshot does not have the Job's own.
+  /// The Job's deadline, taken from the current spec because the snapshot does not include it.
   private Duration deadline(JobFacts job) {
     return Optional.ofNullable(node.packages().get(job.key().ref().name()))
         .map(PackageSpec::stageTimeout)

@@ -40,8 +40,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Starts a node's merged interrupt once its packages are ready, the node is drained and no other
-/// Job runs there.
+/// Starts one interrupt Job for all of a node's packages that need one, once they are all ready,
+/// the node is drained and no other Job runs there.
 public final class InterruptStarter {
 
   private final NodeContext node;
@@ -128,7 +128,7 @@ public final class InterruptStarter {
     }
     InterruptJob job = job(stage, group, 0);
     if (waitsForEarlier(job) || refused(job)) {
-      return; // this may take a long time, so other stages are not held back
+      return; // either wait can be long, so don't reserve the node against other stages
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
@@ -144,8 +144,8 @@ public final class InterruptStarter {
     waits.notDrained(specOf(ref));
   }
 
-  /// Waits while any NodeWright has an unfinished Job on the node. Suspended Jobs of other
-  /// NodeWrights have no pods and do not count.
+  /// Whether the interrupt must wait for an unfinished Job of any NodeWright on the node. Suspended
+  /// Jobs of other NodeWrights have no pods and do not count.
   private boolean waitsForJobs(InterruptJob job) {
     Optional<JobFacts> active = node.activeJobs().stream().findFirst();
     if (active.isPresent()) {
@@ -160,7 +160,7 @@ public final class InterruptStarter {
     return false;
   }
 
-  /// Deletes the Job of an earlier interrupt first, so that it cannot be mistaken for this one.
+  /// Whether an [EarlierInterrupt] is in the way. If so, deletes its Job when that is safe.
   private boolean waitsForEarlier(InterruptJob job) {
     Optional<EarlierInterrupt> found = EarlierInterrupt.before(job, node, work.entries());
     if (found.isEmpty()) {
@@ -190,7 +190,7 @@ public final class InterruptStarter {
     InterruptChecks.run(node, work, job.interrupt().type());
     if (job.interrupt().type() == Interrupt.Type.REBOOT) {
       VolumeWait.end(node, work);
-      // A retry keeps the recorded boot ID, because the node may already have rebooted.
+      // Record the boot ID only on the first attempt: before a retry, the node may have rebooted.
       if (!recordOf(job.key().ref()).pending().interruptId().equals(job.resourceId())) {
         work.startReboot();
       }
@@ -232,8 +232,8 @@ public final class InterruptStarter {
 
   private String id(Stage stage, InterruptGroup.Ready group) {
     NodeWrightView view = node.context().view();
-    // Each resourceVersion of the Node starts at most one interrupt. The time keeps the ID unique
-    // after an etcd restore.
+    // The Node's resourceVersion makes the ID unique, as each starts at most one interrupt. The
+    // time is added because resourceVersions can repeat after an etcd restore.
     String occasion = node.node().resourceVersion() + " " + node.context().now();
     return InterruptId.ofRetry(
             group.covers().stream().map(this::recordOf).toList(), stage, group.interrupt())
@@ -246,7 +246,7 @@ public final class InterruptStarter {
                     group.host()));
   }
 
-  /// Completes the interrupt of packages that are being reapplied after the reboot that they need.
+  /// Skips the reboot of packages that the host has already booted with. Returns whether it did.
   private boolean skipsReboot(InterruptJob job) {
     List<PackageRef> rebooted =
         job.covers().stream()

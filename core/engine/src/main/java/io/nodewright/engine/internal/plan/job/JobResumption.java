@@ -5,8 +5,8 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.Optional;
 
-/// Decides when a suspended Job may resume. Its step restarts, and the cordon may have been lifted
-/// during the pause, so it has the same preconditions as a new Job.
+/// Decides when a suspended Job may resume. It must meet the same preconditions as a new Job,
+/// because its script runs again and the node may have been uncordoned during the pause.
 public final class JobResumption {
 
   private final NodeContext node;

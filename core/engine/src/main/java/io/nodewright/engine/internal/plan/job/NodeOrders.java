@@ -22,11 +22,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Assigns `SKYHOOK_NODE_ORDER` when a node's first Job of a package version is created. Nodes are
-/// planned in name order, which breaks ties.
+/// Assigns `SKYHOOK_NODE_ORDER`, a node's position in a package's rollout, when the node's first
+/// Job for that version is created. Nodes that start together are numbered in name order.
 public final class NodeOrders {
 
-  /// The key prefix under which the last assigned number is passed to the next reconcile in
+  /// Key prefix for passing the last assigned number to the next reconcile in
   /// [Decision#emittedEvents][io.nodewright.engine.Decision]. No node's key starts with a space.
   private static final String LAST_ASSIGNED = " order ";
 
@@ -44,14 +44,14 @@ public final class NodeOrders {
     }
   }
 
-  /// The number for a Job that is about to start, stored with this reconcile's patch.
+  /// The node's order number for a Job that is about to start. This reconcile's patch stores it.
   ///
   /// @return empty if the Job has to wait, which is reported to `waits`
   public OptionalInt assign(
       NodeContext node, NodeWork work, PackageSpec spec, Stage stage, Consumer<Verdict> waits) {
     Optional<ConfigMapView> configMap = context.configMap(spec.ref());
     if (stage.isUninstall() || node.busy() || configMap.isEmpty()) {
-      // An uninstall assigns no new number, and a busy node's plan is discarded anyway.
+      // Assign no new number for an uninstall, or while writes in flight void the node's plan.
       NodeOrder own = node.rollout().orders().get(spec.name());
       return OptionalInt.of(
           own != null && own.assigned()
@@ -87,7 +87,7 @@ public final class NodeOrders {
     }
   }
 
-  /// The highest number assigned so far, unless its write has failed and left it free.
+  /// The last number assigned, if the cached Nodes may not show it; otherwise the number is -1.
   private NodeOrder lastAssigned(PackageSpec spec) {
     String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
     boolean uncertain =
@@ -97,13 +97,13 @@ public final class NodeOrders {
         "", Integer.parseInt(parts[0]), uncertain ? Integer.parseInt(parts[1]) : -1);
   }
 
-  /// The state that the next reconcile needs to avoid numbers whose writes are in flight.
+  /// The last assigned numbers, so that the next reconcile does not reuse one that is in flight.
   public SortedMap<String, String> carriedOver() {
     return lastAssigned;
   }
 
-  /// Marks a claim on number 0 as used once its node has stored the number, so that 0 stays taken
-  /// if that Node is deleted.
+  /// Records on each package's ConfigMap that the node that claimed number 0 has stored it, so that
+  /// no other node gets 0 if that Node is deleted.
   public List<Action> confirmClaims(ConfigDelivery configDelivery) {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {

@@ -26,11 +26,11 @@ import java.util.TreeSet;
 /// from the Nodes.
 final class PackageOrder {
 
-  /// How long a claim on number 0 is reserved for its node. For a second such period only other
-  /// nodes may take it over, so that one node whose writes fail cannot hold up the rest.
+  /// How long a node's claim on number 0 is reserved. For the same time again, only other nodes may
+  /// claim 0, so that one node whose writes fail cannot hold up the rest.
   private static final Duration RESERVED = Duration.ofSeconds(30);
 
-  /// The number of a rollout that an older operator began.
+  /// The [NodeOrder#rollout] given to a rollout that an older operator began.
   private static final int INHERITED = 1;
 
   sealed interface Result {
@@ -40,7 +40,7 @@ final class PackageOrder {
     /// @param before actions that must succeed before the number is stored
     record Assigned(NodeOrder order, List<Action> before) implements Result {}
 
-    /// No node has 0 yet, and another may be taking it.
+    /// The node must wait: `firstNode` has claimed number 0 and may still be storing it.
     record Wait(String firstNode, Instant until) implements Result {}
   }
 
@@ -51,10 +51,10 @@ final class PackageOrder {
   private FirstNode claim;
   private boolean claimedNow;
 
-  /// The highest rollout number on any node.
+  /// The highest [NodeOrder#rollout] on any node.
   private int latest;
 
-  /// Whether `latest` is a rollout of the spec's version that no reset has ended.
+  /// Whether rollout `latest` is for the spec's version and was not reset, so more nodes can join.
   private boolean open;
 
   /// Whether a reset has ended every rollout, and no node has started since.
@@ -81,7 +81,7 @@ final class PackageOrder {
       latest = INHERITED;
       open = true;
     } else if (claim.started() && claim.rollout() > latest && claimant().isEmpty()) {
-      // The first node was deleted before any other started.
+      // The node with number 0 was deleted before any other node started, so keep 0 taken.
       latest = claim.rollout();
       open = true;
       taken.clear();
@@ -138,16 +138,16 @@ final class PackageOrder {
     return new Result.Assigned(new NodeOrder(spec.ref().version(), latest, number), List.of());
   }
 
-  /// Whether a reset has yet to reach this node. A reset patches the nodes one by one, and number 0
-  /// must go to one that it has reached.
+  /// Whether a reset in progress has yet to patch this node. The node then keeps its old number,
+  /// because number 0 must go to a node that has been reset.
   private boolean awaitsReset(NodeContext node, NodeOrder own) {
     return reset
         && own.version().equals(spec.ref().version())
         && node.entries().containsKey(spec.ref());
   }
 
-  /// The number that an older operator gave or would give the node, if the status still accounts
-  /// for all the nodes that it started.
+  /// The node's number in `status.nodeOrder`, as an older operator assigned it. Empty if the number
+  /// is taken, or the status no longer counts all the nodes that have started.
   private Optional<Integer> inheritedNumber(NodeContext node) {
     PublishedStatus status = context.view().status();
     return Optional.ofNullable(status.nodeOrder().get(node.name()))
@@ -176,7 +176,7 @@ final class PackageOrder {
       if (!claim.started() && claimant().isPresent() && now.isBefore(free)) {
         return new Result.Wait(claim.node(), free);
       }
-      // The cache may not show that the node has used its claim.
+      // Read the claiming node live first: the cache may not show that it has stored number 0.
       before.add(
           Optional.ofNullable(context.snapshot().nodes().get(claim.node()))
               .<Action>map(seen -> new Action.ConfirmNode(seen, context.name()))

@@ -112,7 +112,7 @@ public final class PackageWaits {
     work.report(DrainWait.of(node, spec.name()));
   }
 
-  /// Reports a package at its interrupt stage, based on the Job that covers it.
+  /// Reports the wait of a package at its interrupt stage, from the interrupt Job that includes it.
   public void atInterrupt(PackageSpec spec, PackageRecord record) {
     Optional<JobFacts> covering =
         node.ownJobs().stream()
@@ -130,8 +130,8 @@ public final class PackageWaits {
     }
   }
 
-  /// Reports a package that is covered by another package's interrupt Job. If that Job failed
-  /// permanently, the package waits for the retry, even to be uninstalled.
+  /// Reports a package that shares another package's interrupt Job. If that Job failed permanently,
+  /// the package can neither continue nor be uninstalled until the Job is retried.
   private void sharesInterrupt(PackageSpec spec, JobFacts job) {
     String host = job.key().ref().shown();
     boolean failed =
@@ -179,15 +179,15 @@ public final class PackageWaits {
     }
   }
 
-  /// The first attempt of a successful reboot ends with an error too.
+  /// Whether the error may be just the reboot killing the Job's first attempt, which is normal.
   private boolean endedByItsReboot(PackageRecord record, JobFacts job) {
     return job.run().reboots()
         && record.restarts() == 0
         && !Evidence.of(job, node.context().now()).stuck();
   }
 
-  /// The message for a failing interrupt. A pod that cannot start takes precedence, because the
-  /// problem may be in its other container.
+  /// The message for a failing interrupt. If the pod cannot start, that cause is shown instead of
+  /// the interrupt's last error, because another of the pod's containers may be at fault.
   private String retried(String word, PackageRecord record, JobFacts job) {
     Evidence pod = Evidence.of(job, node.context().now());
     if (pod.stuck() && record.restarts() == 0) {
@@ -227,8 +227,8 @@ public final class PackageWaits {
             .waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s is gone"));
   }
 
-  /// The wait reason for a Job that is being created. If the last create was rejected, that stays
-  /// the reason until one succeeds.
+  /// The wait reason for a Job that is being created. After a rejected create, the rejection
+  /// remains the reason until a create succeeds.
   public Verdict starting(JobKey key, String what) {
     Refusal refusal = node.context().snapshot().refusals().get(key);
     return refusal != null
@@ -238,8 +238,8 @@ public final class PackageWaits {
   }
 
   public Verdict rejected(Refusal refusal) {
-    // Leave the start time to the stored status, because the operator forgets rejections when it
-    // restarts.
+    // Pass no start time, so that the one in the stored status is kept. The operator's own memory
+    // of a rejection is lost when it restarts.
     return new Verdict(
         node.name(),
         "",
@@ -253,8 +253,7 @@ public final class PackageWaits {
     return String.join(", ", refs.stream().map(PackageRef::shown).toList());
   }
 
-  /// Records the package's wait reason. Always returns true, so that callers can write `condition
-  /// && report(...)`.
+  /// Records the package's wait reason. Always returns true, for use in `waits && report(...)`.
   public boolean report(
       PackageSpec spec, Reason reason, String message, Since since, String remedy) {
     work.report(spec.name(), reason, message, since, remedy);

@@ -9,7 +9,7 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.Optional;
 
-/// Whether an unfinished Job is running, or why its pod has not started.
+/// Builds an unfinished Job's wait reason: it is running, or why its pod has not started.
 final class PodWait {
   private PodWait() {}
 
@@ -61,7 +61,7 @@ final class PodWait {
         "", Reason.POD_PENDING, what + pending + admitted.map(PodWait::detail).orElse(""), "");
   }
 
-  /// Steps run as init containers, so the pod's phase is still `Pending` while they run.
+  /// Whether a container has run. Steps are init containers, so a working pod is still `Pending`.
   private static boolean started(Attempt pod) {
     return switch (pod.phase()) {
       case RUNNING, SUCCEEDED, UNKNOWN -> true;

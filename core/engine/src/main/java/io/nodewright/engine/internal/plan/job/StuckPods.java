@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Reports package pods that are rejected or cannot start. A note on the Job prevents repeated
-/// events.
+/// Emits events for package pods that are rejected or cannot start. Each problem is noted in an
+/// annotation on the Job, so that it is reported only once.
 public final class StuckPods {
 
   /// How long a Job may have no pod before that is reported.
@@ -43,8 +43,8 @@ public final class StuckPods {
     }
   }
 
-  /// When to read the events of a Job that has no pod. A known cause is read again, since it can
-  /// change.
+  /// When to read the events of a Job that has no pod, to learn why; empty if there is no need. A
+  /// cause that was found is read again later, because it can change.
   public static Optional<Instant> noPodCheckAt(JobFacts job) {
     boolean without =
         job.phase() instanceof JobPhase.Unfinished
@@ -95,7 +95,7 @@ public final class StuckPods {
     SortedSet<String> told = new TreeSet<>(job.notes());
     told.add(noteKey);
     work.then(
-        new Action.NoteOnJob(job, told)); // after the event, so that it is emitted at least once
+        new Action.NoteOnJob(job, told)); // after the event, so a crash cannot lose the event
   }
 
   private String note(String what) {

@@ -19,11 +19,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Records on the Node which health checks its work has to pass, and reports the wait for them.
+/// Maintains the Node's `unverified` annotation, which lists the health checks it has yet to pass.
 public final class HealthWork {
   private HealthWork() {}
 
-  /// Whether the NodeWright has a check to wait for after this reconcile.
+  /// Whether the node will still have a health check to pass after this reconcile.
   public static boolean pending(NodeContext node, NodeWork work) {
     return governed(node, work) || node.health().pending();
   }
@@ -36,7 +36,7 @@ public final class HealthWork {
         && !PolicyExemption.policies(node).isEmpty();
   }
 
-  /// Call after the stages and the cordon were planned, so that the annotation is in their patch.
+  /// Updates the annotation. Call after planning the stages and cordon, so one patch has them all.
   public static void run(NodeContext node, NodeWork work) {
     boolean governed = governed(node, work);
     if (!governed && (node.ignored() || node.node().verifications().isEmpty())) {
@@ -66,8 +66,8 @@ public final class HealthWork {
     }
   }
 
-  /// The stored verifications, without those of deleted policies, which nothing else would remove.
-  /// A soak restarts when the node is uncordoned.
+  /// The stored verifications, minus those of deleted policies, which nothing else would remove. If
+  /// this reconcile uncordons a node that has passed its checks, its soak time starts over.
   private static SortedMap<String, Verification> carriedOver(NodeContext node, NodeWork work) {
     SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
     all.keySet().retainAll(node.context().snapshot().maintenancePolicies().keySet());
@@ -98,8 +98,8 @@ public final class HealthWork {
           Verification.Reboot.NONE,
           Verification.Terms.of(policy.spec()));
     }
-    // The new timestamp also makes any patch with a result from before this Job fail its
-    // precondition.
+    // Each disruptive Job resets the state and timestamp. A patch in flight with an older health
+    // result then fails its precondition.
     return stored.awaitedBy(name) && !work.disrupts()
         ? stored
         : new Verification(
@@ -111,7 +111,7 @@ public final class HealthWork {
             stored.terms());
   }
 
-  /// Reports the worst result of a node whose stages have ended.
+  /// Reports the worst health check result as the wait reason of a node whose stages have ended.
   public static void report(NodeContext node, NodeWork work) {
     node.health().awaited().entrySet().stream()
         .max(Comparator.comparing(each -> each.getValue().state()))

@@ -55,8 +55,7 @@ public final class NodeStatuses {
         .status();
   }
 
-  /// Sets the node's `NotReady` and `Erroring` conditions for the NodeWright, if their status has
-  /// changed.
+  /// Sets the node's `NotReady` and `Erroring` conditions for the NodeWright, if either changed.
   public static void conditions(
       NodeContext node,
       NodeWork work,

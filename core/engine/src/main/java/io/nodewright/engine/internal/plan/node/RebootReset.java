@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Resets a rebooted node: deletes its Jobs, then its records.
+/// Implements `REAPPLY_ON_REBOOT`: deletes a rebooted node's Jobs, then its package records.
 public final class RebootReset {
 
   private RebootReset() {}
 
-  /// Deletes all of the node's Jobs first, including completed ones whose result is not recorded.
+  /// Resets the node. Every Job is deleted, even a completed one whose result is not recorded yet.
   public static void run(NodeContext node, NodeWork work) {
     TaintWork.rebooted(node, work);
     if (node.reboot().waitsForTaint()) {
@@ -60,11 +60,11 @@ public final class RebootReset {
     }
   }
 
-  /// Whether the host has already booted with this version and config. Another reboot would reset
-  /// the node again, in an endless loop.
+  /// Whether the host has already booted with this package version and config. If so, the package
+  /// must not reboot it again, or each reboot would trigger another reset and reboot.
   public static boolean alreadyRebooted(NodeContext node, PackageRecord entry) {
     ReconcileContext context = node.context();
-    // Older operators stored the resource ID that all of a generation's interrupts shared.
+    // Older operators stored an ID based on the NodeWright's generation, so accept that too.
     String byGeneration =
         ResourceId.ofPackage(
             context.name(), context.view().uid(), context.view().generation(), entry.ref());
@@ -72,8 +72,8 @@ public final class RebootReset {
         && marks(node).anyMatch(mark -> mark.equals(mark(entry)) || mark.equals(byGeneration));
   }
 
-  /// The packages that were configured before this boot, or are being reapplied after an earlier
-  /// one.
+  /// The value for `rebooted_<nw>`: the version and config of each package that the host has booted
+  /// with, in this boot or an earlier one.
   private static String bootedWith(NodeContext node) {
     Stream<PackageRecord> current =
         node.entries().values().stream()

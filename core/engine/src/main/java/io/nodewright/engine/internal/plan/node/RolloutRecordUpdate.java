@@ -9,8 +9,8 @@ import io.nodewright.engine.internal.plan.drain.DrainRecordUpdate;
 import io.nodewright.engine.internal.plan.work.NodeWork;
 import java.time.Instant;
 
-/// Updates the annotation `rollout_<nw>`, which must survive the loss of the status: the node's
-/// batch, whether disruptive work has begun, its drain, and its last handled boot ID.
+/// Updates the Node annotation `rollout_<nw>`, which holds what must survive a lost status: the
+/// node's batch, whether disruptive work has begun, its drain, and its last handled boot ID.
 public final class RolloutRecordUpdate {
 
   private RolloutRecordUpdate() {}

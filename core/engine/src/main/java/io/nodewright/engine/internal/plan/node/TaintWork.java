@@ -66,8 +66,8 @@ public final class TaintWork {
   }
 
   /// Removes the taint once all NodeWrights have finished, and cordons the node in the same patch
-  /// if one asks for that. Otherwise removes the annotation of such a cordon once someone has
-  /// lifted it. The taint stays during a reconcile that releases the drain's cordon, because that
+  /// if one has `runtimeRequiredCordonAfter`. Once someone lifts that cordon, removes its
+  /// annotation. The taint stays while this reconcile releases the drain's cordon, because that
   /// patch may uncordon the node.
   public static void run(NodeContext node, NodeWork work) {
     TaintStep step = node.taintStep();

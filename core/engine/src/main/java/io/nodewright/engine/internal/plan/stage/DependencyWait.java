@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class DependencyWait {
   private DependencyWait() {}
 
-  /// Empty if every dependency can complete.
+  /// The wait reason if a dependency is undefined or marked for uninstall; otherwise empty.
   public static Optional<Verdict> of(ReconcileContext context, PackageSpec spec) {
     for (String name : spec.dependsOn().keySet()) {
       PackageSpec dependency = context.packages().get(name);

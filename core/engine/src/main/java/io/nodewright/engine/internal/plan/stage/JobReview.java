@@ -144,7 +144,7 @@ public final class JobReview {
 
   private void emitFailure(JobFacts job, Evidence evidence) {
     PackageRecord entry = work.entries().get(job.key().ref());
-    // The record also counts attempts whose pods are gone.
+    // Use the record's count if it is higher: it includes attempts whose pods are gone.
     int attempts = Math.max(evidence.restarts(), entry == null ? 0 : entry.restarts());
     String reason = job.phase() instanceof JobPhase.Failed failed ? failed.reason() : "Failed";
     String note =

@@ -81,14 +81,14 @@ final class StageHolds {
     return hold.isPresent() && waits.report(spec, hold.get());
   }
 
-  /// A stage that started now would run with data that is about to be replaced.
+  /// Holds a stage that would run with ConfigMap data that is about to be replaced.
   private boolean heldByConfig(PackageSpec spec) {
     return configDelivery.aboutToChange(spec)
         && takesTurn(
             waits.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
-  /// With `serial`, a package that waits only for its own ConfigMap or Job keeps its turn.
+  /// Returns its argument. If that is true, the waiting package keeps its turn under `serial`.
   private boolean takesTurn(boolean waitsForObjects) {
     turnTaken |= waitsForObjects;
     return waitsForObjects;
@@ -146,8 +146,8 @@ final class StageHolds {
                 + " --package, or use fewer packages");
   }
 
-  /// No stage starts while any NodeWright's interrupt runs on the node, or while this one's is
-  /// about to.
+  /// No stage starts while any NodeWright's interrupt runs on the node, or while this NodeWright is
+  /// about to start one.
   private boolean heldByInterrupt(PackageSpec spec) {
     for (JobFacts job : node.activeJobs()) {
       if (job.key().stage().isInterrupt()) {
@@ -205,8 +205,8 @@ final class StageHolds {
         && (job.unfinished() || (isOf(job, record) && earlierRun(spec, record).isEmpty()));
   }
 
-  /// A finished Job from an earlier run that has the name this stage needs. It must be deleted
-  /// before the record changes.
+  /// A finished Job from an earlier run that has the name this stage's Job needs. It must be
+  /// deleted before the package record changes, or its result would count for the new run.
   Optional<JobFacts> earlierRun(PackageSpec spec, PackageRecord record) {
     if (record.equals(node.entries().get(spec.ref()))) {
       return Optional.empty();

@@ -131,7 +131,7 @@ public final class StageStarter {
     }
   }
 
-  /// Whether an uninstall has just moved on to another version, which `spec` does not describe.
+  /// Whether an uninstall has just switched the record to another version, so `spec` is outdated.
   private boolean changedVersion(PackageSpec spec) {
     return node.entries().containsKey(spec.ref())
         && CurrentRecords.named(work.entries(), spec.name())
@@ -145,7 +145,7 @@ public final class StageStarter {
       waits.running(spec, record, running.get());
       return;
     }
-    // Without a Job, the stage starts again with all of its retries, whatever its recorded state.
+    // The stage's Job is missing, so start the stage again with all of its retries.
     begin(
         spec,
         record.state() == StageState.IN_PROGRESS ? record : record.with(StageState.IN_PROGRESS, 0),
@@ -175,8 +175,7 @@ public final class StageStarter {
     }
   }
 
-  /// Removes the record of a package whose uninstall has finished. Returns false if that has to
-  /// wait.
+  /// Removes the record of a package whose uninstall has finished. Returns false if it must wait.
   private boolean remove(PackageSpec spec, PackageRecord record) {
     if (holds.nodeHeld(spec) || work.hasUnstoredResult(record.ref())) {
       return false;
@@ -194,8 +193,8 @@ public final class StageStarter {
     }
     Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record));
     if (earlier.isPresent()) {
-      // Delete a successful Job before the record changes, or it could be mistaken for this run.
-      // Delete a failed one afterwards, or its stage would be retried.
+      // Delete a successful Job before updating the record, or its success would count for this
+      // run. Delete a failed Job after the update, or the failed stage would be retried.
       if (failed.isPresent()) {
         work.put(record);
       }
@@ -209,8 +208,8 @@ public final class StageStarter {
         .ifPresent(order -> start(spec, record, order));
   }
 
-  /// Adds the config that the stage will run with to the record, and the installed version if a
-  /// reset had cleared it.
+  /// Records the config that this stage will use. After a reset, also restores the version that is
+  /// still installed on the host.
   private PackageRecord withHostState(PackageSpec spec, PackageRecord record) {
     if (record.stage().isUninstall() || record.stage().after(Stage.CONFIG)) {
       return record;
@@ -246,16 +245,15 @@ public final class StageStarter {
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
   }
 
-  /// Whether the agent must rerun steps that it has marked as done. Older agents keep a version's
-  /// markers even after another version or an uninstall has run.
+  /// Whether the agent must rerun steps that it has marked as done on the host. An older agent, set
+  /// by `agentImageOverride`, keeps those markers even after an uninstall or another version.
   private static boolean ignoresMarkers(PackageSpec spec, PackageRecord record) {
     return !spec.agentImageOverride().isEmpty()
         && record.sequence() > 0
         && (record.stage() == Stage.APPLY || record.stage() == Stage.POST_INTERRUPT);
   }
 
-  /// Moves the record to `uninstall` before the drain. Only the Job waits for the node to be
-  /// drained.
+  /// Records the start of an uninstall that waits only for the drain. The Job is created later.
   private void enterUninstall(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
     boolean enters =
         record.stage() == Stage.UNINSTALL && !record.equals(node.entries().get(spec.ref()));

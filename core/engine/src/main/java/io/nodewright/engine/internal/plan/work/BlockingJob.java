@@ -9,7 +9,7 @@ import io.nodewright.engine.status.Verdict.Reason;
 
 /// Describes a Job, or a pod without one, that must end before other work can start.
 public record BlockingJob(JobFacts job) {
-  /// The wait for this Job or pod.
+  /// The wait reason for work that this Job or pod blocks.
   ///
   /// @param format the cause, with `%s` for the Job
   public Verdict waitReason(String packageName, Reason reason, String format) {
@@ -32,11 +32,11 @@ public record BlockingJob(JobFacts job) {
     return verdict(packageName, reason, format.formatted(shown), remedy);
   }
 
-  /// Whether it is a pod with our labels that no Job of ours owns and nothing is deleting.
+  /// Whether this is a stray pod: it has our labels but no Job, and is not being deleted.
   public boolean leftover() {
     return job.phase() instanceof JobPhase.Lost
-        // A pod with an owner either reached the cache before its Job, or is about to be garbage
-        // collected.
+        // Only a pod without an owner is stray. If it has one, the Job has yet to reach the cache,
+        // or was deleted and the pod will be garbage collected.
         && job.uid().isEmpty()
         && job.attempts().stream().noneMatch(Attempt::deleting);
   }

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/// Collects one node's record changes, ordered actions and wait reasons while the rules run.
+/// A mutable draft of one node's plan: its record changes, ordered actions and wait reasons.
 public final class NodeWork {
 
   private final NodeContext node;
@@ -50,10 +50,10 @@ public final class NodeWork {
   private final SortedMap<String, String> emittedEvents = new TreeMap<>();
   private final List<Verdict> verdicts = new ArrayList<>();
 
-  /// How the patch treats the package records.
+  /// What the node patch does with the package records in `nodeState_<nw>`.
   private enum Records {
     STORED,
-    /// The annotation is removed, and `managed_<nw>` remembers what it held.
+    /// The annotation is removed, and `managed_<nw>` keeps a copy of the records.
     CLEARED,
     /// Nothing is written, because the NodeWright is releasing the node or is not yet managing it.
     UNTOUCHED
@@ -79,7 +79,7 @@ public final class NodeWork {
     return entries;
   }
 
-  /// Makes this the package's current record, whatever version the last one had.
+  /// Sets the package's current record, replacing a record of any version.
   public void put(PackageRecord record) {
     if (!record.equals(entries.get(record.ref()))) {
       mutableEntries().keySet().removeIf(ref -> ref.name().equals(record.ref().name()));
@@ -101,6 +101,7 @@ public final class NodeWork {
     records = Records.CLEARED;
   }
 
+  /// Keeps the patch from writing the package records or their backup.
   public void leaveRecords() {
     records = Records.UNTOUCHED;
   }
@@ -144,7 +145,7 @@ public final class NodeWork {
                 : new Verification.Reboot(last.bootId(), last.started(), true);
   }
 
-  /// Applies [#startReboot] or [#completeReboot] to the stored value.
+  /// Returns `stored` with any [#startReboot] or [#completeReboot] of this reconcile applied.
   public Verification.Reboot reboot(Verification.Reboot stored) {
     return reboot.apply(stored);
   }
@@ -159,8 +160,8 @@ public final class NodeWork {
     return retryAt;
   }
 
-  /// Records that a Job's result was applied to the package in this reconcile. Its next stage waits
-  /// until a later reconcile sees that result stored.
+  /// Records that a Job's result was applied to the package in this reconcile. The package's next
+  /// stage waits until a later reconcile reads that result back from the Node.
   public void resultApplied(PackageRef ref) {
     resultApplied.add(ref.name());
   }
@@ -223,7 +224,7 @@ public final class NodeWork {
   }
 
   /// Emits an event for an ongoing situation, when it begins and when `text` changes. The event
-  /// precedes the patch, because it reports what was observed.
+  /// reports an observation, so it is emitted before the patch, whether or not that succeeds.
   ///
   /// @param topic identifies the situation on this node
   public void emitOnChange(String topic, String text, EventType type, String note) {
@@ -239,7 +240,7 @@ public final class NodeWork {
     afterPatch.addAll(node.events(type, note));
   }
 
-  /// As [#emit(EventType, String)], with the stage as the action.
+  /// Like [#emit(EventType, String)], with the stage in the event's `action` field.
   public void emit(EventType type, Stage stage, String note) {
     afterPatch.addAll(node.events(type, stage.word(), note));
   }
@@ -322,7 +323,7 @@ public final class NodeWork {
   }
 
   /// Inserts a live read of the node before the first destructive action, because the cache may be
-  /// stale. An earlier patch makes that unnecessary, since it tests the node's annotations.
+  /// stale. No read is needed after a node patch, which fails if the annotations have changed.
   private void confirmNode(List<Action> all) {
     for (int i = 0; i < all.size() && !(all.get(i) instanceof Action.PatchNode); i++) {
       if (destructive(all.get(i))) {
