@@ -23,7 +23,7 @@ public final class ConfigDigest {
 
   private ConfigDigest() {}
 
-  /// The digest to record when `config` starts with `data`.
+  /// The digest to record when the `config` stage begins to run with `data`.
   public static String of(PackageSpec spec, SortedMap<String, String> data) {
     return Stream.concat(
             Stream.of(hash(data)),

@@ -12,8 +12,8 @@ import java.util.Optional;
 /// @param erroring whether the package is erroring at `config` or later
 /// @param done whether the package is done or uninstalled
 /// @param atWork whether the package has an unfinished Job on the node
-/// @param reset whether the package is ready for the new config, and no Job that ran with the old
-///   data is left
+/// @param reset whether the package is back at `config` or has not reached it, and no Job that ran
+///   with the old data is left
 /// @deprecated see [GateStep]
 @Deprecated
 public record GateNode(
@@ -28,7 +28,7 @@ public record GateNode(
   /// A node whose state annotation can be parsed.
   ///
   /// @param atWork whether the package has an unfinished Job on the node
-  /// @param oldJobs whether Jobs of the package at `config` or later exist, or may be about to
+  /// @param oldJobs whether the package has, or may soon have, a Job for `config` or a later stage
   public static GateNode of(
       String name, Standing standing, boolean done, boolean atWork, boolean oldJobs) {
     return new GateNode(
@@ -51,7 +51,7 @@ public record GateNode(
     return !stage.before(Stage.CONFIG);
   }
 
-  /// The record moved back to `config`, or unchanged if it has not reached that stage.
+  /// Moves the record back to `config`. A record that has not reached that stage is unchanged.
   public static PackageRecord reset(PackageRecord record, PackageSpec spec) {
     return usesConfig(record.stage()) ? record.movedTo(Stage.CONFIG, spec) : record;
   }

@@ -6,7 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The next step in delivering a `configMap` edit of one package.
+/// The next step in delivering a `configMap` edit of one package. The "gate" holds the edit back
+/// until the nodes are ready, and is "open" once delivery has begun.
 ///
 /// @deprecated the engine delivers an edit in one write, and each node compares its own digest
 @Deprecated
@@ -28,10 +29,10 @@ public sealed interface GateStep {
     }
   }
 
-  /// Begin the delivery by annotating the ConfigMap, so that it continues after a restart.
+  /// Annotate the ConfigMap as about to change, so that delivery resumes after an operator restart.
   record Open() implements GateStep {}
 
-  /// Store the changed keys.
+  /// Store the list of config keys that the edit changes.
   ///
   /// @param keys the keys stored earlier, plus the newly changed ones
   record Remember(SortedSet<String> keys) implements GateStep {
@@ -54,7 +55,7 @@ public sealed interface GateStep {
     }
   }
 
-  /// The inputs of [GateStep#of].
+  /// The observed state of the ConfigMap and the nodes, from which [GateStep#of] picks the step.
   ///
   /// @param holdsAll why the whole NodeWright is held; empty if it is not
   /// @param release the remedy for `holdsAll`
@@ -103,8 +104,8 @@ public sealed interface GateStep {
         : held(facts, node -> !node.done() || node.atWork(), "the package is not complete on", "");
   }
 
-  /// Once the ConfigMap is annotated, the reason for that is not checked again, because resetting
-  /// an erroring node erases it.
+  /// Continues a delivery that has begun. It does not recheck why the delivery could begin: the
+  /// cause may have been an erroring node, whose error the reset has since erased.
   private static GateStep opened(Facts facts) {
     if (facts.difference().isEmpty()) {
       return new Deliver(facts.difference()); // the edit was reverted, which ends its rollout

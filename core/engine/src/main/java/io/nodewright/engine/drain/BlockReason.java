@@ -2,6 +2,7 @@ package io.nodewright.engine.drain;
 
 import java.util.Optional;
 
+/// Why a pod blocks the drain of its node.
 public enum BlockReason {
   POD_DISRUPTION_BUDGET("PodDisruptionBudget"),
   UNMANAGED_POD("UnmanagedPod"),

@@ -9,13 +9,13 @@ public sealed interface CordonStep {
   /// used if the annotation is present but someone has uncordoned the node.
   record Cordon() implements CordonStep {}
 
-  /// Add the NodeWright's annotation to a cordon that the operator already holds.
+  /// The operator already cordoned the node for another reason. Add this NodeWright as an owner.
   record Join() implements CordonStep {}
 
   /// The node is already cordoned, with this NodeWright's annotation.
   record Own() implements CordonStep {}
 
-  /// Someone else has cordoned the node. Nothing is written, and it stays cordoned afterwards.
+  /// Someone other than the operator cordoned the node. Nothing is written, and the cordon stays.
   record Foreign() implements CordonStep {}
 
   /// Whether the cordon is already in place, so that the drain may start in this reconcile.

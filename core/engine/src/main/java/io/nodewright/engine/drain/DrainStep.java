@@ -17,12 +17,12 @@ public sealed interface DrainStep {
   /// No pod is left to remove, so stages may start.
   record Drained() implements DrainStep {}
 
-  /// Evict or delete pods, after the drain's start time is stored.
+  /// Call the API server to evict or delete pods, once the drain's start time is stored.
   ///
   /// @param since when the drain began; now, if no start is stored yet
   /// @param evict pods to remove with the Eviction API
   /// @param delete pods to delete, bypassing their PodDisruptionBudgets
-  /// @param by blockers that stay recorded until the new attempt has a result
+  /// @param by blockers from earlier attempts, which stay recorded until this one has a result
   record Call(
       Instant since,
       List<PodRef> evict,
@@ -69,7 +69,7 @@ public sealed interface DrainStep {
     }
   }
 
-  /// The drain has timed out. No more pods are evicted, but the node continues if they leave.
+  /// The drain has timed out. No more pods are evicted, but work resumes if the rest leave anyway.
   ///
   /// @param by the remaining pods that are known to block the drain
   record TimedOut(Instant since, List<PodRef> remaining, List<DrainBlocker> by)
@@ -121,8 +121,8 @@ public sealed interface DrainStep {
       refused = List.copyOf(refused);
     }
 
-    /// Why the pod's last eviction was unsuccessful. A response in memory takes precedence over the
-    /// annotation.
+    /// Why the pod's last eviction was unsuccessful. An API response in `refused` takes precedence
+    /// over the annotation's entry in `recorded`.
     Optional<DrainBlocker> blocker(PodRef pod, String nodeWright) {
       return refused.stream()
           .filter(answer -> answer.nodeWright().equals(nodeWright) && answer.pod().equals(pod))

@@ -1,7 +1,7 @@
 package io.nodewright.engine.drain;
 
-/// What to do about the cordon of `runtimeRequiredCordonAfter`, which is placed when the
-/// runtime-required taint is removed. The operator never lifts it.
+/// What to do about the cordon that `runtimeRequiredCordonAfter` places when the runtime-required
+/// taint is removed. It is persistent in that the operator never lifts it.
 public sealed interface PersistentCordon {
 
   record Nothing() implements PersistentCordon {}

@@ -6,9 +6,8 @@ import io.nodewright.engine.rollout.Toleration;
 import java.util.List;
 import java.util.Map;
 
-/// Where a replacement of one of the operator's own pods can run.
-///
-/// @param terms a node must match one of them
+/// Where a replacement of an operator pod can run: on a node that matches any of `terms`, which
+/// combine the pod's node selector and affinity, and whose taints it tolerates.
 public record Placement(List<LabelSelector> terms, List<Toleration> tolerations) {
   /// The value for pods that do not belong to the operator.
   public static final Placement NONE = new Placement(List.of(), List.of());

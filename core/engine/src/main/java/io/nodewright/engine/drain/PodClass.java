@@ -12,9 +12,7 @@ public sealed interface PodClass {
   /// Already terminating: the drain waits until the pod is gone, and does not evict it again.
   record Awaited() implements PodClass {}
 
-  /// `drainConfig` forbids removing the pod, so the node cannot be drained.
-  ///
-  /// @param why one or two reasons
+  /// `drainConfig` forbids removing the pod, for one or two reasons, so the drain cannot finish.
   record Blocks(List<DrainBlocker> why) implements PodClass {
     public Blocks {
       why = List.copyOf(why);

@@ -86,7 +86,7 @@ public record PodView(
     }
   }
 
-  /// A pod whose controller is not identified.
+  /// A pod without a controller UID, a successful dry-run eviction or a deletion time.
   public PodView(
       PodRef ref,
       String node,
@@ -152,7 +152,7 @@ public record PodView(
     return !finished && !mirror && !ofPackage && controller != Controller.DAEMON_SET;
   }
 
-  /// Whether it is a workload that a drain leaves running only because it tolerates the cordon.
+  /// Whether this is a workload pod that a drain leaves running only because it tolerates cordons.
   public boolean tolerantWorkload() {
     return workload() && staysOnCordoned && !terminating;
   }

@@ -3,8 +3,8 @@ package io.nodewright.engine.drain;
 import java.time.Duration;
 import java.time.Instant;
 
-/// An eviction that did not remove a pod from its node. Kept only in memory, so after a restart the
-/// eviction is retried at once.
+/// An eviction that was denied, failed, or whose pod was recreated on the same node. Kept only in
+/// memory, so after an operator restart the eviction is retried at once.
 ///
 /// @param attempts consecutive attempts with this result, from 1
 public record Refused(

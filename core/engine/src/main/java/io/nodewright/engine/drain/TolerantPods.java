@@ -8,8 +8,8 @@ import java.util.List;
 public final class TolerantPods {
   private TolerantPods() {}
 
-  /// The step for a node that is otherwise drained. Only a denied dry-run eviction holds it; the
-  /// first dry run is sent just before the reboot.
+  /// The next step for a node that is otherwise drained. The node waits only if a dry-run eviction
+  /// of such a pod was unsuccessful. The first dry run is sent just before the reboot.
   public static DrainStep step(
       DrainStep.Facts facts, String nodeWright, DrainSettings settings, Instant now) {
     List<PodRef> pods =

@@ -15,7 +15,7 @@ public record GatingNodeWright(
     boolean complete,
     boolean rebooted) {
 
-  /// Whether new nodes are tainted for this NodeWright. A pause does not prevent that.
+  /// Whether new nodes are tainted for this NodeWright, which happens even while it is paused.
   boolean taintsNewNodes() {
     return autoTaints && !disabled && !deleting;
   }

@@ -18,9 +18,7 @@ public sealed interface TaintStep {
     }
   }
 
-  /// Keep the taint, because some NodeWrights have not finished on the node.
-  ///
-  /// @param by their names; never empty
+  /// Keep the taint, because the NodeWrights in `by` (at least one) have not finished on the node.
   record Keep(List<String> by) implements TaintStep {
     public Keep {
       by = List.copyOf(by);

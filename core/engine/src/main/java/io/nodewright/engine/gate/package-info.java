@@ -1,5 +1,5 @@
-/// The runtime-required taint: which new nodes get it, when it is removed, and whether a cordon
-/// replaces it.
+/// The runtime-required taint, which keeps workloads off a node until its required packages are
+/// complete: which nodes get the taint, when it is removed, and whether a cordon replaces it.
 @NullMarked
 package io.nodewright.engine.gate;
 

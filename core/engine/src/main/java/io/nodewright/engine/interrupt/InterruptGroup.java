@@ -27,7 +27,7 @@ public sealed interface InterruptGroup {
 
   /// All packages are ready.
   ///
-  /// @param host the package that the Job is created for
+  /// @param host the one package that the shared Job is created for
   /// @param covers all packages in the group, including `host`; fixed once the Job is created
   record Ready(Interrupt.Of interrupt, PackageRef host, SortedSet<PackageRef> covers)
       implements InterruptGroup {
@@ -36,8 +36,8 @@ public sealed interface InterruptGroup {
     }
   }
 
-  /// Groups the packages. Those whose record is already at the interrupt stage form their own
-  /// group; packages that became ready since then form a later one.
+  /// Groups the packages. If any are already at the interrupt stage, only those form the group;
+  /// packages that became ready since then get a later interrupt.
   static InterruptGroup of(Collection<Member> members) {
     if (members.isEmpty()) {
       return new Nobody();

@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// The `SKYHOOK_RESOURCE_ID` of an interrupt Job. Every agent runs an interrupt once per ID, so a
-/// new interrupt needs a new ID and a retry needs the old one.
+/// Builds the `SKYHOOK_RESOURCE_ID` of an interrupt Job. The agent runs an interrupt once per ID,
+/// so a new interrupt needs a new ID and a retry needs the old one.
 public final class InterruptId {
 
   private InterruptId() {}
@@ -19,7 +19,7 @@ public final class InterruptId {
   /// A new ID, in the form `<id>_<package>_<version>` that agents parse.
   ///
   /// @param nodeWrightAtGeneration see [ResourceId#of]
-  /// @param occasion a value that differs between any two interrupts of one host
+  /// @param occasion a value that differs between any two interrupts of one node
   public static String create(
       String nodeWrightAtGeneration, String occasion, Interrupt.Of interrupt, PackageRef host) {
     Fingerprint unique = new Fingerprint();
@@ -28,7 +28,7 @@ public final class InterruptId {
         nodeWrightAtGeneration + "-" + unique.hex() + "-" + commands(interrupt), host);
   }
 
-  /// The ID to retry with, if all of the records began this same interrupt.
+  /// The ID that all of the records store for this same interrupt; empty if a new ID is needed.
   ///
   /// @param stage `interrupt` or `uninstall-interrupt`
   public static Optional<String> ofRetry(
@@ -38,8 +38,8 @@ public final class InterruptId {
             .map(each -> each.stage() == stage ? each.pending().interruptId() : "")
             .distinct()
             .toList();
-    // The agent marks finished service restarts by position, so a different list of services needs
-    // a new ID.
+    // The agent tracks finished service restarts by their index in the list, so a different list of
+    // services needs a new ID.
     return ids.stream()
         .filter(id -> ids.size() == 1 && !id.isEmpty())
         .filter(

@@ -120,8 +120,8 @@ public final class InterruptMembers {
     };
   }
 
-  /// Whether the package is left out of the group, because a dependency is not done on this node.
-  /// During a deletion, only a stage that must finish before its package's uninstall is included.
+  /// Whether the package is left out of the group because a dependency is not done on this node.
+  /// During a deletion, it is left out unless its stage must finish before it can be uninstalled.
   private boolean waits(PackageSpec spec, PackageRecord record) {
     return deleting
         ? !PackageProgress.mustEnd(
@@ -133,8 +133,8 @@ public final class InterruptMembers {
     return !DependencyGraph.dependentsToGoFirst(spec, packages, entries, deleting).isEmpty();
   }
 
-  /// Whether a Job covers the package's interrupt: it is unfinished, its result is not recorded
-  /// yet, or it has failed permanently.
+  /// Whether a Job already accounts for the package's interrupt: one that is unfinished, whose
+  /// result is not recorded yet, or that has failed permanently.
   private boolean covered(PackageRef ref, Stage stage) {
     return jobs.stream()
         .filter(job -> job.key().stage() == stage && job.covers().contains(ref))

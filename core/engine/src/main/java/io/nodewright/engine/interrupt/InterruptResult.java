@@ -19,8 +19,8 @@ import java.util.TreeSet;
 /// record, and applying a result twice changes nothing.
 public final class InterruptResult {
 
-  /// A Job that has been failing for this long counts as failed. On an unreachable node its pod
-  /// cannot terminate, so the Job would never finish.
+  /// A Job that stays in [JobPhase.Failing] this long counts as failed. If its node never comes
+  /// back, the pod cannot terminate, so the Job would never finish.
   public static final Duration NEVER_BACK = Duration.ofMinutes(2);
 
   private InterruptResult() {}

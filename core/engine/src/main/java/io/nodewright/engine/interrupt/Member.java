@@ -3,9 +3,8 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 
-/// A package that needs an interrupt, which it may share with other packages on its node.
-///
-/// @param owed the interrupt that it needs
+/// A member of an [InterruptGroup]: a package that needs the interrupt `owed`, and may share one
+/// Job with other packages on its node.
 public record Member(PackageRef ref, Interrupt.Of owed, Standing standing) {
 
   /// A package's progress towards the interrupt.
@@ -14,7 +13,7 @@ public record Member(PackageRef ref, Interrupt.Of owed, Standing standing) {
     BUSY,
     /// It has finished the earlier stages and waits for the interrupt.
     READY,
-    /// Its record is at the interrupt stage, but no Job covers it.
+    /// Its record is already at the interrupt stage, but the Job has yet to be created or is lost.
     BEGUN
   }
 }

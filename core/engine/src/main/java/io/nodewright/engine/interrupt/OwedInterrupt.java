@@ -15,8 +15,8 @@ public final class OwedInterrupt {
 
   private OwedInterrupt() {}
 
-  /// The package's own interrupt if it is pending, merged with those of the changed config keys;
-  /// [Interrupt.None] if there is none.
+  /// The package's `interrupt` if it is pending, merged with the `configInterrupts` of the changed
+  /// config keys; [Interrupt.None] if neither applies.
   ///
   /// @param record the package's record, which need not be stored yet
   /// @param changedKeys changed config keys that the record does not list

@@ -3,13 +3,13 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 
-/// Whether an interrupt Job has exhausted its restarts.
+/// The result of checking an interrupt Job's container restarts against its restart limit.
 public sealed interface RestartVerdict {
 
-  /// The Job may continue.
+  /// Leave the Job alone: it is within its limit, is not failing now, or has already ended.
   record GoesOn() implements RestartVerdict {}
 
-  /// The Job has reached its restart limit and must be failed.
+  /// The Job's container is still failing at its restart limit, so the operator must fail the Job.
   record Spent(int restarts) implements RestartVerdict {}
 
   /// Checks an unfinished Job. It uses the kubelet's restart count, which includes restarts that

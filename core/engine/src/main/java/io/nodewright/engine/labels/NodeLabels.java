@@ -46,8 +46,8 @@ public final class NodeLabels {
   /// @param changing statuses that the same patch sets, by NodeWright
   public static Optional<NodeEdit.Relabel> summary(
       FleetSnapshot snapshot, NodeView node, Map<String, Status> changing, Instant now) {
-    // Nothing is written to a node before a NodeWright has reported on it, as during a migration
-    // hold.
+    // Don't label a node that no NodeWright has written to yet, for example because a migration
+    // from Skyhook is on hold.
     if (changing.isEmpty() && node.records().isEmpty() && !node.labels().containsKey(STATUS)) {
       return Optional.empty();
     }
@@ -74,16 +74,16 @@ public final class NodeLabels {
         .min(Comparator.comparingInt(PRECEDENCE::indexOf));
   }
 
-  /// Whether the selector uses [#STATUS]. Such a NodeWright is left out of that label, because its
-  /// own work would deselect the node, in an endless loop.
+  /// Whether the selector uses [#STATUS]. Such a NodeWright does not count towards that label: its
+  /// own work would change the label and deselect the node, in an endless loop.
   public static boolean selectsByStatus(LabelSelector selector) {
     return selector.matchLabels().containsKey(STATUS)
         || selector.expressions().stream().anyMatch(each -> each.key().equals(STATUS));
   }
 
-  /// Whether [#BOOTSTRAPPED] has to wait for the removal of the runtime-required taint. Otherwise a
-  /// NodeWright that selects only nodes without the label would lose the node too early, and skip
-  /// `runtimeRequiredCordonAfter`.
+  /// Whether [#BOOTSTRAPPED] must wait until the runtime-required taint is removed. If set earlier,
+  /// it would deselect the node from a NodeWright that selects only nodes without the label, before
+  /// that NodeWright's `runtimeRequiredCordonAfter` takes effect.
   private static boolean awaitsTaintRemoval(FleetSnapshot snapshot, NodeView node) {
     RuntimeTaint taint =
         new RuntimeTaint(
@@ -101,7 +101,7 @@ public final class NodeLabels {
   private static Optional<Status> statusOf(
       NodeWrightView nodeWright, NodeView node, Map<String, Status> changing) {
     if (nodeWright.disabled()) {
-      // A disabled NodeWright may have stopped between two stages, with the node drained.
+      // A disabled NodeWright counts only if it was stopped midway and left the node cordoned.
       return node.record(nodeWright.name()).cordons()
           ? Optional.of(Status.BLOCKED)
           : Optional.empty();
@@ -110,7 +110,7 @@ public final class NodeLabels {
         Optional.ofNullable(changing.get(nodeWright.name()))
             .or(() -> Status.of(node.record(nodeWright.name()).statusText()))
             .filter(status -> status != Status.DISABLED);
-    // A NodeWright that has yet to report may have work for the node, unless it has released it.
+    // No status yet means `waiting`, unless the NodeWright is being deleted and has cleaned up.
     return nodeWright.deleting() ? reported : reported.or(() -> Optional.of(Status.WAITING));
   }
 }

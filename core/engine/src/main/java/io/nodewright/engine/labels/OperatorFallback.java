@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Decides when a node no longer needs its fallback replica of the operator. A drain starts one on
-/// any node that has an operator pod, because a replacement pod cannot start on a cordoned node.
+/// Decides when a node no longer needs its fallback replica, an extra operator pod run by a
+/// DaemonSet. One is started before a node with an operator pod is drained, because the
+/// Deployment's replacement pod cannot start on a cordoned node.
 public final class OperatorFallback {
   private OperatorFallback() {}
 
@@ -36,7 +37,7 @@ public final class OperatorFallback {
         new TreeMap<>(Map.of(NodeLabels.OPERATOR_FALLBACK, NodeRecord.ABSENT)), now);
   }
 
-  /// Whether the operator could lose its last running replica without the one on this node.
+  /// Whether stopping this node's fallback could leave the operator with no running replica.
   public static boolean needed(FleetSnapshot snapshot, NodeView node, List<Replica> replicas) {
     boolean workAhead =
         node.records().values().stream().anyMatch(NodeRecord::cordons)
