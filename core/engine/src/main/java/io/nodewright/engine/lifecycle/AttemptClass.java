@@ -36,8 +36,7 @@ public enum AttemptClass {
     return REFUSED;
   }
 
-  /// Whether it is a failure of the package, which makes its stage `erroring` and counts as a
-  /// restart.
+  /// Whether the package itself failed, which makes its stage `erroring` and counts as a restart.
   public boolean genuine() {
     return this == TIMEOUT || this == FAILURE;
   }

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Identifies a package's configMap. A node stores it as the digest `<hash>[,<key>=<hash>]...`,
-/// which later shows the keys that changed for that node.
+/// Hashes of a package's `configMap`. A node stores them as a digest, `<hash>[,<key>=<hash>]...`,
+/// so that a later comparison shows which keys have changed since the node ran the package.
 ///
 /// @param hash of all data
 /// @param keys the hash of each value
@@ -56,7 +56,7 @@ public record ConfigChecksum(
     return new ConfigChecksum(all.hex(), keys, matched);
   }
 
-  /// The text to store. It lists every key if they fit, and otherwise the patterns.
+  /// The text to store on a node. It lists a hash per key if that fits, otherwise one per pattern.
   public String digest() {
     String everyKey = listing(keys, Integer.MAX_VALUE);
     return everyKey.length() <= MAX_DIGEST ? everyKey : listing(patterns, MAX_DIGEST);
@@ -72,8 +72,8 @@ public record ConfigChecksum(
     return !digest.isEmpty() && !matches(digest);
   }
 
-  /// The keys that were added, changed or removed since `digest`. A pattern stands for its keys if
-  /// the digest lists only the pattern.
+  /// The keys that were added, changed or removed since `digest`. If the digest lists a pattern
+  /// instead of its keys, a change to any of them is returned as that pattern.
   public SortedSet<String> changedSince(String digest) {
     SortedSet<String> changed = new TreeSet<>();
     if (!differsFrom(digest)) {
@@ -90,7 +90,7 @@ public record ConfigChecksum(
     return changed;
   }
 
-  /// `digest`, changed so that it matches no data. It still shows which keys have changed.
+  /// Blanks the overall hash, so that `digest` matches no data. The per-key hashes are kept.
   static String uncertain(String digest) {
     return digest.replaceFirst("^[^,]*", UNKNOWN_HASH);
   }

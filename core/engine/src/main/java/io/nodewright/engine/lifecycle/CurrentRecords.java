@@ -86,9 +86,9 @@ public final class CurrentRecords {
         : current;
   }
 
-  /// Picks the current record among those without sequence numbers. An unfinished install or
-  /// uninstall ran last. Otherwise the lowest version did, because an upgrade removes the earlier
-  /// records and a downgrade does not.
+  /// Picks the version that ran last when sequence numbers do not tell. An unfinished install or
+  /// uninstall wins. Otherwise the lowest version does: an upgrade removes the earlier records, so
+  /// several remain only after a downgrade.
   private static PackageRecord guess(List<PackageRecord> versions, String wanted) {
     Predicate<PackageRecord> isWanted = each -> each.ref().version().equals(wanted);
     Predicate<PackageRecord> underWay = each -> each.installing() || each.inUninstallCycle();

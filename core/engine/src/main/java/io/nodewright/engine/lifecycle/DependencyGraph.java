@@ -42,6 +42,7 @@ public record DependencyGraph(SortedMap<String, List<String>> missing, Collectio
     return new DependencyGraph(missing, cyclic);
   }
 
+  /// The package's dependencies that are missing, unfinished on this node, or to be uninstalled.
   public static List<PackageRef> notDone(
       PackageSpec spec,
       Map<String, PackageSpec> packages,

@@ -63,8 +63,7 @@ public record Evidence(
         cause);
   }
 
-  /// When a pod whose container cannot be created will count as stuck; empty if no such time is
-  /// ahead.
+  /// The next time at which a pod whose container cannot be created will count as stuck, if any.
   public static Optional<Instant> settlesAt(JobFacts job, Instant now) {
     Optional<Instant> earliest = Optional.empty();
     for (Attempt attempt : job.attempts()) {

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /// The observed state of one of the operator's Jobs.
 ///
-/// @param key read from its labels and its package annotation
+/// @param key read from the Job's labels and package annotation
 /// @param ownerUid the UID of its NodeWright, which may be a deleted one with the same name
 /// @param activeSince when it was started or last resumed; [Instant#EPOCH] until the Job controller
 ///   reports that
@@ -75,8 +75,8 @@ public record JobFacts(
         .attempts(List.of());
   }
 
-  /// A placeholder for a deleted Job whose pod may still be running. It has the pod's name, and
-  /// counts as being deleted.
+  /// A placeholder for a deleted Job whose pod may still be running. The placeholder takes the
+  /// pod's name, and has `deleting` set.
   public static JobFacts lost(JobKey key, String uid, Attempt pod) {
     return builder(key, pod.pod(), uid, pod.created())
         .activeSince(Instant.EPOCH)

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// The changes that a finished or failing Job makes to a node's package records. A Job affects only
 /// packages whose record is still at the Job's stage.
 ///
-/// @param failedPermanently whether the stage has now failed permanently, which is reported once
+/// @param failedPermanently whether this result makes the failure final; an event reports it once
 public record JobResult(
     SortedMap<PackageRef, PackageRecord> put,
     SortedSet<PackageRef> remove,
@@ -95,8 +95,8 @@ public record JobResult(
         .withPending(entry.pending().replacing(InstalledVersion.NONE));
   }
 
-  /// If an unfinished install was replacing another version, that version is uninstalled next. One
-  /// interrupt follows both uninstalls.
+  /// Moves on after a successful uninstall. If the uninstalled version was still replacing an
+  /// earlier one, that one is uninstalled next, and a single interrupt follows both.
   private static JobResult uninstalled(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, boolean interruptFollows) {
     InstalledVersion before = entry.installed();

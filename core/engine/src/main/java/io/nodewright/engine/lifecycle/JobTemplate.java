@@ -48,8 +48,8 @@ public record JobTemplate(
         deliveredKeys);
   }
 
-  /// The names of the containers that copy the package, run the stage and check it. There is no
-  /// hyphen before `check`.
+  /// The names of the containers that copy the package, run the stage and check it, such as
+  /// `tuning-init`, `tuning-apply` and `tuning-applycheck` (no hyphen).
   public static List<String> containerNames(String packageName, Stage stage) {
     String prefix = packageName.substring(0, Math.min(packageName.length(), MAX_CONTAINER_PREFIX));
     return List.of(

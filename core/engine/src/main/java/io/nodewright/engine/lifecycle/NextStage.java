@@ -15,13 +15,11 @@ public sealed interface NextStage {
   /// @param record must be stored before the Job is created; it may equal the stored one
   record Continue(PackageRecord record) implements NextStage {}
 
-  /// Begin a new stage.
-  ///
-  /// @param record must be stored before the Job is created
+  /// Begin a new stage. `record` must be stored before the Job is created.
   record Begin(PackageRecord record) implements NextStage {}
 
-  /// The stage's Job has failed permanently. Nothing runs until the Job is deleted or the package
-  /// changes.
+  /// The stage's Job has failed permanently, not necessarily by a timeout. Nothing runs until the
+  /// Job is deleted or the package changes.
   record TimedOut(PackageRecord record) implements NextStage {}
 
   /// The package needs an interrupt next.
@@ -106,8 +104,8 @@ public sealed interface NextStage {
     return failedPermanently ? new TimedOut(entry) : new Continue(entry);
   }
 
-  /// The first record of a run that replaces `previous`. It inherits the installed version, the
-  /// config digest and the pending config interrupts.
+  /// The record that starts a new install in place of `previous`. It inherits the installed
+  /// version, the config digest and the pending config interrupts.
   private static PackageRecord after(PackageRecord previous, PackageSpec spec) {
 
     return PackageRecord.starting(
@@ -117,8 +115,8 @@ public sealed interface NextStage {
         .withPending(new PendingWork(previous.pending().changedKeys(), "", previous.installed()));
   }
 
-  /// An upgrade requires a complete installation, so an unfinished `apply` or an uninstall rules it
-  /// out.
+  /// Whether to run `upgrade` rather than `apply`. That needs a lower version that is fully
+  /// installed, so an unfinished `apply` or an uninstall rules it out.
   private static boolean upgrades(PackageRecord previous, PackageSpec spec) {
     if (previous.inUninstallCycle() || (previous.installing() && previous.stage() == Stage.APPLY)) {
       return false;

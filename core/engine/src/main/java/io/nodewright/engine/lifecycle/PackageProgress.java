@@ -18,7 +18,7 @@ public final class PackageProgress {
   }
 
   /// Whether an unfinished stage must run to its end although the NodeWright is being deleted. The
-  /// package's uninstall cannot begin before that, even if the stage's Job was lost.
+  /// package's uninstall cannot begin until the stage ends, even if its Job must be recreated.
   public static boolean mustEnd(
       Map<PackageRef, PackageRecord> entries, PackageRecord record, boolean uninstall) {
     PackageRecord stored = entries.get(record.ref());
@@ -28,8 +28,8 @@ public final class PackageProgress {
         && stored.state() != StageState.COMPLETE;
   }
 
-  /// Whether the package still counts on this node. Only one whose requested uninstall has finished
-  /// does not.
+  /// Whether the package still matters on this node: false only once a requested uninstall has
+  /// removed its record.
   public static boolean active(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, boolean nodeWrightDeleting) {
     return !uninstallRequested(spec, nodeWrightDeleting)
@@ -65,8 +65,6 @@ public final class PackageProgress {
     };
   }
 
-  /// The same as [#done].
-  ///
   /// @deprecated use [#done]
   @Deprecated
   @SuppressWarnings("InlineMeSuggester") // the suggested annotation would add a dependency

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// @param interruptPending whether the package's own interrupt has yet to run on this node
 /// @param sequence among the records of one package, the highest is current and the rest are
 ///   history
-/// @param unknownMembers JSON fields that a newer version wrote, by name; they are preserved
+/// @param unknownMembers JSON fields that a newer operator wrote, by name; they are preserved
 /// @param configDigest the [ConfigChecksum#digest] that `apply`, `upgrade` or `config` last started
 ///   with; empty if unknown
 @RecordBuilder
@@ -150,8 +150,8 @@ public record PackageRecord(
     return toBuilder().sequence(number).build();
   }
 
-  /// A copy for a stage that runs with the spec's config. The interrupts of the changed keys become
-  /// pending.
+  /// Records that the stage runs with the spec's config, and marks the interrupts of the changed
+  /// config keys as pending.
   ///
   /// @param alsoChanged changed config keys that this record does not list
   public PackageRecord withConfigOf(PackageSpec spec, Collection<String> alsoChanged) {
@@ -159,7 +159,7 @@ public record PackageRecord(
         .withPending(pending.withChangedKeys(owedKeys(spec, alsoChanged)));
   }
 
-  /// A copy for a stage that may have run with either the recorded config or the spec's.
+  /// Records that the stage may have run with the old config or the spec's, so `config` runs again.
   public PackageRecord withUncertainConfig(PackageSpec spec) {
     return withConfigOf(spec, List.of()).withConfigDigest(ConfigChecksum.uncertain(configDigest));
   }
@@ -178,7 +178,7 @@ public record PackageRecord(
     return spec.interrupting(keys);
   }
 
-  /// Whether `config` has started with data that differs from the spec's.
+  /// Whether the `config` stage has run, or is running, with data that differs from the spec's.
   public boolean configOutdated(PackageSpec spec) {
     return !stage.before(Stage.CONFIG) && spec.checksum().differsFrom(configDigest);
   }
@@ -188,7 +188,8 @@ public record PackageRecord(
     return (stage == Stage.APPLY || stage == Stage.UPGRADE) && state != StageState.COMPLETE;
   }
 
-  /// The last version to be installed. During an uninstall, the version to remove after this one.
+  /// The version whose `apply` or `upgrade` last succeeded on the host. During an uninstall, the
+  /// version to remove after this record's.
   public InstalledVersion installed() {
     return installing() || inUninstallCycle() ? pending.replaces() : version();
   }

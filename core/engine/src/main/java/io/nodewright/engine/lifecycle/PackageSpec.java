@@ -36,7 +36,7 @@ public record PackageSpec(
     boolean uninstallApply,
     ConfigChecksum checksum) {
 
-  /// More changed keys than this are recorded as their patterns.
+  /// Above this many changed keys, a record lists the `configInterrupts` patterns instead.
   private static final int MAX_CHANGED_KEYS = 16;
 
   /// Computes the checksum from the config.

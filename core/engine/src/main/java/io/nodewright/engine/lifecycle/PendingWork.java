@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// The state that a package's record keeps, besides its stage, until its run ends.
+/// What a package's record must remember across stages until the install or uninstall finishes.
 ///
 /// @param changedKeys changed config keys whose interrupt has yet to run
 /// @param interruptId the `SKYHOOK_RESOURCE_ID` of the interrupt that has begun; otherwise empty

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Why the Job controller cannot create a Job's pod. Kubernetes reports this only in an event, so
-/// the operator copies it to the Job's notes.
+/// the operator stores it on the Job, in [JobFacts#notes].
 ///
 /// @param readAt when the Job's events were last read
 /// @param message of the latest `FailedCreate` event; empty if there is none

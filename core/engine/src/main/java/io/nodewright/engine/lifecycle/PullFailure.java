@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// An image that a Job's pod has failed to pull.
-///
-/// @param since when the pod was created
+/// An image that a Job's pod has failed to pull. `since` is when that pod was created.
 public record PullFailure(String image, Instant since) {
   /// The delay before a failure is reported. Registries often fail briefly, and the kubelet
   /// retries.

@@ -2,8 +2,8 @@ package io.nodewright.engine.lifecycle;
 
 import java.util.Optional;
 
-/// A stage in a package's lifecycle on a node. A check is part of its stage, not a stage of its
-/// own.
+/// A stage in a package's lifecycle on a node. The check that follows a stage's steps is part of
+/// that stage.
 public enum Stage {
   UNINSTALL("uninstall", 0),
   UNINSTALL_INTERRUPT("uninstall-interrupt", 1),
@@ -26,8 +26,7 @@ public enum Stage {
     return word;
   }
 
-  /// Whether this stage comes before `other` in a package's lifecycle; `apply` and `upgrade` are
-  /// equal.
+  /// Whether this stage comes before `other` in the lifecycle. `apply` and `upgrade` rank the same.
   public boolean before(Stage other) {
     return progress < other.progress;
   }

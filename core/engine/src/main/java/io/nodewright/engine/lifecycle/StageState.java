@@ -8,7 +8,7 @@ public enum StageState {
   /// An attempt has failed and none has succeeded yet. The state stays while a retry runs.
   ERRORING("erroring"),
   COMPLETE("complete"),
-  /// Only at stage `interrupt`: another package's interrupt Job covers this one.
+  /// Only at stage `interrupt`: another package's Job performs the interrupt for this package too.
   SKIPPED("skipped"),
   /// Never written by the operator, but possible after a manual edit. Treated as not complete.
   UNKNOWN("unknown");

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 
 /// The result of allocating MaintenancePolicy slots: the changes to write.
 ///
-/// @param updates policies with a new status, each to be stored only at its resourceVersion
-/// @param confirm nodes whose availability and health a live read must confirm first
-/// @param requeueAt when time alone can change the result; [Instant#MAX] for never
+/// @param updates policies with a new status; each write is conditional on its resourceVersion
+/// @param confirm nodes to read live before writing, to confirm their availability and health
+/// @param requeueAt when to allocate again even if nothing changes; [Instant#MAX] for never
 /// @param unverified the new `unverified` annotation of each node on which it changes
 public record Allocation(
     List<MaintenancePolicyView> updates,

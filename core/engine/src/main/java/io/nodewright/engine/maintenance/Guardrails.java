@@ -43,7 +43,7 @@ public record Guardrails(
           ByName.empty(),
           ByName.empty());
 
-  /// A spec without `healthTimeout` and `uncordon`.
+  /// A spec with no `healthTimeout`, which does not keep nodes cordoned for their checks.
   public Guardrails(
       LabelSelector nodeSelector,
       Budget maxUnavailable,

@@ -16,7 +16,7 @@ public record HealthFacts(String failure, SortedMap<String, String> nodeFailures
     this(failure, nodeFailures, Trial.NONE);
   }
 
-  /// The result of trying the node checks on nodes that are in service.
+  /// The result of running the node checks on nodes in service, to spot a check that never passes.
   ///
   /// @param tried whether there was a check to try, and a node to try it on
   /// @param failure names a check that no sampled node passes; otherwise empty

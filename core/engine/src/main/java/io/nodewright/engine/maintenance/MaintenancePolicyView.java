@@ -4,7 +4,7 @@ import java.util.List;
 
 /// A MaintenancePolicy as it was observed.
 ///
-/// @param problems why the spec is invalid; any problem holds new disruptions
+/// @param problems why the spec is invalid; while there are any, no new disruption starts
 /// @param readError why the operator may no longer list the policy; otherwise empty
 public record MaintenancePolicyView(
     String name,

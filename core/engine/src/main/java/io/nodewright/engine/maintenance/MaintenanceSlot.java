@@ -5,11 +5,11 @@ import java.util.Map;
 
 /// One node's share of a policy's budget, from before its cordon until it has proved healthy.
 ///
-/// @param nodeWright the NodeWright that used it last
+/// @param nodeWright the NodeWright that last used the slot
 /// @param since when the phase began
-/// @param disrupted whether stages have run, so that the node must be verified
+/// @param disrupted whether stages have run, so that the node must pass the health checks
 /// @param message why the node is unhealthy; otherwise empty
-/// @param location stored here, because it is still needed if the Node is deleted
+/// @param location stored in the slot, because the limits still need it if the Node is deleted
 public record MaintenanceSlot(
     String nodeWright,
     Phase phase,
@@ -47,7 +47,7 @@ public record MaintenanceSlot(
     CLAIMED("Claimed"),
     /// Stages have begun, so the node finishes even if the window closes.
     WORKING("Working"),
-    /// The claim was withdrawn. It still counts briefly, because a cordon may be in flight.
+    /// The slot was withdrawn. It briefly still uses the budget, as a cordon may be in flight.
     REVOKED("Revoked"),
     /// The work has ended, but the node is not Ready or fails a check.
     UNHEALTHY("Unhealthy"),

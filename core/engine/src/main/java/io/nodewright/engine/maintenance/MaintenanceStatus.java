@@ -11,10 +11,10 @@ import java.util.TreeMap;
 /// The status of a MaintenancePolicy.
 ///
 /// @param slots by node name
-/// @param turns for each NodeWright, the sequence number of its latest claim; the lowest goes next
+/// @param turns by NodeWright, the sequence number of its latest slot; the lowest is served next
 /// @param unavailable selected nodes that are cordoned, not Ready or being removed, or have a slot
 /// @param maxUnavailable the limit as a number of nodes
-/// @param nextWindow [Instant#MAX] unless all windows are closed
+/// @param nextWindow when the next window opens; [Instant#MAX] unless all windows are closed
 /// @param nextOpenings when the next few windows open
 public record MaintenanceStatus(
     SortedMap<String, MaintenanceSlot> slots,

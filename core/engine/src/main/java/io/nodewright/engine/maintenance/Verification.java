@@ -7,10 +7,10 @@ import java.util.TreeSet;
 /// The health checks and soak that a node must pass for one MaintenancePolicy after disruptive
 /// work. It is stored on the Node before that work starts, and removed after the soak.
 ///
-/// @param nodeWrights whose work is being verified; none of them is complete until it has passed
+/// @param nodeWrights whose work is being verified; none is complete until the checks pass
 /// @param since when the state began
-/// @param failure the last failed check. It stays while a fix runs.
-/// @param reboot the last reboot of that work
+/// @param failure the last failed check; kept while further work tries to fix the node
+/// @param reboot the last reboot during the work being verified
 /// @param terms copied from the policy, for readers that cannot list policies
 public record Verification(
     List<String> nodeWrights,
@@ -59,15 +59,15 @@ public record Verification(
   /// The policy's settings that NodeWrights must obey during the verification.
   ///
   /// @param keepCordon whether the node stays cordoned until it has passed
-  /// @param holdBatch whether it stays in its batch through the soak, so that a late failure counts
-  ///   against the batch
+  /// @param holdBatch whether the node stays in its batch through the soak, so that a late failure
+  ///   counts against the batch
   public record Terms(boolean keepCordon, boolean holdBatch) {
     public static Terms of(Guardrails policy) {
       return new Terms(policy.uncordonAfterHealthy(), policy.healthTimeout().isPositive());
     }
   }
 
-  /// Whether the NodeWright is incomplete on the node until this has passed.
+  /// Whether the NodeWright cannot be complete on the node yet, because these checks must pass.
   public boolean awaitedBy(String nodeWright) {
     return state != State.PASSED && nodeWrights.contains(nodeWright);
   }

@@ -30,7 +30,7 @@ public final class OrderGate {
   /// @param smallerPriority whether it comes first by priority, rather than only by name
   /// @param inScope the nodes that it selects
   /// @param incomplete the selected nodes on which it is not complete
-  /// @param firstIncomplete the name of the first of these; empty if there is none
+  /// @param firstIncomplete the name of the first incomplete node; empty if there is none
   /// @param notSeen a node in its status that is missing from the cache, and so may be incomplete;
   ///   empty if there is none
   public record Earlier(
@@ -49,9 +49,7 @@ public final class OrderGate {
     }
   }
 
-  /// The wait for an earlier NodeWright.
-  ///
-  /// @param by that NodeWright's name
+  /// A wait for the earlier NodeWright named `by`, with its cause as a message.
   public record Closed(String by, String why) {}
 
   /// One reason to wait, and the nodes that it applies to.
@@ -78,7 +76,7 @@ public final class OrderGate {
 
   /// The first NodeWright that must be waited for on this node; empty if there is none.
   ///
-  /// @param node its index among all nodes
+  /// @param node the node's index among all nodes
   public Optional<Closed> closedOn(int node) {
     for (Blocker blocker : blockers) {
       if (blocker.everywhere() || blocker.where().get(node)) {

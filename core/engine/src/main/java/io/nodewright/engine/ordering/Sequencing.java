@@ -2,8 +2,8 @@ package io.nodewright.engine.ordering;
 
 /// `spec.sequencing`: how later NodeWrights wait for this one.
 public enum Sequencing {
-  /// Each node continues with the next NodeWright as soon as it is complete.
+  /// A node moves on to the next NodeWright as soon as this one is complete on that node.
   NODE,
-  /// No node starts a later priority until every node in scope is complete.
+  /// No node starts a NodeWright of a later priority until this one is complete on all its nodes.
   ALL
 }

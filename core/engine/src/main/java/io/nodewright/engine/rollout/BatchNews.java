@@ -2,9 +2,10 @@ package io.nodewright.engine.rollout;
 
 import java.util.List;
 
-/// A change in a compartment's batches, which is reported once as a Kubernetes event.
+/// Something that happened to a compartment's batches, to be reported once as a Kubernetes event.
 public sealed interface BatchNews {
 
+  /// These nodes were admitted to the batch with this number.
   record Started(String compartment, int batch, List<String> nodes) implements BatchNews {
     public Started {
       nodes = List.copyOf(nodes);

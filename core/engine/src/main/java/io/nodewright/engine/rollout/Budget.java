@@ -3,20 +3,17 @@ package io.nodewright.engine.rollout;
 /// How many nodes of a group may be worked on at once.
 public sealed interface Budget {
 
+  /// No limit.
   record Unset() implements Budget {}
 
-  /// An absolute number.
-  ///
-  /// @param nodes 0 or more; 0 admits no node
+  /// An absolute number of nodes; 0 admits none.
   record Count(int nodes) implements Budget {
     public Count {
       Ranges.atLeast("count", nodes, 0);
     }
   }
 
-  /// A percentage of the nodes.
-  ///
-  /// @param percent 0 to 100
+  /// A percentage of the nodes, from 0 to 100.
   record Percent(int percent) implements Budget {
     public Percent {
       Ranges.percent("percent", percent);

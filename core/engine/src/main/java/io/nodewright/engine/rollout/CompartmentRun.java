@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// One compartment's part of a reconcile: resumes its members, scores a finished batch and admits
-/// the next. Nodes are identified by their index in the scope.
+/// Runs the batch algorithm for one compartment: lets admitted nodes (members) continue, scores a
+/// finished batch and admits the next. Nodes are identified by their index in `scope`.
 final class CompartmentRun {
   private final CompartmentSpec spec;
   private final ByName<RolloutNode> scope;
@@ -87,8 +87,8 @@ final class CompartmentRun {
         .filter(node -> members.contains(node) || outcome(node) == RolloutNode.Outcome.COMPLETE)
         .forEach(kept::set);
     if (kept.isEmpty() && !stored.shouldStop()) {
-      // Put cordoned nodes back into the batch: a canary that was reset keeps its cordon, and its
-      // next result must be scored.
+      // Put cordoned nodes back into the batch: a node that a user has reset keeps its cordon, and
+      // its retry must be scored.
       members.adopted().stream()
           .mapToInt(scope::place)
           .filter(node -> population.get(node) && scope.value(node).runs())
@@ -128,7 +128,7 @@ final class CompartmentRun {
     }
   }
 
-  /// Disrupted nodes come first, because only their progress frees a slot.
+  /// Nodes that hold a slot come first, because only their progress frees one.
   private Comparator<Integer> resumeOrder(BitSet current) {
     return Comparator.comparing((Integer node) -> !disruption(node).holdsSlot())
         .thenComparing(node -> disruption(node).cordon() != Disruption.Cordon.PENDING)

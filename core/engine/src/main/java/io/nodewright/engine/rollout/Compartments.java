@@ -61,7 +61,7 @@ public final class Compartments {
   /// compartment.
   ///
   /// @param labels the labels of each node in scope, by node name
-  /// @param stays the compartment of each current batch member
+  /// @param stays by node name, the compartment that each current batch member stays in
   /// @return the compartment of each node
   public ByName<String> assign(
       SortedMap<String, ? extends Map<String, String>> labels, SortedMap<String, String> stays) {

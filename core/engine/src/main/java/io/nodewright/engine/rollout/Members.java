@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// their admission times and order numbers. Nodes are identified by their index in the scope.
 final class Members {
 
-  /// The size of a member's admission time, order number and JSON punctuation.
+  /// The bytes that a member takes in the status besides its name: time, number and punctuation.
   private static final int ENTRY_BYTES = 32;
 
   private final ByName<RolloutNode> scope;
@@ -48,8 +48,8 @@ final class Members {
             .sum();
   }
 
-  /// Removes the members that are complete, deleted or deselected. Each adds one to the order
-  /// offset.
+  /// Removes the members that are complete, deleted or deselected. Each raises the order offset, so
+  /// that later members do not reuse its order number.
   void drop() {
     ByName.Builder<Instant> kept = new ByName.Builder<>(pickedAt.size());
     int[] found = scope.eachPlaceOf(pickedAt);
@@ -65,8 +65,8 @@ final class Members {
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
-    // Wait until a tenth is free. Refilling a full status one node at a time would take a megabyte
-    // write for each.
+    // Admit no node until a tenth of the room is free. Refilling a full status one node at a time
+    // would take a megabyte write for each.
     nearlyFull = bytes > maxBytes * 9 / 10;
   }
 
@@ -81,8 +81,8 @@ final class Members {
     return kept.build();
   }
 
-  /// Adds the nodes that have a Job, a pending health check or our cordon, because they already
-  /// hold a slot.
+  /// Makes members of the nodes that have a Job, a pending health check or our cordon, because they
+  /// already use the budget.
   void adoptWorking() {
     for (int node = 0; node < scope.size(); node++) {
       if ((scope.value(node).work() == RolloutNode.Work.JOB

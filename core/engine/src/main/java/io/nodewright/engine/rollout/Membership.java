@@ -14,7 +14,7 @@ import java.util.TreeMap;
 ///
 /// @param pickedAt when each member was admitted (`nodePriority`)
 /// @param orderOffset how many members have left since the order last restarted (`nodeOrderOffset`)
-/// @param order each member's order number (`nodeOrder`)
+/// @param order each member's position in the rollout, called its order number (`nodeOrder`)
 /// @param batches by compartment
 public record Membership(
     SortedMap<String, Instant> pickedAt,

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/// The batch algorithm. It drops finished members, resumes the others, evaluates a finished batch
-/// and admits the next. Slots and progress are derived from the nodes in each reconcile; only
-/// membership, order and batch state are stored. Nodes are identified by their index in the scope,
-/// and groups of nodes are bit sets.
+/// The batch algorithm. It drops finished members (admitted nodes), resumes the others, scores a
+/// finished batch and admits the next. Slots and progress are derived from the nodes in each
+/// reconcile; only membership, order and batch state are stored. Nodes are identified by their
+/// index in `scope`, the selected nodes, and groups of nodes are bit sets.
 public final class Rollout {
 
   private final Compartments compartments;
@@ -86,9 +86,9 @@ public final class Rollout {
 
   /// Runs the algorithm once, with nodes outside the scope that still count against the budget.
   ///
-  /// @param departed nodes that left the selector while disrupted. Their labels no longer identify
-  ///   their compartment, so they take a slot in each.
-  /// @param maxMemberBytes the room for members in the status
+  /// @param departed nodes that stopped matching the selector while disrupted. Their labels no
+  ///   longer identify their compartment, so they take a slot in every compartment.
+  /// @param maxMemberBytes how many bytes of the status the list of members may take
   public static RolloutStep step(
       Membership membership,
       Compartments compartments,
@@ -177,9 +177,9 @@ public final class Rollout {
     }
   }
 
-  /// The compartment of each member of a running batch. A compartment without a strategy keeps no
-  /// members: this reconcile drops its old batch state, so the next one would move them to other
-  /// compartments, on top of the nodes admitted there meanwhile.
+  /// The compartment that each member of a running batch stays in. Compartments without a strategy
+  /// are skipped: this reconcile drops their old batch state, so the next would move their members
+  /// to other compartments anyway, on top of the nodes admitted there meanwhile.
   private SortedMap<String, String> currentCompartments(Membership membership) {
     SortedMap<String, String> compartmentOf = new TreeMap<>();
     if (compartments.byName().size() == 1) {

@@ -2,7 +2,7 @@ package io.nodewright.engine.rollout;
 
 import java.util.SortedMap;
 
-/// A node in scope, as the batch algorithm sees it.
+/// A node that the NodeWright selects, as the batch algorithm sees it.
 ///
 /// @param eligible whether it may run stages once it is admitted
 /// @param work what the NodeWright is running on it
@@ -58,7 +58,8 @@ public record RolloutNode(
     return eligible && outcome == Outcome.NONE;
   }
 
-  /// Whether its batch has to wait for it. The Job of a tainted node still has a result to score.
+  /// Whether the batch must wait for this node. It also waits for a blocked node whose Job is still
+  /// running, because that result must be scored.
   boolean keepsBatchOpen() {
     return runs() || (outcome == Outcome.BLOCKED && disruption.job());
   }

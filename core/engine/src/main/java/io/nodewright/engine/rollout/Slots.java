@@ -18,8 +18,8 @@ final class Slots {
   private int cordoned;
 
   /// @param population the compartment's nodes, by index in `scope`
-  /// @param departed nodes that left the selector while they were disrupted
-  /// @param failuresExempt whether a failure threshold limits failed nodes instead
+  /// @param departed nodes that stopped matching the selector while they were disrupted
+  /// @param failuresExempt whether erroring nodes take no slot, as `failureThreshold` limits them
   Slots(
       ByName<RolloutNode> scope, BitSet population, List<String> departed, boolean failuresExempt) {
     this.scope = scope;

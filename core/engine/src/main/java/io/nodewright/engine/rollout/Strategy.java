@@ -3,7 +3,7 @@ package io.nodewright.engine.rollout;
 /// How the batches of a compartment grow.
 public sealed interface Strategy {
 
-  /// No strategy: the budget's ceiling is the batch size and nothing is scored.
+  /// No strategy: each batch is as large as the budget, and batches are not scored.
   record None() implements Strategy {}
 
   /// Every batch has the same size.

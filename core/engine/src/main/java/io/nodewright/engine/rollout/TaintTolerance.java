@@ -26,8 +26,8 @@ public final class TaintTolerance {
 
   /// The taints that are not tolerated. `PreferNoSchedule` is only a hint and never blocks.
   ///
-  /// @param lifecycleExempt whether the not-ready and unreachable taints are tolerated. They are
-  ///   for a batch member whose work has begun, so that a reboot does not cost it its slot.
+  /// @param lifecycleExempt whether to tolerate the not-ready and unreachable taints. True for a
+  ///   batch member whose work has begun, so that rebooting does not cost the node its slot.
   public List<Taint> untolerated(List<Taint> taints, boolean lifecycleExempt) {
     return taints.stream().filter(taint -> !tolerated(taint, lifecycleExempt)).toList();
   }
