@@ -21,8 +21,7 @@ import java.util.TreeSet;
 ///
 /// @param nodes one action sequence for each node that needs any, nodes in progress first; the
 ///   sequences run in parallel
-/// @param own the action sequence for the NodeWright itself, which runs in parallel with those of
-///   the nodes
+/// @param own the action sequence for the NodeWright itself; runs in parallel with `nodes`
 /// @param verdicts what each node and each of its packages is doing or waiting for, ordered by
 ///   node, then package
 /// @param status the derived status, even if it is not written
@@ -117,8 +116,8 @@ public record Decision(
         .build();
   }
 
-  /// The events in [#own] that announce the stages started by [#nodes]. Unlike the other own
-  /// actions, they do not recur in the next decision.
+  /// The events in [#own] that announce the stages started by [#nodes]. Emit them even if `own` is
+  /// skipped: the next decision repeats the other actions, but not these.
   public List<Action.Event> stageEvents() {
     List<Action.Event> events = new ArrayList<>();
     for (Action action : own) {

@@ -21,8 +21,8 @@ import java.util.function.Function;
 /// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
 /// [Reconcile#run] lists the steps.
 public final class Engine {
-  /// The operator starts no further nodes for a NodeWright while this many of its nodes wait for
-  /// the control plane.
+  /// Back-pressure: the operator starts no more of a NodeWright's nodes while this many wait for
+  /// the API server or the Job controller.
   public static final int MAX_BACKLOG = 64;
 
   private final Checks.Factory checkFactory;
@@ -56,7 +56,7 @@ public final class Engine {
   }
 
   /// Like [#decide(FleetSnapshot, String, Instant, DecisionCache)], but starts work on at most
-  /// `maxStarts` idle nodes. The others stay in their batch.
+  /// `maxStarts` idle nodes. The others stay in their batch and start later.
   public Decision decide(
       FleetSnapshot snapshot, String nodeWright, Instant now, DecisionCache cache, int maxStarts) {
     return cache

@@ -49,15 +49,15 @@ public sealed interface Action {
   }
 
   /// Reads a node live before a destructive action that depends on its annotations, because the
-  /// cache may not show a previous leader's writes yet. Not needed after a [PatchNode], which tests
-  /// them itself.
+  /// cache may not show a previous leader's writes yet. Not needed after a [PatchNode], whose
+  /// precondition already tests the annotations.
   ///
   /// Precondition: the node is unchanged for this NodeWright; see [NodeView#unchangedSince].
   record ConfirmNode(NodeView seen, String nodeWright) implements Action {}
 
-  /// Checks whether another owner's object still has the name that a Job or its ConfigMap needs. If
-  /// not, the conflict is cleared and the create is retried; otherwise the check repeats later.
-  /// Writes nothing.
+  /// Rechecks a name conflict: whether another owner's object still has the name that a Job or its
+  /// ConfigMap needs. If the name is free, the create is retried; otherwise the check repeats
+  /// later. Writes nothing.
   ///
   /// @param refusal the recorded name conflict
   record LookAtName(Refusal refusal, NodeWrightView nodeWright) implements Action {}
@@ -76,11 +76,12 @@ public sealed interface Action {
   /// Adds the runtime-required taint to a node, with an annotation that records this. Taints that
   /// others added concurrently are kept. A rejection is reported as an event on the node.
   ///
-  /// Precondition: the node's UID. A node that had none of our annotations must still lack that
-  /// one.
+  /// Precondition: the node's UID. If the node was new (none of our annotations), that annotation
+  /// must still be absent, so that the node is not tainted twice.
   record TaintNode(NodeView seen, NodeWrightView nodeWright, Taint taint) implements Action {}
 
-  /// Sets or removes a NodeWright's two conditions on a node. Precondition: the node's UID.
+  /// Sets or removes a NodeWright's `NotReady` and `Erroring` conditions on a node. Precondition:
+  /// the node's UID.
   ///
   /// @param wanted [NodeView.NodeConditions#NONE] removes both
   record SetNodeConditions(NodeView seen, String nodeWright, NodeView.NodeConditions wanted)
@@ -89,11 +90,10 @@ public sealed interface Action {
   /// Creates or updates the node-metadata ConfigMap from the current Node, including any patch
   /// earlier in the sequence.
   ///
-  /// Precondition: the node's UID, and the NodeWright's state on it is that of `seen` or was just
-  /// written by this sequence. Later actions in the sequence may rely on this check.
+  /// Precondition: the node's UID, and the NodeWright's state on the node either matches `seen` or
+  /// was just written by this sequence. Later actions in the sequence may rely on this check.
   ///
-  /// @param packages a fingerprint of the packages that the ConfigMap describes, which is stored
-  ///   with it
+  /// @param packages a hash of the packages that the ConfigMap describes; stored on the ConfigMap
   record WriteNodeMetadata(NodeView seen, NodeWrightView owner, String packages) implements Action {
 
     public String node() {
@@ -157,8 +157,8 @@ public sealed interface Action {
       notes = Collections.unmodifiableSortedSet(new TreeSet<>(notes));
     }
 
-    /// Whether the controller should add the message of the Job's `FailedCreate` events to the
-    /// notes.
+    /// Whether the controller should read the Job's `FailedCreate` events and add the latest
+    /// message to the notes.
     public boolean wantsPodRejection() {
       return !PodRejection.of(notes).equals(PodRejection.of(seen.notes()));
     }
@@ -175,8 +175,8 @@ public sealed interface Action {
 
   record CreateConfigMap(NodeWrightView owner, PackageSpec spec) implements Action {}
 
-  /// Records on a package's ConfigMap which node gets `SKYHOOK_NODE_ORDER` 0. Precondition: the
-  /// ConfigMap's resourceVersion.
+  /// Records on a package's ConfigMap which node is first in the rollout (`SKYHOOK_NODE_ORDER` 0).
+  /// Precondition: the ConfigMap's resourceVersion.
   record ClaimFirstNode(ConfigMapView seen, FirstNode claim) implements Action {}
 
   /// Annotates a package's ConfigMap as about to change. Precondition: its resourceVersion. The
@@ -218,12 +218,12 @@ public sealed interface Action {
   /// Writes a NodeWright's status, unless it equals the stored one. Precondition: its UID and
   /// resourceVersion.
   ///
-  /// @param urgent whether anything waits for the write, as for a change of batch membership, the
-  ///   overall status or a condition; other writes may be deferred and coalesced
+  /// @param urgent whether to write at once, as for a change of batch membership, the overall
+  ///   status or a condition; other writes may be deferred and coalesced
   record WriteStatus(NodeWrightView seen, PublishedStatus status, boolean urgent)
       implements Action {}
 
-  /// Emits a Kubernetes event. Its failure never ends the sequence.
+  /// Emits a Kubernetes event. If that fails, the action sequence still continues.
   record RecordEvent(Event event) implements Action {}
 
   /// An `events.k8s.io/v1` Event.

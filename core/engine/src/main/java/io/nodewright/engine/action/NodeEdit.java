@@ -41,8 +41,8 @@ public sealed interface NodeEdit {
 
   /// Sets labels that all NodeWrights share.
   ///
-  /// @param labels by key; `NodeRecord.ABSENT` removes one
-  /// @param at the time to record if this edit marks the node as bootstrapped
+  /// @param labels the new values by key; the value `NodeRecord.ABSENT` removes a label
+  /// @param at the time to record if this edit sets the label `bootstrapped`
   record Relabel(SortedMap<String, String> labels, Instant at) implements NodeEdit {
     public Relabel {
       labels = ByName.copyOf(labels);
@@ -52,13 +52,13 @@ public sealed interface NodeEdit {
   /// Makes the node unschedulable and adds the annotation `cordon_<nw>`. Either may already be set.
   record Cordon() implements NodeEdit {}
 
-  /// Removes the annotation `cordon_<nw>`. This depends on other keys being absent, so the patch
-  /// tests the node's resourceVersion, and fails if the owners of the cordon have changed.
+  /// Removes the annotation `cordon_<nw>`. Whether to uncordon depends on who else owns the cordon,
+  /// so the patch tests the node's resourceVersion, and fails if those owners have changed.
   ///
   /// @param uncordon whether the node also becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
 
-  /// Adds the autoscalers' do-not-remove annotations that are missing, and records which.
+  /// Adds any missing annotations that keep autoscalers from removing the node, and records which.
   record PreventScaleDown() implements NodeEdit {}
 
   /// Removes the annotations that [PreventScaleDown] added. Has the same precondition as
@@ -81,9 +81,9 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// Sets the annotation `rebooted_<nw>`.
+  /// Sets the annotation `rebooted_<nw>`, so that reapplied packages do not reboot the node again.
   ///
-  /// @param resourceId identifies the packages that the node has rebooted with
+  /// @param resourceId identifies the packages that the node has already rebooted with
   record PutRebooted(String resourceId) implements NodeEdit {}
 
   /// Sets the annotation `managed_<nw>`, a copy of the package records that survives a reset.

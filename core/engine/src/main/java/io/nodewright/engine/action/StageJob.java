@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// node.
 ///
 /// @param key also determines the Job's name
-/// @param nodeOrder the value of `SKYHOOK_NODE_ORDER`
+/// @param nodeOrder the node's position in the rollout, passed as `SKYHOOK_NODE_ORDER`
 /// @param timeout the timeout of one attempt; zero for none
 /// @param backoffLimit retries after the first attempt
 /// @param configKeys keys of the package's ConfigMap, each mounted as one file

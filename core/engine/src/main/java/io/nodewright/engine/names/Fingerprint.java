@@ -12,7 +12,7 @@ public final class Fingerprint {
 
   public Fingerprint() {}
 
-  /// Appends a string and a newline.
+  /// Hashes a string, followed by a newline as separator.
   public void add(String text) {
     for (int i = 0; i < text.length(); i++) {
       hash = (hash ^ text.charAt(i)) * PRIME;

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 /// @param nodeWright read from its label
 /// @param ref read from its annotations
 /// @param ownerUid the UID of its controller; empty if it has none
-/// @param gateOpen whether an earlier release annotated it while delivering an edit
-/// @param firstNode the claim on `SKYHOOK_NODE_ORDER` 0
+/// @param gateOpen whether an older operator annotated it as about to change
+/// @param firstNode the node that is first in the package's rollout (`SKYHOOK_NODE_ORDER` 0)
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record ConfigMapView(

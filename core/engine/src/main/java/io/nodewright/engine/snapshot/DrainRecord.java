@@ -5,10 +5,10 @@ import java.time.Instant;
 
 /// The stored state of a node's drain: the field `drain` in the annotation `rollout_<nw>`.
 ///
-/// @param serving whether the node was in service, although it may be empty and tainted by now
-/// @param suspended when a closing maintenance window last ended its drain; [Instant#EPOCH] if none
-///   did
-/// @param elapsed how long its earlier drains took, which counts towards `drainConfig.timeout`
+/// @param serving whether the node was in service before its drain. A drained node looks as empty
+///   as a new one, and new nodes are exempt from MaintenancePolicies.
+/// @param suspended when a maintenance window last closed mid-drain; [Instant#EPOCH] if none did
+/// @param elapsed the time spent on suspended drains, which counts towards `drainConfig.timeout`
 /// @param volumesSince when its reboot began to wait for volumes; [Instant#EPOCH] if it is not
 ///   waiting
 public record DrainRecord(
@@ -17,7 +17,7 @@ public record DrainRecord(
   public static final DrainRecord NONE =
       new DrainRecord(false, Instant.EPOCH, Duration.ZERO, Instant.EPOCH);
 
-  /// Whether a closing window ended a drain that has not finished since.
+  /// Whether a maintenance window closed during a drain that has not finished since.
   public boolean wasSuspended() {
     return !suspended.equals(Instant.EPOCH);
   }

@@ -2,11 +2,11 @@ package io.nodewright.engine.snapshot;
 
 import java.time.Instant;
 
-/// A node's claim on `SKYHOOK_NODE_ORDER` 0. It is stored on the package's ConfigMap, because
-/// writes to different Nodes cannot exclude each other.
+/// A node's claim to be first in a package's rollout (`SKYHOOK_NODE_ORDER` 0). It is stored on the
+/// package's ConfigMap, so that two competing claims conflict; writes to two Nodes would not.
 ///
 /// @param rollout see [NodeOrder#rollout]
-/// @param started whether the node has stored its number
+/// @param started whether the node has stored the number 0 in its own annotation
 public record FirstNode(
     int rollout, String node, String nodeUid, Instant claimed, boolean started) {
 

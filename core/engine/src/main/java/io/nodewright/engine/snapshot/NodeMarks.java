@@ -32,7 +32,7 @@ public record NodeMarks(
 
   /// The annotations that keep autoscalers from removing a node.
   ///
-  /// @param ours whether the node has the operator's record of what it added
+  /// @param ours whether the node has the annotation that lists the keys the operator added
   /// @param added keys that the operator added and that are unchanged since
   /// @param foreign keys that someone else set
   public record ScaleDown(boolean ours, List<String> added, List<String> foreign) {

@@ -1,9 +1,9 @@
 package io.nodewright.engine.snapshot;
 
-/// A node's `SKYHOOK_NODE_ORDER` for one package.
+/// A node's position in the rollout of one package, which steps get as `SKYHOOK_NODE_ORDER`.
 ///
-/// @param rollout counts the package's rollouts; only numbers of the latest one are in use
-/// @param number negative if a reset has ended the earlier rollouts and the node has not started
+/// @param rollout which rollout of the package this is; positions in earlier ones are obsolete
+/// @param number the position; negative after a reset, until the node starts again
 public record NodeOrder(String version, int rollout, int number) {
 
   /// The value that a reset writes, so that the next node to start gets 0.

@@ -2,8 +2,8 @@ package io.nodewright.engine.snapshot;
 
 import java.util.List;
 
-/// What a Node reports as it leaves service. Volumes are read only while it is cordoned, so that
-/// the volumes of other nodes cause no reconciles.
+/// Whether a Node is being deleted, and which volumes it still has. Volumes are read only from
+/// cordoned nodes, so that volume changes on other nodes trigger no reconciles.
 ///
 /// @param volumesAttached the names in `status.volumesAttached`, sorted
 /// @param volumesInUse `status.volumesInUse`, sorted

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 ///
 /// @param onNodes all pods of each node whose watch has synced; a missing key means unknown, not
 ///   empty
-/// @param guarded the protected pods, by NodeWright
+/// @param guarded the pods that match `podNonInterruptLabels`, by NodeWright
 /// @param refused unsuccessful evictions by node, each kept until a later attempt has another
 ///   result
 public record PodsSeen(

@@ -3,8 +3,8 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.lifecycle.JobKey;
 import java.time.Instant;
 
-/// A create of a Job or ConfigMap that the API server rejected. Kept only in memory, so after a
-/// restart the create is attempted again.
+/// A request to create a Job or ConfigMap that the API server rejected. Kept only in memory, so
+/// after an operator restart the request is sent again.
 ///
 /// @param key the Job to create; for a package's ConfigMap, the node is empty and the stage is
 ///   meaningless

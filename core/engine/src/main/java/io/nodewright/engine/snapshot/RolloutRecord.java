@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A node's part in a NodeWright's rollout: the annotation `rollout_<nw>`. It is separate from the
-/// package records, which most nodes have in common.
+/// A node's part in a NodeWright's rollout: the annotation `rollout_<nw>`. These values differ from
+/// node to node, so they are kept apart from the package records, which most nodes have in common.
 ///
 /// @param orders the node's `SKYHOOK_NODE_ORDER` by package name
-/// @param orderKept whether those numbers stay in use although the package records were cleared
+/// @param orderKept whether the node keeps those positions although a reset cleared its records
 /// @param batch when the node's latest batch was admitted; [Instant#EPOCH] if not recorded
 /// @param disrupting whether a stage that needs a drained node has started under the present cordon
-/// @param bootId the last boot that `REAPPLY_ON_REBOOT` has handled; otherwise empty
+/// @param bootId the last boot ID that `REAPPLY_ON_REBOOT` has handled; empty if none
 public record RolloutRecord(
     SortedMap<String, NodeOrder> orders,
     boolean orderKept,

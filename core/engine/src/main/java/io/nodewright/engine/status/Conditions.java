@@ -35,8 +35,8 @@ public final class Conditions {
     }
   }
 
-  /// Sets the deprecated `Transition` condition, whose time also changes with its reason and
-  /// message.
+  /// Sets the deprecated `Transition` condition. Unlike the others, it gets a new transition time
+  /// when only its reason or message changes.
   public void setTransition(boolean holds, String reason, String message) {
     add("Transition", true, holds, reason, message, true);
   }

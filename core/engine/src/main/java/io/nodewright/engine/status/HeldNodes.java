@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The stored wait reasons of a NodeWright, and the `NodesHeld` condition that renders them. They
-/// are read back because nothing else records when a pause or a taint began to hold a node.
+/// Why a NodeWright's nodes are held, as stored in `status.waits` and shown in the `NodesHeld`
+/// condition. The waits are read back because nothing else records when a pause or taint began.
 ///
 /// @param waits the wait of the first node with each reason
 public record HeldNodes(List<Verdict> waits) {
@@ -68,7 +68,7 @@ public record HeldNodes(List<Verdict> waits) {
         .toList();
   }
 
-  /// Sets the condition, with one line for each wait, unless there is none.
+  /// Sets the `NodesHeld` condition, with one line for each wait. Does nothing if there are none.
   ///
   /// @return its message; empty if no node is held
   public static String setCondition(Conditions conditions, List<WaitSummary> waits) {

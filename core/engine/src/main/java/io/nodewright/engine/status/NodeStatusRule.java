@@ -9,7 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 /// @param timedOut whether a stage has failed permanently, or the drain or a health check has timed
 ///   out
 /// @param policyMissing whether the DeploymentPolicy does not exist
-/// @param begun whether it is in a batch and its work has begun
+/// @param begun whether the node is in a batch and its work has begun
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeStatusRule(

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// The `status` of a NodeWright. It is a report, except that batch membership and batch state are
-/// read back. If they are lost, they are rebuilt from the Nodes.
+/// The `status` of a NodeWright. It is mostly a report, but the engine reads batch membership and
+/// batch state back from it. If those are lost, they are rebuilt from the Nodes.
 ///
 /// @param status the overall status; [Status#UNKNOWN] before the first reconcile
 /// @param present whether a status has been stored yet
-/// @param observedGeneration the last generation that completed; 0 for none
+/// @param observedGeneration the last generation whose rollout completed; 0 for none
 /// @param nodeStatus the status of each node in scope
 /// @param nodeState a copy of each node's package records, if they are readable
 /// @param nodesInProgress how many nodes are in progress or erroring
@@ -143,7 +143,7 @@ public record PublishedStatus(
   }
 
   /// Whether a waiting node was removed from its batch, which happens only while a
-  /// MaintenancePolicy holds it.
+  /// MaintenancePolicy holds that node back.
   private boolean droppedWaitingMember(PublishedStatus before) {
     return before.nodePriority.keySet().stream()
         .anyMatch(

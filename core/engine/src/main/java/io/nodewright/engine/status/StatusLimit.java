@@ -34,7 +34,7 @@ public record StatusLimit(int bytes) {
 
   /// A status within the limit.
   ///
-  /// @param omitted names what is missing from it; empty if nothing is
+  /// @param omitted the omitted fields, as text for a message; empty if there are none
   public record Bounded(PublishedStatus status, String omitted) {}
 
   /// Omits details until the status fits, the least useful first. Batch membership always stays.
@@ -88,7 +88,7 @@ public record StatusLimit(int bytes) {
     return kept.build();
   }
 
-  // Sizes are computed, because encoding a megabyte in each reconcile would cost far more.
+  // Sizes come from string lengths: encoding a megabyte in each reconcile would cost far more.
 
   private static long membershipBytes(PublishedStatus status) {
     return size(status.nodePriority(), _ -> TIMESTAMP)
@@ -101,7 +101,7 @@ public record StatusLimit(int bytes) {
 
   private static long size(
       SortedMap<String, Status> statuses, SortedMap<String, NodeState.Known> states) {
-    // Most nodes share one instance of their state.
+    // Most nodes share one state instance, so measure each instance once.
     IdentityHashMap<NodeState.Known, Long> sizes = new IdentityHashMap<>();
     return size(statuses, status -> status.word().length() + 2)
         + size(states, state -> sizes.computeIfAbsent(state, StatusLimit::size));

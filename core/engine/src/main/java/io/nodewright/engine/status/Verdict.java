@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A wait reason: what a node, or a package on it, is doing or waiting for. Conditions, their
-/// events, the waiting-nodes metric and `explain` all render this value.
+/// events, the waiting-nodes metric and `kubectl nodewright explain` all render this value.
 ///
 /// @param node empty if it applies to a package on all nodes
 /// @param packageName empty if it applies to the whole node
@@ -36,7 +36,7 @@ public record Verdict(
     HELD,
     /// Unlikely to end without intervention.
     BLOCKED,
-    /// Retries or time have run out.
+    /// A retry limit or a timeout has been reached.
     FAILED
   }
 
@@ -48,7 +48,7 @@ public record Verdict(
     STAGE,
     /// Batches, budgets, other NodeWrights, or a pause.
     SCHEDULING,
-    /// The cordon, and the pods and volumes that must leave.
+    /// The cordon, and the pods and volumes that must leave the node.
     DRAIN,
     /// The spec and its config.
     SPEC,

@@ -52,8 +52,8 @@ public final class Verdicts extends AbstractList<Verdict> implements RandomAcces
     }
   }
 
-  /// The most severe wait reason of each node, if it is at least `minimum`. A node with a running
-  /// package has no routine wait.
+  /// The most severe wait reason of each node, if it is at least `minimum`. Routine waits are left
+  /// out for a node on which a package is running.
   ///
   /// @param verdicts a decision's wait reasons, in which the entries of each node are adjacent
   public static List<Verdict> perNode(List<Verdict> verdicts, Severity minimum) {
