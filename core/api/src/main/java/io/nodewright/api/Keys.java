@@ -45,7 +45,7 @@ public final class Keys {
   /// Annotation: the version of the operator that last reconciled the NodeWright.
   public static final String OPERATOR_VERSION = PREFIX + "version";
 
-  /// Annotation: the stopped compartments, as a JSON object of consecutive failed batches by name.
+  /// Annotation: JSON with each stopped compartment's count of consecutive failed batches.
   public static final String STOPPED_COMPARTMENTS = PREFIX + "stopped-compartments";
 
   /// Annotation: name of the legacy object that this one mirrors.
@@ -57,10 +57,10 @@ public final class Keys {
   /// Annotation: fingerprint of the last mirrored spec.
   public static final String MIRRORED_SPEC = PREFIX + "mirrored-spec";
 
-  /// Annotation: when the Skyhook's state was adopted.
+  /// Annotation: when the NodeWright took over the node state of the Skyhook that it replaces.
   public static final String LEGACY_MIGRATED_AT = PREFIX + "legacy-migrated-at";
 
-  /// Annotation: when the adopted legacy state was removed.
+  /// Annotation: when the Skyhook's old node state, ConfigMap labels and pods were removed.
   public static final String LEGACY_PRUNED_AT = PREFIX + "legacy-pruned-at";
 
   /// The operator's finalizer on NodeWrights.
@@ -75,7 +75,7 @@ public final class Keys {
   /// runtime-required taint was removed.
   public static final String RUNTIME_REQUIRED_CORDON = PREFIX + "runtimeRequiredCordon";
 
-  /// Annotation: the operator added the current runtime-required taint. Removed with the taint.
+  /// Annotation: present while the node has a runtime-required taint that the operator added.
   public static final String OWN_TAINT = PREFIX + "runtimeRequiredTaint";
 
   /// Annotation: the autoscaler annotations that the operator added, separated by commas.
@@ -103,7 +103,7 @@ public final class Keys {
   /// Annotation: when [#BOOTSTRAPPED] was set.
   public static final String BOOTSTRAPPED_AT = PREFIX + "bootstrappedAt";
 
-  /// Label: the node runs a fallback replica of the operator.
+  /// Label: the node runs an extra operator replica, so that the operator survives a drain.
   public static final String OPERATOR_FALLBACK = NodeLabels.OPERATOR_FALLBACK;
 
   static final String NODE_STATE = PREFIX + "nodeState_";
@@ -118,8 +118,8 @@ public final class Keys {
 
   // Keys on Jobs, Pods, ConfigMaps and the objects that the chart installs.
 
-  /// Label of Jobs, Pods and package ConfigMaps, and annotation of ConfigMaps: the NodeWright's
-  /// name.
+  /// The NodeWright's name: a label on Jobs, Pods and package ConfigMaps, and an annotation on all
+  /// of the operator's package and node-metadata ConfigMaps.
   public static final String NAME = PREFIX + "name";
 
   /// On Jobs and Pods. The label is `<package>-<version>`; the annotation is JSON that identifies
@@ -184,7 +184,7 @@ public final class Keys {
   /// Annotation of node-metadata ConfigMaps: a fingerprint of the packages that they describe.
   public static final String PACKAGES = PREFIX + "packages";
 
-  /// Annotation of Jobs: notes, one per line, on what has already been reported about the Job, so
+  /// Annotation of Jobs: the problems that have already been reported for the Job, one per line, so
   /// that each event is emitted once.
   public static final String TOLD = PREFIX + "told";
 
@@ -229,7 +229,7 @@ public final class Keys {
     return STATUS + nodeWright;
   }
 
-  /// Node annotation: the API level of the operator that last wrote [#nodeState].
+  /// Node annotation: the upstream release whose API the last writer of [#nodeState] implements.
   public static String version(String nodeWright) {
     return VERSION + nodeWright;
   }
@@ -249,8 +249,8 @@ public final class Keys {
     return DRAIN_BLOCKED + nodeWright;
   }
 
-  /// Node annotation: while `REAPPLY_ON_REBOOT` reapplies packages, identifies the reboots that
-  /// have already happened and must not run again.
+  /// Node annotation: the package versions and configs that the host has booted with, so that
+  /// `REAPPLY_ON_REBOOT` reapplies them without another reboot.
   public static String rebooted(String nodeWright) {
     return REBOOTED + nodeWright;
   }

@@ -22,7 +22,7 @@ final class ConfigInterruptRules {
         "error config interrupt for key that doesn't exist: %s");
   }
 
-  /// A glob must match a whole key. A key that is literally the glob also matches.
+  /// Rejects a `configInterrupts` glob that matches no `configMap` key in full.
   static List<Violation> globsMatch(NodeWrightWrite write) {
     return findViolations(
         write,

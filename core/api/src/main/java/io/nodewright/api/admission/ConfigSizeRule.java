@@ -17,7 +17,7 @@ final class ConfigSizeRule implements NodeWrightRule {
     List<Violation> found = new ArrayList<>();
     for (var entry : write.packages().entrySet()) {
       long size = size(entry.getValue());
-      // An object that was stored before this rule stays editable.
+      // Accept an oversized configMap that is already stored, as long as it does not grow.
       if (size > Math.max(MAX_BYTES, size(write.storedPackages().get(entry.getKey())))) {
         found.add(
             new Violation(

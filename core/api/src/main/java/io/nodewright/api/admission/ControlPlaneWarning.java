@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Warns when a NodeWright could disrupt two control-plane nodes together, which can cost etcd its
-/// quorum. The policies are looked up only for a NodeWright that can reach two such nodes.
+/// quorum. Policies are looked up only if the NodeWright may work on two or more such nodes.
 ///
 /// @param nodes all nodes in the cluster
 /// @param deploymentPolicies looks up a DeploymentPolicy by name
@@ -68,7 +68,7 @@ public record ControlPlaneWarning(
         .formatted(PREFIX, alternative, NodeNameSummary.of(exposed));
   }
 
-  /// A NodeWright that is being deleted runs only uninstalls.
+  /// Whether the package may run an interrupt. A NodeWright that is being deleted only uninstalls.
   private static boolean disrupts(NodeWrightView view, PackageSpec spec) {
     boolean interrupts = spec.interrupt() instanceof Interrupt.Of;
     return view.deleting()
@@ -86,7 +86,7 @@ public record ControlPlaneWarning(
     List<NodeView> reachable =
         selected.stream()
             .filter(node -> ControlPlane.isMember(node.labels()) && !node.ignored())
-            // Include NotReady nodes, which are rolled out to when they recover.
+            // Include NotReady nodes: the rollout reaches them once they recover.
             .filter(node -> tolerance.untolerated(node.taints(), true).isEmpty())
             .toList();
     Collection<MaintenancePolicyView> policies =
@@ -117,7 +117,7 @@ public record ControlPlaneWarning(
     return together >= 2;
   }
 
-  /// A strategy is not limited by the budget, unless that admits no node.
+  /// The largest batch that the compartment can reach. Only a budget of 0 caps a strategy.
   private static int largestBatch(CompartmentSpec compartment, int population) {
     if (compartment.budget().equals(new Budget.Count(0))) {
       return 0;

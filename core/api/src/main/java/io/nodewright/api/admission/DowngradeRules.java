@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A package with `uninstall.enabled` may be downgraded only after its uninstall was requested and
-/// has finished on all nodes. The stored `uninstall` settings apply, so changing them in the same
-/// update has no effect.
+/// has finished on all nodes. The rule reads `uninstall` from the stored spec, so editing those
+/// settings in the same update does not bypass it.
 final class DowngradeRules implements NodeWrightRule {
 
   @Override

@@ -7,8 +7,7 @@ import java.util.List;
 /// keys.
 final class NameRules {
 
-  /// An annotation name has at most 63 characters, and the longest prefix, `drainBlocked_`, takes
-  /// 13.
+  /// The 63 characters of an annotation name, less 13 for the longest prefix, `drainBlocked_`.
   private static final int MAX_NAME_LENGTH = 50;
 
   private NameRules() {}

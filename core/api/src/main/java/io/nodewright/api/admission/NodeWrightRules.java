@@ -47,8 +47,8 @@ public final class NodeWrightRules {
   }
 
   /// Validates an update. An object that is being deleted is always accepted, so that its finalizer
-  /// can be removed. So is a metadata-only change, so that an invalid stored object can still be
-  /// paused.
+  /// can be removed. A metadata-only change is accepted too, so that an invalid stored object can
+  /// still be paused.
   ///
   /// @param stored the object before the update, including its status
   public static Review onUpdate(NodeWright stored, NodeWright updated, Surroundings context) {

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes have state for which of a NodeWright's packages, for the admission rules that depend
-/// on it.
+/// The packages of one NodeWright that each node has state for. Admission uses this to tell whether
+/// a package is still installed anywhere.
 ///
 /// @param byNode keyed by node name
 public record RecordedPackages(SortedMap<String, OnNode> byNode) {
@@ -93,7 +93,7 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     return onNodes(states);
   }
 
-  /// Adds the nodes that only `others` has.
+  /// Merges two sources. For a node that is in both, this one takes precedence over `others`.
   public RecordedPackages and(RecordedPackages others) {
     SortedMap<String, OnNode> all = new TreeMap<>(others.byNode);
     all.putAll(byNode);

@@ -9,7 +9,7 @@ import java.util.function.Function;
 ///   object references
 public record Surroundings(RecordedPackages recorded, Function<String, PolicyPresence> policies) {
 
-  /// Validates an object in isolation: no node has package state, and every policy exists.
+  /// For validation without a cluster: no node has package state, and every policy exists.
   public static final Surroundings NONE =
       new Surroundings(RecordedPackages.NONE, _ -> PolicyPresence.PRESENT);
 }

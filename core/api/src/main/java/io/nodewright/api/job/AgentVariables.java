@@ -17,8 +17,8 @@ record AgentVariables(
 
   static AgentVariables of(JobSettings settings, StageJob stage) {
     JobKey key = stage.key();
-    // While a config edit is deferred, the old config gets its own directory. Copying only adds
-    // files, so a key that the edit removes would otherwise stay in this generation's directory.
+    // A stage that still runs the config from before an edit gets a separate directory. Copying
+    // never deletes files, so in a shared one the new config would inherit keys that it removed.
     String config = stage.heldConfig() ? "-" + stage.spec().checksum().hash() : "";
     return new AgentVariables(
         settings,

@@ -66,8 +66,8 @@ public final class ConfigMapPatches {
         Map.of());
   }
 
-  /// A merge patch that overwrites a node-metadata ConfigMap with `wanted`. It checks only the UID,
-  /// because the last writer has the newest view of the node.
+  /// A merge patch that overwrites a node-metadata ConfigMap with `wanted`. It does not check the
+  /// resourceVersion, because the last writer has the newest view of the node.
   public static String rewrite(String uid, ConfigMap wanted) {
     return Patches.merge(
         uid,

@@ -16,12 +16,12 @@ import io.nodewright.engine.lifecycle.JobKey;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Builds interrupt Jobs. Their agent container restarts in place: a reboot kills it, and when the
-/// node is back it finds the interrupt already done.
+/// Builds interrupt Jobs. A reboot kills the agent container. When the node is back, the container
+/// restarts in the same Pod, and the agent finds that the interrupt has already run.
 public final class InterruptJobs {
 
-  /// The Job's `backoffLimit`, effectively unlimited. Its deadline and the operator's restart limit
-  /// bound an interrupt instead.
+  /// The Job's `backoffLimit`, effectively unlimited. A failing interrupt is stopped by the Job's
+  /// deadline or the operator's own restart limit instead.
   public static final int WITHOUT_END = Integer.MAX_VALUE;
 
   private final JobSettings settings;

@@ -16,7 +16,7 @@ final class JobLabels {
 
   private JobLabels() {}
 
-  /// Returns a mutable map.
+  /// The labels of a Job, in a mutable map that the caller may extend.
   static Map<String, String> of(JobKey key, long generation) {
     Map<String, String> labels = new TreeMap<>();
     labels.put(Keys.NAME, key.nodeWright());

@@ -41,7 +41,7 @@ public final class JobPatches {
     return text.length() <= MAX_CAUSE_LENGTH ? text : text.substring(0, MAX_CAUSE_LENGTH);
   }
 
-  /// Stores the action's notes in [Keys#TOLD].
+  /// Stores in [Keys#TOLD] which of the Job's problems have been reported.
   public static String note(Action.NoteOnJob action) {
     return Patches.merge(
         action.seen().uid(),
@@ -49,7 +49,7 @@ public final class JobPatches {
         Map.of());
   }
 
-  /// As [#note(Action.NoteOnJob)], adding why the Job's pod is rejected.
+  /// Like [#note(Action.NoteOnJob)], and also stores why the Job's pod cannot be created.
   public static String note(Action.NoteOnJob action, List<Event> events) {
     // Strip the pod name, which differs on each attempt and would make an unchanged cause look new.
     String message =

@@ -53,8 +53,8 @@ final class JobTemplates {
     return main.isEmpty() ? "" : NullDefaults.text(main.getFirst().getImage());
   }
 
-  /// The package's own variables, which precede the operator's. One that shares a name with an
-  /// operator variable is kept.
+  /// The package's own variables: `all` without the operator's variables at its end. A package
+  /// variable that has the same name as one of the operator's is kept.
   private static List<EnvEntry> packageEnv(List<EnvVar> all) {
     Set<String> own = new HashSet<>(JobLayout.OPERATOR_VARIABLES);
     int end = all.size();

@@ -34,7 +34,7 @@ public final class JobViews {
 
   /// The view of a Job, without its Pods. Empty if the Job does not identify its NodeWright,
   /// package, stage and node, or if its controller is not the NodeWright in its label. The operator
-  /// notices such a Job only through a name conflict.
+  /// ignores such a Job unless it has a name that the operator needs.
   public static Optional<JobFacts> of(Job stored) {
     ObjectMeta meta = stored.getMetadata();
     JobSpec spec = stored.getSpec();
@@ -98,8 +98,8 @@ public final class JobViews {
         .orElse("");
   }
 
-  /// Takes the package and stage from the Job's annotation, else its Pod template's, else its
-  /// labels. The NodeWright always comes from the label, which is how the Job was listed.
+  /// Reads the package and stage from the Job's annotation, falling back to the Pod template's and
+  /// then to labels. The NodeWright always comes from the label that Jobs are listed by.
   private static Optional<JobKey> key(ObjectMeta meta, PodTemplateSpec template, PodSpec pod) {
     Map<String, String> labels = NullDefaults.map(meta.getLabels());
     String nodeWright = NullDefaults.text(labels.get(Keys.NAME));
@@ -151,7 +151,7 @@ public final class JobViews {
         : Times.parse(status.getStartTime()).orElse(Instant.EPOCH);
   }
 
-  /// Splits the annotation into lines, which the engine interprets.
+  /// Splits [Keys#TOLD] into its lines, one for each problem that was already reported.
   private static SortedSet<String> notes(@Nullable String text) {
     return text == null ? Collections.emptySortedSet() : new TreeSet<>(text.lines().toList());
   }
@@ -167,8 +167,8 @@ public final class JobViews {
     }
   }
 
-  /// Whether it is a finished Job that a NodeWright of that name left without an owner, as a
-  /// deletion with `--cascade=orphan` does.
+  /// Whether the Job has finished, is labeled with this NodeWright's name and has no owner.
+  /// Deleting a NodeWright with `--cascade=orphan` leaves such Jobs behind.
   public static boolean finishedOrphan(Job job, String nodeWright) {
     ObjectMeta meta = job.getMetadata();
     return NullDefaults.list(meta.getOwnerReferences()).isEmpty()

@@ -25,8 +25,8 @@ public final class OurConfigMaps {
     this.settings = settings;
   }
 
-  /// The ConfigMap with a package's config files. It exists even if there are none, so that adding
-  /// the first one is detected as a change.
+  /// The ConfigMap with a package's config files. A package without any gets an empty ConfigMap, so
+  /// that adding the first file is detected as a change.
   public ConfigMap ofPackage(NodeWrightView owner, PackageSpec spec) {
     return new ConfigMapBuilder()
         .withNewMetadata()

@@ -38,8 +38,8 @@ public record Owner(String name, String uid) {
         : Claim.FOREIGN;
   }
 
-  /// Whether the object belongs to this NodeWright or to a deleted one of the same name, so that
-  /// its name is or will become available.
+  /// Whether this NodeWright can use the object's name, now or after garbage collection: the object
+  /// belongs to this NodeWright or to a deleted one of the same name.
   public boolean mayHave(HasMetadata object) {
     return switch (claimOn(object)) {
       case OURS, OUR_PREDECESSORS -> true;

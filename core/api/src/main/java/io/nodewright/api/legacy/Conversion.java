@@ -41,9 +41,9 @@ public final class Conversion {
 
   /// A JSON Patch that updates a mirrored target, if the source changed since it was mirrored.
   ///
-  /// An edited target is overwritten only for a higher generation, which the Skyhook operator
-  /// causes after a rollback. A source that was created again, by a Helm hook or from a backup,
-  /// never reverts such edits.
+  /// If a user has edited the target, it is overwritten only when the source's generation has
+  /// risen, as it can after a rollback to the Skyhook operator. A source that was merely recreated,
+  /// by a Helm hook or from a backup, never reverts the user's edits.
   public static Optional<String> update(JsonNode source, JsonNode target) {
     LegacyKind kind = kindOf(target);
     String wanted = SpecFingerprint.of(kind, source);
@@ -117,7 +117,7 @@ public final class Conversion {
     return image.endsWith(tag) ? image.substring(0, image.length() - tag.length()) : image;
   }
 
-  /// Drops any tag, as the Skyhook operator's webhook does. An inline digest stays, to be rejected.
+  /// Drops any tag, as the Skyhook operator's webhook does. A digest stays, so validation fails.
   public static String withoutTag(String image) {
     int colon = image.lastIndexOf(':');
     return colon > image.lastIndexOf('/') && !image.contains("@")
@@ -175,7 +175,7 @@ public final class Conversion {
     return spec;
   }
 
-  /// Consecutive failed batches by stopped compartment.
+  /// Maps each stopped compartment to its count of consecutive failed batches.
   private static ObjectNode stoppedCompartments(JsonNode skyhook) {
     ObjectNode stopped = JsonNodeFactory.instance.objectNode();
     for (var compartment : skyhook.at("/status/compartmentStatuses").properties()) {

@@ -25,8 +25,8 @@ public final class LegacyConfigMaps {
 
   private LegacyConfigMaps() {}
 
-  /// Adds the current labels and annotations, and replaces the Skyhook as owner so that deleting it
-  /// does not garbage-collect the ConfigMap.
+  /// Copies the legacy labels and annotations to their current keys. Also makes the NodeWright the
+  /// owner, so that deleting the Skyhook does not garbage-collect the ConfigMap.
   public static Optional<String> adopt(ConfigMap configMap, NodeWrightView nodeWright) {
     ObjectMeta meta = configMap.getMetadata();
     List<OwnerReference> owners = new ArrayList<>(NullDefaults.list(meta.getOwnerReferences()));

@@ -26,7 +26,7 @@ public final class LegacyKeys {
     return Keys.PREFIX + legacyKey.substring(Keys.LEGACY_PREFIX.length());
   }
 
-  /// Patch entries for those `keys` that are stored under their legacy spelling only.
+  /// The values of the `keys` that are stored only under the legacy prefix, by their current keys.
   static <V> Map<String, V> copies(@Nullable Map<String, V> stored, List<String> keys) {
     Map<String, V> present = NullDefaults.map(stored);
     Map<String, V> copies = new TreeMap<>();

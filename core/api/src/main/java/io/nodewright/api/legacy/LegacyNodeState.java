@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Strategic merge patches that copy, and later remove, what a Skyhook operator recorded on a node.
-/// Each is empty when there is nothing to change. Other keys under the legacy prefix are the
-/// user's.
+/// Strategic merge patches that copy a Skyhook operator's state on a node to the current keys, and
+/// later remove the originals. Each is empty when there is nothing to change. Any other key with
+/// the legacy prefix belongs to the user and is left alone.
 ///
 /// @param name the name of the Skyhook and of its NodeWright
 public record LegacyNodeState(String name) {

@@ -21,8 +21,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Admission rules for one legacy kind: an object is valid if its target would be, and read-only
-/// once the target exists.
+/// Admission rules for one legacy kind. A legacy object is valid if its target (its equivalent in
+/// the current API group) would be valid, and becomes read-only once that target exists.
 ///
 /// @param kind the kind under review
 /// @param migrated whether a target of the given name exists
@@ -40,7 +40,7 @@ public record LegacyRules(
     Review converted = validate(object);
     List<Violation> violations = new ArrayList<>(converted.violations());
     List<Warning> warnings = new ArrayList<>(converted.warnings());
-    // The NodeWright rules exempt mirrored objects, so that existing Skyhooks can migrate.
+    // Check the length here: the NodeWright rules skip it so that existing Skyhooks can migrate.
     if (kind == LegacyKind.SKYHOOK && name.length() > MAX_NAME_LENGTH) {
       violations.add(
           new Violation(

@@ -63,14 +63,14 @@ public record MigrationHold(String reason, String message) {
             .formatted(Keys.LEGACY_GROUP, cause));
   }
 
-  /// The hold on a NodeWright whose Skyhook state could not be adopted. Without it, the packages
-  /// would run a second time.
+  /// The hold on a NodeWright that could not take over its Skyhook's node state. Without that
+  /// state, the packages would run a second time.
   public static MigrationHold adoptionFailed(String cause) {
     return new MigrationHold(
         "AdoptionFailed", "Failed to adopt the Skyhook's state; retrying: " + cause);
   }
 
-  /// The hold that a NodeWright's status reports, for `explain`.
+  /// The hold in a NodeWright's status, as a wait reason for `kubectl nodewright explain`.
   public static Optional<Verdict> waitReason(NodeWrightView nodeWright) {
     return nodeWright.status().conditions().stream()
         .filter(each -> each.type().equals(CONDITION))
@@ -96,8 +96,8 @@ public record MigrationHold(String reason, String message) {
                     && each.observedGeneration() == nodeWright.generation());
   }
 
-  /// A merge patch of the status subresource that reports this hold. The first reconcile after the
-  /// hold replaces everything it sets.
+  /// A merge patch of the status subresource that reports this hold. Nothing needs to undo it: the
+  /// first reconcile after the hold ends overwrites these fields.
   public String statusPatch(NodeWright stored, Instant now) {
     ObjectMeta meta = stored.getMetadata();
     Map<String, Condition> conditions = new LinkedHashMap<>();

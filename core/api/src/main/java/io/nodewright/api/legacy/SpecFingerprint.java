@@ -14,8 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Hashes a spec semantically, so that `5m0s` equals `5m` and a default equals an absent field.
 ///
-/// The hash can change between releases, so it is recorded again whenever a legacy object and its
-/// mirror agree.
+/// A new release may hash the same spec differently, so the stored hash is refreshed whenever a
+/// legacy object and its mirror have equal specs.
 final class SpecFingerprint {
   private SpecFingerprint() {}
 

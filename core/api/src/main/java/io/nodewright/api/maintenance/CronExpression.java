@@ -18,8 +18,8 @@ import java.util.Set;
 
 /// Five cron fields, which select the same wall-clock times as they do in a CronJob.
 ///
-/// This is not cron-utils, whose steps and ranges around Sunday, and whose rule for combining the
-/// day fields, select other days. Correcting its input would take a complete parser too.
+/// The cron-utils library is not used: it differs from CronJob in steps and ranges around Sunday,
+/// and in how it combines the two day fields. Working around that would also take a full parser.
 final class CronExpression {
   private static final int DAYS_PER_WEEK = 7;
 

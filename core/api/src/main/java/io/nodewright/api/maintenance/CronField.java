@@ -52,7 +52,7 @@ enum CronField {
     return values;
   }
 
-  /// Whether no item is a wildcard. As for CronJob, `*/2` and `1-31` restrict, but `*/1` does not.
+  /// Whether the list has no wildcard. As in CronJob, `*/1` is one, but `*/2` and `1-31` are not.
   boolean restrictedBy(List<String> items) {
     return items.stream().noneMatch(item -> isWildcard(item) && step(item) == 1);
   }

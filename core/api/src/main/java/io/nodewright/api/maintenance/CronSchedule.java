@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A cron schedule in a time zone. A start that daylight saving skips happens when the clocks
-/// change, and one that it repeats happens only the first time.
+/// A cron schedule in a time zone. A start time that daylight saving skips fires when the clocks
+/// change. A start time that occurs twice fires only the first time.
 final class CronSchedule implements Window.Schedule {
   private static final Pattern SPACE = Pattern.compile("\\s+", Pattern.UNICODE_CHARACTER_CLASS);
 
@@ -39,7 +39,7 @@ final class CronSchedule implements Window.Schedule {
     return zone;
   }
 
-  /// Whether it starts on days that match only the day of month, or only the day of week.
+  /// Whether both day fields are restricted, so that a date needs to match only one of them.
   boolean bothDayFieldsRestricted() {
     return alternatives.stream().anyMatch(CronExpression::bothDayFieldsRestricted);
   }

@@ -43,7 +43,7 @@ public final class MaintenancePolicies {
         read(policy.getStatus()));
   }
 
-  /// A JSON Patch that stores the view's status, only at the view's UID and resourceVersion.
+  /// A JSON Patch that stores the view's status, conditional on its UID and resourceVersion.
   public static String statusPatch(MaintenancePolicyView policy) {
     MaintenanceStatus status = policy.status();
     SortedMap<String, SlotStatus> slots = new TreeMap<>();
@@ -110,7 +110,7 @@ public final class MaintenancePolicies {
             .toList());
   }
 
-  /// A slot in a phase from a newer release still counts against the budget, but permits no work.
+  /// A phase from a newer release reads as `Revoked`: the slot stays taken but permits no work.
   private static MaintenanceSlot read(SlotStatus stored) {
     return new MaintenanceSlot(
         NullDefaults.text(stored.nodeWright()),

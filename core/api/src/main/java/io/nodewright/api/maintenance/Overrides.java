@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The annotations that override a MaintenancePolicy. Unlike spec fields, GitOps tools leave them
-/// alone.
+/// The annotations that temporarily override a MaintenancePolicy. They are not spec fields, because
+/// GitOps tools would revert those.
 public final class Overrides {
-  /// Characters of the reason that are copied to conditions and events.
+  /// How many characters of the override's reason are copied to conditions and events.
   public static final int MAX_REASON = 256;
 
   private Overrides() {}
 
-  /// Without a readable expiry there is no override.
+  /// Returns [PolicyOverride#NONE] if the expiry time is missing or malformed.
   static PolicyOverride read(Map<String, String> annotations) {
     String reason =
         annotations

@@ -13,15 +13,15 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Finds the parts of a valid MaintenancePolicy that protect less than they seem to. Each warning
-/// begins with the path of its field, and its text up to the first semicolon is independent of the
-/// time.
+/// begins with the path of its field. Text that depends on the current time comes only after the
+/// first semicolon.
 public final class PolicyWarnings {
   private static final DateTimeFormatter OPENING =
       DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm", Locale.ENGLISH);
 
   private PolicyWarnings() {}
 
-  /// The warnings that need no cluster.
+  /// The warnings that can be derived from the spec alone.
   public static List<String> ofSpec(Guardrails spec, Instant now) {
     List<String> found = new ArrayList<>();
     for (int i = 0; i < spec.windows().size(); i++) {
@@ -49,7 +49,7 @@ public final class PolicyWarnings {
 
   /// The warnings about the nodes that the policy selects.
   ///
-  /// @param nodes every node; none, as before a cache has synced, gives no warning
+  /// @param nodes all nodes; if empty, as before a cache has synced, there are no warnings
   public static List<String> ofNodes(Guardrails spec, Collection<NodeView> nodes) {
     if (nodes.isEmpty()) {
       return List.of();

@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes a MaintenancePolicy's spec and collects its problems. Admission rejects them, and a
-/// stored policy that has any blocks disruptions on its nodes.
+/// Decodes a MaintenancePolicy's spec and collects its problems. Admission rejects a policy that
+/// has problems. If one is stored anyway, it blocks disruptions on its nodes.
 final class SpecDecoder {
   private static final Pattern LIMIT = Pattern.compile("([0-9]{1,9})|(100|[0-9]{1,2})%");
 
@@ -68,8 +68,7 @@ final class SpecDecoder {
         limit(spec.maxUnavailable()),
         topology == null ? "" : NullDefaults.text(topology.key()),
         topology == null ? 1 : Math.max(0, NullDefaults.number(topology.maxDomains(), 1)),
-        // Drop all windows if any is invalid, because a partial list could stop drains that are
-        // allowed.
+        // Drop all windows if any is invalid: a partial list could stop a drain that is allowed.
         windows.size() == storedWindows.size() ? windows : List.of(),
         duration("soak", NullDefaults.text(spec.soak())),
         expressions,

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Reads from `managedFields` who else wants a node cordoned.
+/// Uses a node's `managedFields` to find out who besides the operator has cordoned it.
 public final class CordonClaims {
-  /// The API server derives this from the operator's user agent.
+  /// The operator's field manager name, which the API server derives from its user agent.
   private static final String OPERATOR = "nodewright-operator";
 
   /// A field manager that owns one of these annotations cordoned the node for a NodeWright. It may
@@ -39,10 +39,10 @@ public final class CordonClaims {
         .toList();
   }
 
-  /// Extends a patch that leaves a cordon to another field manager, so that it also drops our
-  /// ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after that manager
-  /// withdraws. If the operator still needs the cordon, only an earlier operator's ownership is
-  /// dropped: see [#beforeRemoving].
+  /// If `patch` releases a cordon but leaves the node unschedulable, extends it to drop our
+  /// ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after the other
+  /// field manager uncordons it. If the operator still needs the cordon, only an earlier operator's
+  /// ownership is dropped: see [#beforeRemoving].
   ///
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {
@@ -58,9 +58,9 @@ public final class CordonClaims {
     return new JsonPatch(operations);
   }
 
-  /// The patch to send before removing a cordon annotation that an earlier operator wrote. Without
-  /// the annotation, that operator's ownership of `spec.unschedulable` would look foreign, and the
-  /// cordon would never be lifted.
+  /// Drops an earlier operator's ownership of `spec.unschedulable`. Send it before removing that
+  /// operator's cordon annotation, or the cordon would look like a third party's and never be
+  /// lifted.
   public static Optional<JsonPatch> beforeRemoving(String annotation, Node node) {
     List<PatchOperation> operations = new ArrayList<>(disownEarlierOperator(node, annotation));
     if (operations.isEmpty()) {

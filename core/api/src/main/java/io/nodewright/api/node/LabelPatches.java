@@ -15,12 +15,12 @@ public final class LabelPatches {
 
   private LabelPatches() {}
 
-  /// A patch of these labels alone. It fails if any NodeWright's status or cordon has changed.
+  /// Patches only the shared labels. Fails if any NodeWright's status or cordon has changed.
   public static JsonPatch of(NodeView seen, NodeEdit.Relabel edit, Collection<String> nodeWrights) {
     List<PatchOperation> tests = new ArrayList<>();
     List<PatchOperation> changes = new ArrayList<>();
     tests.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
-    // A test inside the annotations fails if the node has none.
+    // Skip these tests if the node may have no annotations map, because they would all fail.
     for (String name : seen.untouched() ? List.<String>of() : nodeWrights) {
       NodeRecord record = seen.record(name);
       tests.add(NodePatches.test(annotation(Keys.status(name)), record.statusText()));
@@ -31,8 +31,8 @@ public final class LabelPatches {
     return new JsonPatch(tests);
   }
 
-  /// Does not test the old value of a label other than `bootstrapped`, so that a concurrent
-  /// correction never fails a rollout's write.
+  /// Adds the label changes to a patch. Only `bootstrapped` has its old value tested, so that a
+  /// background correction of another label cannot fail a rollout's patch.
   static void add(
       NodeEdit.Relabel edit,
       NodeView seen,

@@ -32,8 +32,8 @@ public final class NodePatches {
   /// The patch for a node that has annotations, as any node registered by a kubelet does. It is
   /// empty if nothing needs to change.
   ///
-  /// A view does not show whether a node has any annotation. If it has none, the tests below
-  /// `/metadata/annotations` fail, and the caller falls back to [#ofUnannotated].
+  /// The cached view does not show whether the node has an annotations map. Without one, this patch
+  /// fails, and the caller falls back to [#ofUnannotated].
   public static JsonPatch of(PatchNode action) {
     return patch(action, false);
   }
@@ -41,8 +41,8 @@ public final class NodePatches {
   /// The patch for a node with no annotations: it tests for that and creates the map. On any other
   /// node it fails.
   ///
-  /// @return empty if the action was based on one of the operator's annotations; someone has
-  ///   removed it since, and it must not be restored
+  /// @return empty if the node had operator annotations when the action was decided: someone has
+  ///   removed them since, and they must not be restored
   public static Optional<JsonPatch> ofUnannotated(PatchNode action) {
     return RawNodeRecord.of(action.seen().record(action.nodeWright())).annotated()
             || action.seen().marks().unverified().present()

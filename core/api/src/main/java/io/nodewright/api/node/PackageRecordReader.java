@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
 /// does in upstream's tools.
 final class PackageRecordReader {
 
-  /// An addition to upstream's format: orders a package's entries, of which the highest is current.
+  /// An addition to upstream's format: a package's highest-numbered entry is its current one.
   static final String SEQUENCE = "sequence";
 
   /// An addition to upstream's format: identifies the `configMap` that the node ran.
@@ -169,7 +169,7 @@ final class PackageRecordReader {
     return Math.max(0, json.getIntValue());
   }
 
-  /// Upstream does not define this field, so an unexpected value is preserved instead of rejected.
+  /// Reads `sequence`. Upstream does not define it, so an unexpected value is kept, not rejected.
   private void sequence(JsonParser json) {
     boolean ours =
         json.currentToken() == JsonToken.VALUE_NUMBER_INT

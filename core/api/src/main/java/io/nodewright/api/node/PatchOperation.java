@@ -26,8 +26,8 @@ public sealed interface PatchOperation {
   /// Sets a field to `true`, whether or not it exists.
   record SwitchOn(String path) implements PatchOperation {}
 
-  /// Appends a taint to the list at the path, or creates the list. Creating it would replace an
-  /// existing list, so that must follow [TestAbsent].
+  /// Appends a taint to the list at the path, or creates the list. Creating would overwrite an
+  /// existing list, so precede it with [TestAbsent].
   ///
   /// @param append whether the list exists
   record AddTaint(String path, Taint taint, boolean append) implements PatchOperation {}

@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Encodes and decodes a node's `unverified` annotation, which lists the health checks that it has
-/// yet to pass.
+/// Encodes and decodes a node's `unverified` annotation, which tracks the health checks that the
+/// node has yet to pass for each MaintenancePolicy.
 final class UnverifiedAnnotation {
   private static final JsonMapper JSON = new JsonMapper();
 

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 
 /// Reads the pods of the operator's own Deployment.
 public final class OperatorPodViews {
-  /// Replaces an affinity term that uses `Gt` or `Lt`. It matches no node, so the pod is not
-  /// evicted on a guess.
+  /// Stands in for an affinity term with `Gt` or `Lt`, which selectors cannot express. It matches
+  /// no node, so the pod is not evicted on the assumption that it could run elsewhere.
   private static final LabelSelector NO_NODE =
       new LabelSelector(new TreeMap<>(), List.of(new Requirement("", Operator.IN, List.of())));
 

@@ -115,7 +115,7 @@ public final class NodeWrightViews {
     }
   }
 
-  /// Any `deploymentPolicyOptions` overrides the policy, because its field defaults to true.
+  /// Even empty options override the DeploymentPolicy, because their only field defaults to true.
   private static ResetOnCompletion reset(@Nullable DeploymentPolicyOptions stored) {
     if (stored == null) {
       return ResetOnCompletion.BY_POLICY;

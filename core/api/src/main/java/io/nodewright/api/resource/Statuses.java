@@ -73,7 +73,7 @@ public final class Statuses {
   /// Whether two statuses are equal once stored. In-memory timestamps have fractional seconds,
   /// which storage drops.
   public static boolean storedAlike(PublishedStatus one, PublishedStatus other) {
-    // During a rollout the counts usually differ, which saves converting two large statuses.
+    // Compare the counts first: they usually differ in a rollout, and converting a status is slow.
     return one.completeNodes().equals(other.completeNodes())
         && (one.equals(other) || write(one).equals(write(other)));
   }

@@ -12,8 +12,8 @@ final class StoppedCompartments {
 
   private StoppedCompartments() {}
 
-  /// Consecutive failed batches by compartment. An unreadable value counts as absent; the operator
-  /// rewrites it from the status.
+  /// Maps each stopped compartment to its count of consecutive failed batches. A malformed
+  /// annotation counts as absent; the operator rewrites it from the status.
   static SortedMap<String, Integer> read(@Nullable String text) {
     SortedMap<String, Integer> stopped = new TreeMap<>();
     if (text == null) {

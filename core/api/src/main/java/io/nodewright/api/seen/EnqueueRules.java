@@ -32,7 +32,7 @@ public class EnqueueRules {
   }
 
   /// Enqueues the Job's NodeWright. If the Job finished, or was deleted before its result was
-  /// recorded, enqueues all, because others may now start on its node.
+  /// recorded, enqueues all NodeWrights, because another one may now start on the Job's node.
   public void job(ViewChange<JobFacts> change, Origin origin) {
     if (origin == Origin.ANSWERED) {
       return;

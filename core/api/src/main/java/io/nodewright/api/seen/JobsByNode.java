@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// An index of the operator's Jobs and their Pods by node. It is updated incrementally, so a
-/// reconcile rebuilds only the nodes that changed. A live Pod whose Job was deleted counts as that
-/// Job, because it may still be changing the node.
+/// reconcile rebuilds only the nodes that changed. An unfinished Pod whose Job was deleted is
+/// listed as a stand-in Job, because the Pod may still be changing the node.
 public final class JobsByNode {
 
   private static final Comparator<Attempt> OLDEST_FIRST =

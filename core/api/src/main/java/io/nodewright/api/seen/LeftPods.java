@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Finds the Pods that a Job left behind when it was deleted while running. They keep its stage
-/// from restarting, but only once they are cached, and the Pod watch may lag behind the Job watch
-/// or be broken.
+/// Finds the Pods left behind by a Job that was deleted while running. Such a Pod prevents a second
+/// run of its stage only once it is cached, and the Pod watch may lag behind the Job watch or be
+/// broken.
 public final class LeftPods {
 
   /// The label that identifies a Job's Pods, including orphaned ones.
@@ -17,8 +17,8 @@ public final class LeftPods {
 
   private LeftPods() {}
 
-  /// The name of a Pod that may be running but is not cached yet. Until it is, the Job must not be
-  /// treated as deleted.
+  /// The name of a Pod that may be running but is not cached yet. While there is one, the Job must
+  /// not be treated as deleted.
   ///
   /// @param left the Job's Pods, listed after the API server confirmed its deletion
   /// @param seen whether the cache has a Pod of that name

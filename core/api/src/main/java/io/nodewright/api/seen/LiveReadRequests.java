@@ -4,26 +4,26 @@ import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Requests live reads of objects that disappeared from a watch or list unexpectedly, since one
-/// list may be wrong. The implementation checks with the API server later and updates the cache.
-/// Until then, the object is treated as existing.
+/// Requests a live read (a GET that bypasses the cache) of an object that unexpectedly disappeared
+/// from a watch or list, because a list can be incomplete. The read runs later and updates the
+/// cache. Until then, the object is treated as existing.
 public interface LiveReadRequests {
 
-  /// Whether a NodeWright's disappearance needs no live read: only once the operator's finalizer is
-  /// gone. Ordering and the runtime-required taint depend on which NodeWrights exist, including
-  /// those being deleted.
+  /// Whether the NodeWright may leave the cache without a live read. While it has the operator's
+  /// finalizer it may not: ordering and the runtime-required taint depend on which NodeWrights
+  /// exist, including those being deleted.
   static boolean mayVanish(NodeWrightView seen) {
     return !seen.finalizer();
   }
 
-  /// Whether a Job's disappearance needs no live read: only if it had finished, because the
-  /// package's next stage starts once the Job is gone.
+  /// Whether the Job may leave the cache without a live read. An unfinished Job may not: dropping
+  /// it by mistake would start the package's next stage while the Job still runs.
   static boolean mayVanish(JobFacts seen) {
     return !seen.unfinished();
   }
 
-  /// Whether a Pod's disappearance needs no live read: only if it had finished, because a deleted
-  /// Job's Pod blocks new work until it is gone.
+  /// Whether the Pod may leave the cache without a live read. An unfinished Pod may not: once its
+  /// Job is deleted, only the Pod keeps new work from starting.
   static boolean mayVanish(OwnedAttempt seen) {
     return !seen.alive();
   }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// Notices controllers that put each replacement of an evicted pod on the same cordoned node, as
 /// they do when the pod template sets `nodeName`. One instance serves one node's drain.
 final class RecreatedPods {
-  /// Leaves room for replacements that the scheduler bound before it saw the cordon.
+  /// Allows a few replacements, which the scheduler may have bound before it saw the cordon.
   private static final int MAX_ROUNDS = 3;
 
   private static final String MESSAGE =
@@ -23,7 +23,7 @@ final class RecreatedPods {
   private final Map<String, EvictionRound> byController = new HashMap<>();
   private final Map<PodRef, ObservedPod> arrivals = new HashMap<>();
 
-  /// The latest evictions of a controller's pods; `number` counts generations of replacements.
+  /// When a controller's pods were last evicted. Evicting their replacements is round `number + 1`.
   private record EvictionRound(int number, Instant at) {}
 
   /// @param round how many rounds of evictions preceded the pod

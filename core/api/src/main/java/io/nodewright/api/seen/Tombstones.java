@@ -3,8 +3,8 @@ package io.nodewright.api.seen;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Recently deleted objects. Prevents a restarted watch on a lagging API server from restoring
-/// them, which could make a deleted NodeWright change nodes. Not thread-safe.
+/// Remembers recently deleted objects, so that a watch that reconnects to a lagging API server
+/// cannot restore them. A restored NodeWright could change nodes. Not thread-safe.
 public class Tombstones {
 
   /// Enough for several minutes of deletions.

@@ -132,7 +132,7 @@ public final class WatchedPods implements AutoCloseable {
     Refused last = refused.get(pod);
     int attempts =
         last != null && last.reason() == BlockReason.EVICTION_FAILED ? last.attempts() + 1 : 1;
-    // The text is stored on the node for each pod, and a webhook's message can be any length.
+    // Truncate: a webhook's message can be any length, and it is stored on the node for each pod.
     String message = error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH));
     stays(
         new Refused(

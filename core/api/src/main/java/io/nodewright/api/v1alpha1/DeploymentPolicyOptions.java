@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import org.jspecify.annotations.Nullable;
 
-/// A NodeWright's `spec.deploymentPolicyOptions`. Even an empty object overrides the policy,
-/// because the schema defaults its field.
+/// A NodeWright's `spec.deploymentPolicyOptions`. Even an empty object overrides the
+/// DeploymentPolicy, because the schema defaults `resetBatchStateOnCompletion` to true.
 @LenientJson
 public record DeploymentPolicyOptions(
     @JsonPropertyDescription(

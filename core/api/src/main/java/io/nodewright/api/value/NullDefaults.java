@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Replaces the null fields of Kubernetes objects with defaults, so that null does not reach other
-/// code.
+/// Replaces the null fields of Kubernetes objects with defaults, so that null does not spread.
 public class NullDefaults {
 
   NullDefaults() {}
