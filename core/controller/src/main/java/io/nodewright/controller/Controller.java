@@ -40,8 +40,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/// One replica's controller. The surrounding program elects the leader and supplies a reconcile
-/// loop, which watches NodeWrights into [#caches] and calls [#reconcile].
+/// The controller of one operator replica. The operator or simulator elects the leader and supplies
+/// the reconcile loop, which fills the NodeWright cache in [#caches] and calls [#reconcile].
 public final class Controller {
   private final KubeApi api;
   private final String namespace;
@@ -137,13 +137,12 @@ public final class Controller {
     queue.connect(() -> caches.nodeWrights().views().keySet(), enqueue, executor);
   }
 
-  /// Starts watching everything but NodeWrights. The result completes when these caches have
-  /// synced.
+  /// Starts all watches except the NodeWright watch. The result completes when they have synced.
   public CompletableFuture<Void> startWatches() {
     return caches.watch(api, namespace);
   }
 
-  /// Allows reconciles. Call it when all caches have synced, that of NodeWrights included.
+  /// Allows reconciles. Call it when all caches have synced, including the NodeWright cache.
   public void cachesSynced() {
     synced = true;
     queue.enqueueAll();

@@ -9,7 +9,7 @@ import java.time.Duration;
 /// @param jobs the settings for building Jobs and ConfigMaps
 /// @param instance this replica's name in events
 /// @param stallTimeout how long reconciles may make no progress before the replica is unhealthy
-/// @param maxBacklog how many of a NodeWright's nodes may wait for the control plane
+/// @param maxBacklog no more nodes start while this many wait for the API server or Job controller
 public record ControllerSettings(
     EngineSettings engine,
     JobSettings jobs,

@@ -27,8 +27,8 @@ public final class ActionRunner {
   private static final ActionSequence.Result NOTHING_DONE =
       new ActionSequence.Result.Completed(false);
 
-  /// Consecutive failures after which a node no longer counts towards the backlog. A webhook that
-  /// fails for some nodes looks like overload, but must not hold back the other nodes forever.
+  /// Consecutive failures after which a node no longer counts towards the backlog limit. A webhook
+  /// that fails for some nodes looks like overload, but must not hold back the other nodes forever.
   private static final int STUCK_AFTER = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
@@ -59,8 +59,8 @@ public final class ActionRunner {
     this.internalErrors = internalErrors;
   }
 
-  /// Starts a decision's node sequences and returns at once. A sequence whose target is still busy
-  /// is dropped, because it was decided without the result of the running one.
+  /// Starts a decision's node sequences and returns at once. A sequence is dropped if its node is
+  /// still running an earlier one, because the decision could not see that one's result.
   public void startNodes(Decision decision) {
     String nodeWright = decision.nodeWright();
     for (NodeActions sequence : decision.nodes()) {
@@ -96,8 +96,8 @@ public final class ActionRunner {
     return busy;
   }
 
-  /// Whether the sequence for the NodeWright itself is running. If so, the NodeWright is enqueued
-  /// when it ends.
+  /// Whether actions on the NodeWright object itself are running. If so, this call also arranges a
+  /// reconcile for when they end.
   public synchronized boolean ownSequenceRunning(String nodeWright) {
     Target target = new Target.OfNodeWright(nodeWright);
     if (!running.containsKey(target)) {
@@ -107,8 +107,8 @@ public final class ActionRunner {
     return true;
   }
 
-  /// Whether the sequence for the NodeWright itself is changing something that decisions depend on.
-  /// If so, the NodeWright is enqueued when it ends.
+  /// Whether running actions on the NodeWright object are changing something that decisions depend
+  /// on. If any of its actions are running, this call also arranges a reconcile for when they end.
   public synchronized boolean blocksReconcile(String nodeWright) {
     return ownSequenceRunning(nodeWright)
         && !reporting.contains(new Target.OfNodeWright(nodeWright));
@@ -173,7 +173,7 @@ public final class ActionRunner {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      // Confine the failure to this target.
+      // Handle the bug here, so that it affects only this node or NodeWright.
       log(LOG.atError().setCause(e), target, nodeWright)
           .log("action failed with an internal error; retrying with back-off");
       internalErrors.accept(e);
@@ -211,7 +211,7 @@ public final class ActionRunner {
     return Duration.ZERO;
   }
 
-  /// The first retry is immediate, because the object has just been read again.
+  /// Counts a failure and returns the back-off. The first is zero, as the object was just reread.
   private synchronized Duration backOff(Target target, boolean overload) {
     int count = failures.merge(target, 1, Integer::sum);
     if (!overload || count >= STUCK_AFTER) {

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// Runs actions in order, up to the first that fails.
 final class ActionSequence {
 
-  /// Attempts at a request that the API server answers with 429 or 5xx, about 9 s in all.
+  /// How often a request that gets 429 or 5xx is sent. With back-off, this takes about 9 s.
   private static final int MAX_ATTEMPTS = 8;
 
   private final Performer performer;
@@ -89,7 +89,7 @@ final class ActionSequence {
     }
   }
 
-  /// Refreshes the object of a failed write, which may have been stored. Retries indefinitely.
+  /// Rereads the object, because a failed write may still have been stored. Retries indefinitely.
   private void reread(Result.Failed failed) throws InterruptedException {
     boolean unknown =
         switch (failed.failure().kind()) {

@@ -84,7 +84,7 @@ final class ConfigMapWrites {
     return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
   }
 
-  /// A rejected patch, such as one with too much data, is reported and retried like a rejected
+  /// Sends a patch. A rejection, as for too much data, is reported and retried like that of a
   /// create.
   private Outcome patch(ConfigMapView seen, PatchType type, String body) {
     JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
@@ -123,7 +123,7 @@ final class ConfigMapWrites {
       JobKey claim,
       String object,
       KubernetesClientException exists) {
-    // If it has just been deleted, the conflict is retried with back-off.
+    // If the ConfigMap was deleted since the create, rethrow the 409 so that the create is retried.
     ConfigMap found =
         api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     return switch (owner.claimOn(found)) {

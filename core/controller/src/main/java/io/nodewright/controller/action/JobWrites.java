@@ -27,8 +27,8 @@ import io.nodewright.engine.snapshot.Refusal;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes Jobs and their pods. Job names are deterministic, so a create that finds our own Job has
-/// succeeded.
+/// Writes Jobs and their pods. Job names are deterministic, so a create counts as successful if our
+/// own Job of that name already exists.
 final class JobWrites {
 
   private final KubeApi api;
@@ -155,7 +155,7 @@ final class JobWrites {
   /// reconcile decides whether to keep it.
   private Outcome existing(
       JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
-    // If it has just been deleted, the conflict is retried with back-off.
+    // If the Job was deleted since the create, rethrow the 409 so that the create is retried.
     Job found =
         api.get(Ref.job(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     boolean recognised = JobViews.of(found).isPresent();

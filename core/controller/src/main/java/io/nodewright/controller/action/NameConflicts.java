@@ -10,8 +10,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 
-/// Checks whether another owner's object still has the name that one of our Jobs or ConfigMaps
-/// needs.
+/// Checks whether another owner's object still has the name that our Job or ConfigMap needs.
 final class NameConflicts {
 
   private final KubeApi api;

@@ -118,7 +118,7 @@ final class NodeMetadataWrites {
       ConfigMap wanted,
       SequenceContext context,
       KubernetesClientException exists) {
-    // If it has just been deleted, the conflict is retried with back-off.
+    // If the ConfigMap was deleted since the create, rethrow the 409 so that the create is retried.
     ConfigMap found =
         api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     String label = NullDefaults.map(found.getMetadata().getLabels()).get(Keys.NODE_METADATA);

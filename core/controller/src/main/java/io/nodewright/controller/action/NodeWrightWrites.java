@@ -46,8 +46,8 @@ final class NodeWrightWrites {
     caches.nodeWrights().refresh(api, Ref.nodeWright(seen.name()), seen.uid());
   }
 
-  /// A merge patch replaces the whole list, so it needs the other finalizers. Its resourceVersion
-  /// precondition catches concurrent changes.
+  /// Reads the live finalizers, because a merge patch replaces the whole list. The patch's
+  /// resourceVersion precondition catches concurrent changes.
   private List<String> storedFinalizers(NodeWrightView seen) {
     return api.get(Ref.nodeWright(seen.name()))
         .map(live -> NullDefaults.list(live.getMetadata().getFinalizers()))

@@ -63,8 +63,7 @@ final class NodeWrites {
     return Outcome.DONE;
   }
 
-  /// Emits a warning event if the taint is rejected, because work on the node cannot start without
-  /// it.
+  /// Adds the runtime-required taint. A rejection blocks work on the node, so it emits a warning.
   Outcome taint(Action.TaintNode action, SequenceContext context) {
     try {
       send(
@@ -102,8 +101,8 @@ final class NodeWrites {
       if (e.getCode() != UNPROCESSABLE || Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
         throw e;
       }
-      // Either our keys changed, or the node has no annotations map, which fails any test inside
-      // it.
+      // A test failed: either our keys changed, or the node has no annotations map. Retry with the
+      // patch for a node without annotations.
       response = send(seen, unannotated.get().orElseThrow(() -> e));
     }
     caches.nodes().putResponse(response);

@@ -71,7 +71,7 @@ final class PodWrites {
                 Evictions.deletion(delete.pod(), delete.grace())));
   }
 
-  /// Sends a dry-run eviction. The sequence continues to the reboot only if it succeeds.
+  /// Sends a dry-run eviction. If it is denied, the sequence stops before the reboot.
   Outcome check(Action.CheckEviction check) {
     PodRef pod = check.pod();
     try {

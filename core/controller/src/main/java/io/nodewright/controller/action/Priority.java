@@ -4,7 +4,7 @@ import java.util.Comparator;
 
 /// The order of requests: by level, then oldest sequence first.
 ///
-/// @param number counts sequences as they start
+/// @param number the sequence's position in start order; lower is older
 record Priority(Level level, long number) implements Comparable<Priority> {
 
   private static final Comparator<Priority> ORDER =

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Rejected creates and their retry times. After a restart, each is simply attempted again.
+/// Tracks rejected creates and their retry times in memory. After a restart, each is tried again.
 public final class RejectedCreates {
 
   private static final Duration MIN_BACK_OFF = Duration.ofSeconds(1);

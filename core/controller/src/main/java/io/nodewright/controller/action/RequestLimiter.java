@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// Limits the concurrency and rate of requests, and admits them by [Priority].
 final class RequestLimiter {
 
-  /// Fits one connection, and is well below the API server's default limit for a client.
+  /// Concurrent requests. They fit on one connection, well within the API server's default limit.
   static final int IN_FLIGHT = 32;
 
-  /// A stage takes 6 requests per node, so 1,000 nodes need 20 s, less than their pods do.
+  /// At 6 requests per node and stage, 1,000 nodes take 20 s, which is less than their pods take.
   static final double PER_SECOND = 300;
 
   /// Lets 100 nodes start a stage without waiting.

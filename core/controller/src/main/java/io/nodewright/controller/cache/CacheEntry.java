@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What a [TrimmedCache] holds for one key.
 ///
-/// @param uid of the newest known object
-/// @param watchedUid of the object that the watch delivered last; empty if none
+/// @param uid the UID of the newest known object, from the watch or from an API response
+/// @param watchedUid the UID of the object that the watch delivered last; empty if none
 /// @param watchedVersion that object's resourceVersion
 /// @param confirmedGone whether the API server confirmed the deletion
 /// @param missing whether the watch lost the object and a live read is pending

@@ -90,8 +90,7 @@ public final class Caches {
             mapper(ConfigMap::new, ConfigMapViews::ofNode, Caches::compareViews), (_, _) -> {});
   }
 
-  /// Starts the watches that fill every cache but that of NodeWrights, which the reconcile loop
-  /// owns.
+  /// Starts the watch of each cache. The reconcile loop starts the NodeWright watch itself.
   ///
   /// @return completes when all have synced
   public CompletableFuture<Void> watch(KubeApi api, String namespace) {
@@ -125,7 +124,7 @@ public final class Caches {
     return jobs;
   }
 
-  /// The pods of those Jobs. Each pod is one attempt at a stage.
+  /// The pods of the operator's Jobs. Each pod is one attempt at a stage.
   public TrimmedCache<Pod, OwnedAttempt> attempts() {
     return attempts;
   }
@@ -140,7 +139,7 @@ public final class Caches {
     return metadata;
   }
 
-  /// Whether the key's NodeWright exists, and its node if it names one.
+  /// Whether the key's NodeWright exists and, if the key names a node, that node exists too.
   public boolean ownersExist(JobKey key) {
     return nodeWrights.view(key.nodeWright()).isPresent()
         && (key.node().isEmpty() || nodes.view(key.node()).isPresent());

@@ -24,7 +24,7 @@ public final class InitialSync {
     liveReads.submit(
         () -> {
           jobs.cacheIncomplete();
-          // A read from an earlier term may finish last.
+          // Keep the highest term, because a read from an earlier one may finish last.
           syncedTerm.accumulateAndGet(now, Math::max);
         });
   }

@@ -59,7 +59,7 @@ public final class JobReads {
   }
 
   private List<Pod> remainingPods(JobFacts job) {
-    // The API server indexes pods by node.
+    // Select by node too, so that the API server can use its index.
     return api.list(
         Query.in(namespace, Pod.class)
             .withLabel(LeftPods.JOB_UID, job.uid())

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/// Retries live reads until they succeed. Concurrency is limited, because one empty list can make
-/// thousands of objects go missing.
+/// Runs reads that bypass the cache, retrying until they succeed. Concurrency is limited, because
+/// one wrongly empty list can trigger a read for each of thousands of objects.
 public final class LiveReads {
 
   private static final int MAX_CONCURRENT = 8;

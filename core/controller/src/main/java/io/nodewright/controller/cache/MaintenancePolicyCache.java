@@ -25,10 +25,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Caches MaintenancePolicies. After an image-only upgrade their CRD and RBAC rules are missing, so
-/// the watch starts only once a list has succeeded. A running watch does not fail when the
-/// permission is revoked, so the list is repeated. While it is forbidden, the known policies block
-/// disruptions on every node.
+/// Caches MaintenancePolicies. Their CRD and RBAC rules may be missing if only the operator's image
+/// was upgraded, so the watch starts once a list has succeeded. The list is then repeated, because
+/// a running watch does not notice a revoked permission. While listing is forbidden, any policy
+/// known to exist blocks disruptions on every node.
 public final class MaintenancePolicyCache {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenancePolicyCache.class);
   private static final Query<MaintenancePolicy> ALL = Query.all(MaintenancePolicy.class);
@@ -63,14 +63,14 @@ public final class MaintenancePolicyCache {
     cache = new TrimmedCache<>(new PolicyMapper(), new ChangeListener());
   }
 
-  /// Lists the policies at the start of a term: the watch may still show slots that the last leader
-  /// freed.
+  /// Lists the policies on becoming the leader, because the watch may still show slots that the
+  /// previous leader freed.
   public void startedLeading() {
     long current = term.getAsLong();
     liveReads.submit(() -> list(current));
   }
 
-  /// Whether the list has been answered in the current term.
+  /// Whether a list has returned, even with 403 or 404, since this replica last became the leader.
   public boolean synced() {
     return listedInTerm.get() == term.getAsLong();
   }
@@ -102,7 +102,7 @@ public final class MaintenancePolicyCache {
     }
     SortedMap<String, MaintenancePolicyView> before = unreadable;
     try {
-      // While the watch runs, a list only tests the permission.
+      // Once the watch fills the cache, list only to check that the permission still exists.
       boolean watched = synced() && watching.get() && before.isEmpty();
       if (!watched || !cache.views().isEmpty()) {
         listAndWatch(!watched);

@@ -67,7 +67,7 @@ public final class PodCaches implements PodWatches {
       return new Pod();
     }
 
-    /// Names are not unique across namespaces.
+    /// Keys pods by UID, because names are not unique across namespaces.
     @Override
     public String key(Pod pod) {
       return pod.getMetadata().getUid();

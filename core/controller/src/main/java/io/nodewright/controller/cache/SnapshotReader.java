@@ -28,8 +28,8 @@ public final class SnapshotReader {
 
   /// Takes a snapshot.
   ///
-  /// @param busyNodes must be read before this call, so that the snapshot has all writes to the
-  ///   other nodes
+  /// @param busyNodes the nodes with actions in progress. Read them before this call, so that the
+  ///   snapshot includes every write to the nodes that are not busy.
   /// @param emittedEvents by NodeWright, the events that its last decision had already emitted
   public FleetSnapshot read(
       SortedMap<String, String> busyNodes,
@@ -39,7 +39,7 @@ public final class SnapshotReader {
     return snapshot(busyNodes, refusals, pods.seen(), emittedEvents);
   }
 
-  /// Takes a snapshot for slot allocation, which needs no pods. Safe to call during a reconcile.
+  /// A snapshot without workload pods, for the background loops. Safe to call during a reconcile.
   public FleetSnapshot withoutPods(SortedMap<String, String> busyNodes) {
     return snapshot(busyNodes, Map.of(), PodsSeen.NONE, Map.of());
   }

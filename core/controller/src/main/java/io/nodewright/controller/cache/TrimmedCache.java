@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// An informer store that keeps a small view of each object instead of the object.
 ///
-/// It provides read-your-writes: responses are stored at once, and a watch event with a lower
-/// resourceVersion never replaces them. What the watch delivered last is tracked separately, so the
-/// informer sees an ordinary store.
+/// It provides read-your-writes: API responses are stored at once, and a watch event with a lower
+/// resourceVersion never replaces them. The [ItemStore] methods show only what the watch delivered,
+/// so the informer's own bookkeeping is unaffected by those responses.
 ///
 /// @param <T> the Kubernetes resource type
 /// @param <V> the cached view
@@ -47,7 +47,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
   private final Tombstones tombstones = new Tombstones();
 
-  /// The views in `entries`, kept separately because a sorted map copies in linear time.
+  /// The views in `entries`, as a sorted map of their own that [#views()] copies in linear time.
   private final SortedMap<String, V> live = new TreeMap<>();
 
   private @Nullable SortedMap<String, V> views;
@@ -115,15 +115,15 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   /// Reads an object from the API server and stores the result.
   ///
-  /// @param uid of the cached object, which is dropped if nothing is found
+  /// @param uid the UID of the cached object, which is dropped if the read finds nothing
   public Optional<T> refresh(KubeApi api, Ref<T> ref, String uid) {
     Optional<T> live = api.get(ref);
     live.ifPresentOrElse(this::putResponse, () -> markDeleted(ref.name(), uid));
     return live;
   }
 
-  /// Call when a list has completed at this resourceVersion. Older objects that are known only from
-  /// responses are then treated as missing.
+  /// Call when a list has completed at this resourceVersion. An older object that was cached from
+  /// an API response, but that the list omitted, is treated as having left the watch.
   public void listed(String version) {
     dropUnlisted(version);
     notifyListener();
@@ -186,14 +186,14 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
         return null;
       }
     } else {
-      // The deletion is of an older object; the watch has yet to deliver the one we created since.
+      // The watch reported the deletion of an older object of this name. Keep the newer one.
       entries.put(key, before.watchedAs("", ""));
     }
     return skeleton(key, before);
   }
 
-  /// Handles an object that the watch no longer shows. Drops its entry and returns true, or
-  /// requests a live read first.
+  /// Handles an object that the watch no longer shows. Either drops its entry and returns true, or
+  /// keeps it, requests a live read and returns false.
   private boolean dropOrVerify(String key, CacheEntry<V> entry) {
     V view = entry.view();
     if (view == null || mapper.mayVanish(view)) {

@@ -3,8 +3,7 @@ package io.nodewright.controller.cache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
-/// Converts objects of one kind to the views that a [TrimmedCache] stores, and compares those
-/// views.
+/// Converts objects of one kind to the views that a [TrimmedCache] stores, and compares views.
 ///
 /// @param <T> the Kubernetes resource type
 /// @param <V> the cached view

@@ -30,9 +30,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Corrects the shared node labels in the background. A rollout sets them with its own patches, so
-/// this handles what no rollout sees: a deleted or disabled NodeWright, a deselected node, an
-/// edited label, and a fallback replica that is no longer needed.
+/// Corrects the node labels that all NodeWrights share, in the background. Rollouts normally set
+/// them. This loop covers the other cases: a deleted or disabled NodeWright, a deselected node, an
+/// edited label, and a fallback replica of the operator that is no longer needed.
 public final class NodeLabelLoop {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLabelLoop.class);
 
@@ -101,7 +101,7 @@ public final class NodeLabelLoop {
     }
   }
 
-  /// Returns whether no write was denied.
+  /// Corrects the labels of all nodes. Returns false if the API server denied a write.
   private boolean round(FleetSnapshot snapshot) {
     boolean succeeded = true;
     for (String name : snapshot.nodes().keySet()) {
@@ -141,7 +141,7 @@ public final class NodeLabelLoop {
     }
     boolean succeeded = true;
     for (NodeView node : snapshot.nodes().values()) {
-      // A Deployment without pods was scaled to zero, which must stop the operator.
+      // No pods means that the operator was scaled to zero, so its fallback replicas must stop too.
       if (OperatorFallback.isOn(node)
           && !snapshot.busyNodes().containsKey(node.name())
           && (pods.isEmpty() || !OperatorFallback.needed(snapshot, node, replicas))) {

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the policies' health checks and caches the results. Nodes are read live and only their
-/// failures are kept, so no whole Node stays in memory.
+/// Runs the health checks of MaintenancePolicies and caches the results. A check needs the whole
+/// Node, so it is read from the API server each time, and only failure messages stay in memory.
 public final class HealthMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -52,7 +52,7 @@ public final class HealthMonitor {
   private final NodeCheckTrials trials;
   private long lastPoll;
 
-  /// @param queue enqueues all NodeWrights if a live read was ahead of the watch
+  /// @param queue reconciles all NodeWrights when a read or patch here changes a cached node
   public HealthMonitor(
       KubeApi api, Scheduler scheduler, Caches caches, HealthProbe probe, Enqueuer queue) {
     this.queue = queue;
@@ -96,7 +96,7 @@ public final class HealthMonitor {
     return policies.stream().collect(Collectors.toMap(MaintenancePolicyView::name, this::facts));
   }
 
-  /// Reads and checks nodes live, and returns whether their availability is as in the snapshot.
+  /// Rereads and checks the nodes. Returns false if their availability differs from the snapshot.
   boolean confirm(List<String> nodes, FleetSnapshot seen) throws InterruptedException {
 
     ParallelCalls.forEach(

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reconciles all MaintenancePolicies in one background task, which runs only while there are any.
+/// Allocates the slots of all MaintenancePolicies in one background task, if any policy exists.
 public final class MaintenanceLoop {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenanceLoop.class);
 
@@ -114,7 +114,7 @@ public final class MaintenanceLoop {
     return BACK_OFF;
   }
 
-  /// Returns when to allocate again if nothing changes.
+  /// Allocates slots and stores the result. Returns when to allocate again if nothing changes.
   private Duration allocate() throws InterruptedException {
     Optional<FleetSnapshot> before = snapshots.get();
     if (before.isEmpty()) {
@@ -123,8 +123,8 @@ public final class MaintenanceLoop {
     }
     SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
     health.poll(before.get());
-    // Read the requests before the snapshot. If a request has ended because its node was cordoned,
-    // the snapshot then shows that cordon.
+    // Copy the slot requests before taking the snapshot. If a node stopped asking because it was
+    // cordoned, the snapshot is then sure to show that cordon.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
     FleetSnapshot snapshot = snapshots.get().orElse(null);
     if (snapshot == null || !snapshot.maintenancePolicies().equals(checked)) {
@@ -149,7 +149,7 @@ public final class MaintenanceLoop {
         : health.untilDue();
   }
 
-  /// Returns whether every node was patched.
+  /// Writes the nodes' `unverified` annotations, and returns whether every patch succeeded.
   private boolean mark(
       FleetSnapshot snapshot, SortedMap<String, SortedMap<String, Verification>> unverified)
       throws InterruptedException {
@@ -167,8 +167,9 @@ public final class MaintenanceLoop {
     return failures.get() == 0;
   }
 
-  /// An allocation that agrees with live reads; empty if the snapshot is outdated. Returning nodes
-  /// often fail a check at first, so a new result reallocates without reading any node twice.
+  /// Allocates slots and confirms the result with live reads; empty if the snapshot is outdated. If
+  /// the reads change a health result, as is common just after maintenance, allocates again without
+  /// reading any node twice.
   private Optional<Allocation> confirmed(
       FleetSnapshot snapshot, Map<String, List<String>> requested) throws InterruptedException {
     var all = snapshot.maintenancePolicies().values();
@@ -185,7 +186,7 @@ public final class MaintenanceLoop {
     }
   }
 
-  /// One policy's failure must not stop the others.
+  /// Writes a policy's status. A failure is handled here, so that other policies are still written.
   private void store(MaintenancePolicyView before, MaintenancePolicyView update)
       throws InterruptedException {
     try {
@@ -205,7 +206,7 @@ public final class MaintenanceLoop {
     }
   }
 
-  /// Timers cannot be cancelled, so one is added only if it fires before the pending one.
+  /// Schedules a round. Timers cannot be cancelled, so a new one is set only if it fires sooner.
   private void wakeAfter(Duration delay) {
     long now = scheduler.nanoTime();
     long pending = timer - now;

@@ -29,7 +29,7 @@ final class NodeCheckTrials {
   private final Scheduler scheduler;
   private final HealthProbe probe;
 
-  /// By policy UID. Only the allocation task uses it.
+  /// The latest result by policy UID. Needs no lock: only the [MaintenanceLoop] task uses it.
   private final Map<String, Result> results = new HashMap<>();
 
   /// @param at when the checks ran, on the monotonic clock

@@ -8,8 +8,8 @@ import io.nodewright.engine.maintenance.Verification;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds node conditions from before a reboot. The kubelet leaves those of other components, such
-/// as node-problem-detector, as they were until the component runs again.
+/// Finds node conditions that were last reported before a reboot. A condition set by a component
+/// such as node-problem-detector keeps its old value until that component runs again.
 final class StaleConditions {
   /// The network plugin or cloud controller sets this condition once, and need not refresh it.
   private static final String NEVER_REFRESHED = "NetworkUnavailable";

@@ -35,7 +35,7 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
   private static final int UNPROCESSABLE = 422;
   private static final String BY_WEBHOOK = "admission webhook";
 
-  /// Classifies an error. Callers of create handle 409 themselves, since there it means "exists".
+  /// Classifies an error. For a create, 409 means "already exists", so handle that case first.
   public static Failure of(KubernetesClientException e) {
     Status status = e.getStatus();
     String message =
@@ -60,9 +60,9 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
     };
   }
 
-  /// Whether a 422 is a failed precondition. A failed JSON Patch test names no object, and a merge
-  /// patch of a replaced object names `metadata.uid`. Anything else is a rejection by validation or
-  /// admission.
+  /// Whether a 422 is a failed precondition rather than a rejection by validation or admission. The
+  /// response to a failed JSON Patch `test` names no object, and the response to a merge patch with
+  /// an outdated UID names the field `metadata.uid`.
   private static boolean changedSince(String message, @Nullable Status status) {
     StatusDetails details = status == null ? null : status.getDetails();
     if (details == null) {

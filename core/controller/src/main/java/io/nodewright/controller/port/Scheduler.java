@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
-/// Time, randomness and concurrency. The simulator runs one task at a time and switches only when a
-/// task blocks in this interface or in [KubeApi], so a task must not wait in any other way, nor
-/// while holding a lock.
+/// The controller's source of time, randomness and concurrency. The simulator runs one task at a
+/// time and switches only when a task blocks here or in [KubeApi]. A task must therefore never
+/// block anywhere else, or while it holds a lock.
 public interface Scheduler extends InstantSource {
   /// A monotonic clock, unaffected by changes to [#instant].
   long nanoTime();

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Real time, and a virtual thread for each task.
+/// The production [Scheduler]: it uses the system clock and runs each task on a virtual thread.
 public class SystemScheduler implements Scheduler, AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -44,7 +44,7 @@ public class SystemScheduler implements Scheduler, AutoCloseable {
             }
           });
     } catch (RejectedExecutionException e) {
-      // Watch events keep arriving during shutdown.
+      // Drop the task during shutdown, when watch events still arrive.
       if (!threads.isShutdown()) {
         throw e;
       }

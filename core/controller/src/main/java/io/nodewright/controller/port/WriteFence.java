@@ -3,8 +3,8 @@ package io.nodewright.controller.port;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Whether this replica may write now. Each lease renewal opens the fence for a limited time on the
-/// monotonic clock, so it closes even if the renewing thread hangs or the wall clock changes.
+/// Allows writes only while this replica is the leader. Each lease renewal opens the fence for a
+/// limited monotonic time, so it closes even if the renewing thread hangs or the wall clock jumps.
 public final class WriteFence {
 
   private final LongSupplier nanoTime;
@@ -23,7 +23,7 @@ public final class WriteFence {
   /// A fence that is closed until the first lease renewal.
   ///
   /// @param nanoTime a monotonic clock, such as `System::nanoTime`
-  /// @param renewDeadline the renew deadline: how long writes may begin after a renewal was sent
+  /// @param renewDeadline how long after a renewal was sent a write may still begin
   public static WriteFence closed(LongSupplier nanoTime, Duration renewDeadline) {
     return new WriteFence(nanoTime, renewDeadline, false);
   }
@@ -67,7 +67,7 @@ public final class WriteFence {
 
   /// Call immediately before each write.
   ///
-  /// @throws FenceClosed if this replica may not write
+  /// @throws NotLeaderException if this replica may not write
   public void check() {
     if (!isOpen()) {
       throw new NotLeaderException();

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /// number is bounded by the size of the fleet and none has to be dropped.
 final class EventBuffer {
 
-  /// Reached only if the API server accepts almost no events, because floods are aggregated first.
+  /// The limit on queued Normal events. Floods are aggregated first, so only an outage reaches it.
   static final int MAX_NORMAL = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(EventBuffer.class);

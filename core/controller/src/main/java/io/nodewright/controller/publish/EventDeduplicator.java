@@ -10,7 +10,7 @@ import java.util.Map;
 /// permission to patch events. Not thread-safe.
 final class EventDeduplicator {
 
-  /// Well below the events' one-hour TTL, so that a lasting problem always has an event.
+  /// How often a lasting warning is written again, well before the previous event's one-hour TTL.
   private static final Duration PAUSE = Duration.ofMinutes(10);
 
   /// A warning that recurs after this long counts as a new occurrence.

@@ -30,7 +30,7 @@ public final class EventWriter {
 
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /// A third of the rate limit for other requests.
+  /// Events have their own rate limit, a third of the limit for the rollout's requests.
   private static final double PER_SECOND = 100;
 
   private static final double BURST = 200;
@@ -122,7 +122,7 @@ public final class EventWriter {
     }
   }
 
-  /// A warning is retried while that may help, and logged otherwise.
+  /// Retries a warning event after a transient failure. Any other failure is only logged.
   private void failed(Action.Event event, Failure failure) throws InterruptedException {
     if (event.warning() && failure.mayBeOverload()) {
       queue.add(event);

@@ -30,7 +30,7 @@ public final class OrphanedCordonEvents {
     this.clock = clock;
   }
 
-  /// Checks a snapshot, unless its nodes and NodeWrights are unchanged.
+  /// Reports new orphaned cordons. Does nothing if the nodes and NodeWrights are unchanged.
   public void scan(FleetSnapshot snapshot) {
     if (same(snapshot)) {
       return;

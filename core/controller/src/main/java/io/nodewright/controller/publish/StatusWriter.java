@@ -32,14 +32,14 @@ public final class StatusWriter {
   /// The pause after a write, as a multiple of the write's duration.
   private static final int PAUSE_FACTOR = 9;
 
-  /// The maximum age to aim for in a stored status: the sum of its own write, the pause and the
-  /// next write.
+  /// How stale a stored status should get at most. The pause is shortened so that one write, the
+  /// pause and the next write fit into this time.
   private static final Duration TARGET_AGE = Duration.ofSeconds(15);
 
-  /// An idle API server stores the largest status in about a second.
+  /// A longer write indicates overload: an idle API server stores the largest status in about 1 s.
   private static final Duration SLOW_AFTER = Duration.ofSeconds(3);
 
-  /// A rejected write will not succeed until someone changes a policy or the CRD.
+  /// Long, because a rejected write fails until someone changes RBAC, admission or the CRD.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
@@ -55,7 +55,7 @@ public final class StatusWriter {
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
 
-  /// NodeWrights whose own actions were skipped because their status was being written.
+  /// NodeWrights to enqueue when their status write ends, because it made a reconcile skip work.
   private final Set<String> awaited = new HashSet<>();
 
   /// @param queue receives a NodeWright when its deferred write ends
@@ -81,8 +81,7 @@ public final class StatusWriter {
     return send(seen, status);
   }
 
-  /// Writes a status later, unless a newer one replaces it first. Until then it is not even
-  /// encoded.
+  /// Encodes and writes a status later, unless a newer one replaces it first.
   public synchronized void writeSoon(NodeWrightView seen, PublishedStatus status) {
     boolean waiting = deferred.put(seen.name(), new DeferredWrite(seen, status)) != null;
     if (!waiting) {
@@ -118,7 +117,7 @@ public final class StatusWriter {
     DeferredWrite latest;
     synchronized (this) {
       latest = deferred.remove(nodeWright);
-      // A status that was decided during a write would conflict with it.
+      // Drop the status if a write is in flight, because its resourceVersion is about to be stale.
       if (latest == null || writing(nodeWright)) {
         return;
       }

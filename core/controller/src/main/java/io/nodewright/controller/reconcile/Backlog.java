@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Counts a NodeWright's nodes that wait for the API server or the Job controller. A node whose pod
-/// is pulling or running does not count, so slow stages run on all admitted nodes at once.
+/// Limits how many of a NodeWright's nodes wait for the API server or the Job controller. A pod
+/// that is pulling or running does not count, so slow stages run on all admitted nodes at once.
 ///
 /// @param limit the count at which no further node starts
 public record Backlog(int limit) {
@@ -56,7 +56,7 @@ public record Backlog(int limit) {
                         && recent(end.at(), now));
   }
 
-  /// Also accepts a time in the future, because it comes from another machine's clock.
+  /// Whether `time` is close to `now`. It comes from another clock, so it may be in the future.
   private static boolean recent(Instant time, Instant now) {
     return Duration.between(time, now).abs().compareTo(STUCK_AFTER) < 0;
   }

@@ -5,7 +5,7 @@ import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Instant;
 
-/// The signature of `Engine.decide`.
+/// Computes a reconcile's decision. Has the signature of `Engine.decide`.
 @FunctionalInterface
 public interface Planner {
   /// Decides what to do about one NodeWright.

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What the surrounding program adds to reconciles: the migration and metrics in the operator,
-/// invariant checks in the simulator. No method may block.
+/// Callbacks around each reconcile. The operator uses them for metrics and the Skyhook migration,
+/// and the simulator for invariant checks. No method may block.
 public interface ReconcileHooks {
   /// How long to postpone a reconcile; empty to run it now. Called before the snapshot is taken.
   default Optional<Duration> delay(String nodeWright) {

@@ -3,11 +3,11 @@ package io.nodewright.controller.reconcile;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Limits reconciles to a tenth of the time under load, by pausing after each round of them. A
+/// Pauses between rounds of reconciles, so that under load they run for only a tenth of the time. A
 /// request after an idle period is not delayed.
 final class ReconcileThrottle {
 
-  /// Rounds take a tenth of the time, unless the delay would exceed [#MAX_INTERVAL].
+  /// The interval between rounds, as a multiple of the time that the last round's reconciles took.
   private static final int INTERVAL_FACTOR = 10;
 
   /// Requests within this time share a round.

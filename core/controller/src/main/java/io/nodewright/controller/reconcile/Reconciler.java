@@ -162,16 +162,15 @@ public final class Reconciler {
     }
   }
 
-  /// How many nodes may start. Fewer do during a slow status write, which competes with their
-  /// requests.
+  /// How many nodes may start. A slow status write lowers this, as node requests would delay it.
   private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
     Backlog allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
     return allowed.capacity(
         snapshot.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }
 
-  /// Whether the decision acts on a node that the status write in flight removes from the batch.
-  /// This happens if a node is reset just after it completes, and the node must not start then.
+  /// Whether the decision acts on a node that the status write in flight is removing from the
+  /// batch. That happens if a node is reset just after it completes. The node must not start yet.
   private boolean actsOnDroppedMember(Decision decision) {
     PublishedStatus inFlight = lastStatus.getOrDefault(decision.nodeWright(), PublishedStatus.NONE);
     return decision.nodes().stream()

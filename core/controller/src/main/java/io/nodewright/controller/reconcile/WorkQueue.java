@@ -43,7 +43,7 @@ public final class WorkQueue implements Enqueuer {
 
   /// Connects the queue to the reconciler.
   ///
-  /// @param enqueue requests a reconcile of one of them
+  /// @param enqueue requests a reconcile of one NodeWright
   public void connect(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {
     target = new Target(names, enqueue, executor);
   }
@@ -93,7 +93,7 @@ public final class WorkQueue implements Enqueuer {
     }
     due.forEach(target.enqueue());
     afterRound.run();
-    // A round may cause no reconcile, for example when its NodeWrights have been deleted.
+    // Report progress even if the round causes no reconcile, as when its NodeWrights were deleted.
     target.executor().execute(watchdog::queueAdvanced);
   }
 }

@@ -86,7 +86,7 @@ class RequestLimiterTest {
     assertEquals(true, System.nanoTime() - begun >= Duration.ofMillis(19).toNanos());
   }
 
-  /// Starts a thread that enters the gate, and returns once that thread is blocked.
+  /// Starts a thread that asks the limiter for a permit, and returns once that thread is blocked.
   private Thread startWaiting(RequestLimiter gate, String name, Priority.Level level, int number)
       throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
