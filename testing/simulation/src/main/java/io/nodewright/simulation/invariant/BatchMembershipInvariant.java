@@ -3,8 +3,8 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-budget: a package starts only on a node whose batch membership is already stored. Otherwise
-/// the next leader would not count that node.
+/// V-budget: a package starts on a node only once the NodeWright's status lists the node as a batch
+/// member. Otherwise a new leader would not count that node against the budget.
 final class BatchMembershipInvariant implements Invariant {
 
   @Override
@@ -16,8 +16,7 @@ final class BatchMembershipInvariant implements Invariant {
   public void changed(CheckContext context, Change<?> change, Findings findings) {
     for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
       NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
-      // The uninstall of a package that was reset is recorded at once, and then waits for its
-      // batch.
+      // After a reset, an uninstall is recorded before its node joins a batch, so it is exempt.
       if (!entry.created()
           || entry.after().getFirst().inUninstallCycle()
           || nodeWright == null

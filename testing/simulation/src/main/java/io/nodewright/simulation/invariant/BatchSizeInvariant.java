@@ -33,7 +33,7 @@ import java.util.TreeSet;
 /// the safety limit.
 final class BatchSizeInvariant implements Invariant {
 
-  /// The longest interval at which the operator rechecks a conflicting Job name.
+  /// The longest wait before the operator rechecks a Job name that an unrelated Job has taken.
   private static final Duration NAME_RECHECK_INTERVAL = Duration.ofSeconds(30);
 
   private final Duration clockOff;
@@ -119,7 +119,7 @@ final class BatchSizeInvariant implements Invariant {
     }
   }
 
-  /// Whether the decision must have seen the node as neither complete nor failed.
+  /// Whether the operator must have seen the node as neither complete nor failed.
   private boolean isUnprocessed(CheckContext context, NodeWrightView view, Node node) {
     return context.known(TrackedCondition.incomplete(view.name(), node.getMetadata().getName()))
         && !drainTimedOut(context, view, node)
@@ -127,13 +127,13 @@ final class BatchSizeInvariant implements Invariant {
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
   }
 
-  /// The decision may still have counted a node that was just deleted.
+  /// Whether a Node was changed or deleted so recently that the operator may not have seen it.
   private static boolean anyNodeTouched(CheckContext context) {
     return context.mayBeUnknown(context.state().lastTouched("Node"));
   }
 
-  /// A node with the NodeWright's cordon, an unfinished Job, an open stage or a pending health
-  /// check is only rejoining its batch, which is not an admission.
+  /// Whether the NodeWright already has a cordon, unfinished Job or stage, or pending health check
+  /// on the node. Such a node only rejoins its batch, and does not count as newly admitted.
   private static boolean inProgress(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
@@ -185,8 +185,8 @@ final class BatchSizeInvariant implements Invariant {
         && context.known(TrackedCondition.incomplete(view.name(), name));
   }
 
-  /// Batches skip a node that waits for a MaintenancePolicy's slot, which is possible until a stage
-  /// has started.
+  /// Whether the node may be waiting for a MaintenancePolicy's slot, because it has no `Working`
+  /// slot for this NodeWright. The next batch does not wait for such a node.
   private static boolean mayAwaitMaintenance(ClusterState state, NodeWrightView view, Node node) {
     return state.server().list(Kind.MAINTENANCE_POLICY).stream()
         .map(MaintenancePolicies::view)
@@ -204,8 +204,8 @@ final class BatchSizeInvariant implements Invariant {
                     || !slot.nodeWright().equals(view.name()));
   }
 
-  /// A node is blocked while an unrelated object has the name of a Job that it needs, and until the
-  /// operator has rechecked that name.
+  /// Whether the node may be blocked because an unrelated Job has a name that one of the node's
+  /// Jobs needs. The block lasts until the operator rechecks that name.
   private static boolean nameTaken(CheckContext context, NodeWrightView view, Node node) {
     String name = node.getMetadata().getName();
     return context.state().entries(node, view.name()).keySet().stream()
@@ -243,7 +243,7 @@ final class BatchSizeInvariant implements Invariant {
     return over || "erroring".equals(annotations.get(Keys.status(view.name())));
   }
 
-  /// An unreachable or NotReady node stays in its batch only while it has an unfinished stage.
+  /// Whether the node has an unfinished stage, which keeps it in its batch even when NotReady.
   private static boolean begun(ClusterState state, NodeWrightView view, Node node) {
     return state.entries(node, view.name()).values().stream()
         .anyMatch(

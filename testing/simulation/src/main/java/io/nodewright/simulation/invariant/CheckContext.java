@@ -12,33 +12,33 @@ import java.util.Optional;
 ///
 /// @param at the current virtual time
 /// @param state the stored objects, without the change being checked
-/// @param decidedAt when the operator decided on the write being checked
+/// @param decidedAt the time of the reconcile that produced the write being checked
 /// @param lag the longest watch delay in this run
 record CheckContext(
     Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
 
-  /// Whether the fact has been true for so long that the decision must have seen it.
+  /// Whether the fact has been true for so long that the operator must have seen it.
   boolean known(TrackedCondition fact) {
     return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
   }
 
-  /// Whether the decision may have seen the fact as true.
+  /// Whether the fact is true, or was so recently that the operator's cache may still show it.
   boolean possible(TrackedCondition fact) {
     return state.since(fact).isPresent() || mayBeUnknown(state.ceased(fact));
   }
 
-  /// Whether something that happened at that time may have been unknown to the decision.
+  /// Whether a change at that time is so recent that the operator may have decided without it.
   boolean mayBeUnknown(Instant then) {
     return !then.isBefore(decidedAt.minus(lag));
   }
 
-  /// Whether the decision may have seen an unfinished Job of the NodeWright on the node. The
-  /// operator caches a deleted Job until a live read confirms that it is gone.
+  /// Whether the operator may have seen an unfinished Job of the NodeWright on the node. It caches
+  /// a deleted Job until a live read confirms that it is gone.
   boolean mayHaveWorked(String nodeWright, String node) {
     return !state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(liveReadLag));
   }
 
-  /// Whether the decision must have seen the object's latest change by another client.
+  /// Whether the operator must have seen the object's latest change by another client.
   boolean knewLatest(String kind, String name) {
     return !mayBeUnknown(state.lastTouched(kind, name));
   }

@@ -99,8 +99,8 @@ public final class ClusterState {
     return lastNodeWrightRemoval;
   }
 
-  /// Whether a user wrote this package record to replace an unreadable one, so that the host's
-  /// config is unknown.
+  /// Whether a user wrote this package record in place of an unreadable one. The operator then
+  /// cannot know which config the host has.
   boolean userWritten(String nodeWright, PackageRef ref, String node) {
     return userWritten.containsKey(new RecordKey(nodeWright, ref, node));
   }
@@ -132,8 +132,8 @@ public final class ClusterState {
     return jobs.values();
   }
 
-  /// When a Job of the NodeWright was last known to be unfinished on a node of this name, as of its
-  /// last change or deletion; [Instant#MIN] if never.
+  /// When an unfinished Job of the NodeWright on that node last changed, finished or was deleted;
+  /// [Instant#MIN] if never.
   Instant workedUntil(String nodeWright, String node) {
     return workedUntil.getOrDefault(new NodeWrightOnNode(nodeWright, node), Instant.MIN);
   }
@@ -148,8 +148,8 @@ public final class ClusterState {
     return server;
   }
 
-  /// The package records that a change, not yet applied, modifies. The result is cached for all
-  /// invariants.
+  /// The package records that a change modifies. Call it before [#apply]. The result is cached,
+  /// since many invariants ask for it.
   @SuppressWarnings("ReferenceEquality") // each change is a single instance
   List<PackageRecordChange> entryChanges(Change<?> change) {
     if (checked != change) {
@@ -252,8 +252,8 @@ public final class ClusterState {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWright.deleting());
   }
 
-  /// Whether no stage or uninstall remains on the node. Config edits that have not started there
-  /// are ignored.
+  /// Whether no stage or uninstall remains to be run on the node. A config edit that the node has
+  /// not started does not count.
   boolean complete(NodeWrightView nodeWright, Node node) {
     if (!(record(node, nodeWright.name()) instanceof NodeState.Known(var entries))) {
       return false;
@@ -268,8 +268,8 @@ public final class ClusterState {
     return true;
   }
 
-  /// Whether later NodeWrights must wait for this one on the node. One that is being deleted blocks
-  /// them only where it may have something to uninstall.
+  /// Whether later NodeWrights must wait for this one on the node. If it is being deleted, they
+  /// wait only while it may have something to uninstall there.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
       return !complete(nodeWright, node) || awaitsConfig(nodeWright, node);
@@ -429,8 +429,8 @@ public final class ClusterState {
     }
   }
 
-  /// Whether a user-written record has since changed, other than by advancing with the same config.
-  /// An unreadable record does not count, since it may be restored.
+  /// Whether a record that a user wrote has been removed or changed, other than by advancing
+  /// normally. An unreadable annotation counts as unchanged, since a user may restore it.
   private boolean moved(Map.Entry<RecordKey, PackageRecord> each, Node after) {
     return record(after, each.getKey().nodeWright)
             instanceof NodeState.Known(SortedMap<PackageRef, PackageRecord> entries)

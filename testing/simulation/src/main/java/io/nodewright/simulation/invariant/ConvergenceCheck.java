@@ -59,7 +59,7 @@ public final class ConvergenceCheck {
     return Optional.empty();
   }
 
-  /// Checks that the node has no leftover cordon, annotation, label or runtime-required taint.
+  /// Describes a leftover cordon, annotation, label or runtime-required taint; empty if none.
   private Optional<String> missing(Node node) {
     String name = node.getMetadata().getName();
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
@@ -95,7 +95,7 @@ public final class ConvergenceCheck {
     return gated
             && (asked
                 || annotations.containsKey(
-                    Keys.OWN_TAINT)) // every NodeWright is known to be complete
+                    Keys.OWN_TAINT)) // all NodeWrights were found complete above
         ? Optional.of(name + " keeps its runtime-required taint after completion")
         : Optional.empty();
   }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Objects;
 
 /// V-disruption: a NodeWright cordons no further node while its existing cordons fill its budget.
-/// They are counted from the Node objects. Ignored nodes are exempt, and so are failed nodes under
-/// a `failureThreshold`.
+/// Cordons are counted from the Node objects, except on ignored nodes and, if the policy has a
+/// `failureThreshold`, on failed nodes.
 final class CordonBudgetInvariant implements Invariant {
   /// When a node last joined, left or was relabelled, which can change compartments and sizes.
   private Instant regrouped = Instant.MIN;

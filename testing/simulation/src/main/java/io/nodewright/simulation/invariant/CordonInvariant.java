@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// V-cordon: no Pod is evicted before the operator has seen the cordon, or with the wrong grace
-/// period, and protected, DaemonSet and mirror Pods are never evicted. The operator never leaves
-/// its cordon without an owner, and never claims someone else's.
+/// V-cordon: the operator evicts a Pod only after seeing the node's cordon, and with the right
+/// grace period. It never evicts protected, DaemonSet or mirror Pods. It never drops its last
+/// cordon annotation from a node that stays cordoned, or claims someone else's cordon.
 final class CordonInvariant implements Invariant {
 
   private final Map<String, Instant> cordonedSince = new HashMap<>();

@@ -16,13 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Which changes of config keys declare an interrupt, from the history of the specs. The entry in
-/// `configInterrupts` must match the key in the edit that changes it, and stay in the spec. So a
-/// key that is removed together with its entry declares none, and neither does an entry that is
-/// added afterwards.
+/// Derives from the spec history which config key changes require an interrupt. A change does only
+/// if a `configInterrupts` entry matches the key at that edit and is still in the spec. Removing a
+/// key together with its entry, or adding the entry later, requires none.
 final class DeclaredInterrupts {
 
-  /// Changes that reach a host from `since` on need these interrupts.
+  /// A change of the key that reaches a host after `since` requires these interrupts.
   record Declaration(List<Interrupt.Of> interrupts, Instant since) {}
 
   private final Map<Installation, SortedMap<String, Declaration>> declared = new HashMap<>();

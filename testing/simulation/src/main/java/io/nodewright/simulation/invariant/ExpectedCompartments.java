@@ -73,7 +73,7 @@ final class ExpectedCompartments {
     return compartmentByNode.getOrDefault(node, DEFAULT);
   }
 
-  /// Whether the compartment has no strategy. It then tracks no batches and never stops.
+  /// Whether the policy gives the compartment no strategy, so it has no batches and never stops.
   boolean withoutStrategy(String compartment) {
     return policy.isPresent() && strategy(compartment) == null;
   }

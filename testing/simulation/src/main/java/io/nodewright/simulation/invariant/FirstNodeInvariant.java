@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// 0, and it is the first to start. The numbers are read from the Jobs; [PackageRollouts] decides
 /// which rollout a Job belongs to.
 ///
-/// Nodes that start together are a tie, so the Job with 0 may be created just after another. Faults
-/// may delay it further. Only a user who changes a Node or NodeWright in that gap can prevent it.
+/// When several nodes start together, the Job with order 0 may be created just after another, or
+/// later under faults. It may be missing only if a user changes a Node or NodeWright meanwhile.
 final class FirstNodeInvariant implements Invariant {
 
   private final WriteDelays delays;

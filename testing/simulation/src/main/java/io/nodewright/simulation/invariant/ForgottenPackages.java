@@ -12,9 +12,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The packages on hosts whose past the operator need not know, until it has installed them again.
-/// It may treat that installation as the first, and owes no uninstall before it. A reset alone is
-/// no such case. These are:
+/// Tracks the packages that the operator is allowed to have forgotten on a host. It need not
+/// uninstall them, and may treat their next installation as the first, which ends the exemption. A
+/// reset alone does not count. A package may be forgotten if:
 ///
 /// - the package is in no spec, and the Node has no record of it;
 /// - a user overwrote the Node's record with something unreadable;
@@ -28,8 +28,8 @@ final class ForgottenPackages {
   private final Set<PackageOnNode> reinstalling = new HashSet<>();
   private final Map<PackageOnNode, Instant> reinstalled = new HashMap<>();
 
-  /// Since when the operator must know the package's history on that host: [Instant#MIN] if always,
-  /// and [Instant#MAX] while it is forgotten.
+  /// The time from which the operator must remember changes to the package on that host:
+  /// [Instant#MIN] if it was never forgotten, and [Instant#MAX] while it is.
   Instant knownSince(String node, Installation installation) {
     PackageOnNode key = new PackageOnNode(node, installation);
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);

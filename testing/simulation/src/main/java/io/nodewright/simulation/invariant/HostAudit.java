@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Compares a host's files, and what is in effect on it, with a spec. The operator's own records
-/// play no part.
+/// Compares a spec with a host's files, both those on disk and those that the last reboot or
+/// service restart loaded. It ignores the progress that the operator has recorded.
 final class HostAudit {
 
   private final ClusterState state;
@@ -69,7 +69,7 @@ final class HostAudit {
     return found;
   }
 
-  /// The config edits that the host has not received, or has not put into effect.
+  /// The config edits that are not on the host yet, or still await their interrupt there.
   List<String> pendingConfig(NodeWrightView view, Node node) {
     return packages(view, node).stream()
         .filter(each -> !each.toUninstall() && !view.deleting())
@@ -77,8 +77,8 @@ final class HostAudit {
         .toList();
   }
 
-  /// The state of each package on each host, for comparing runs. Each key includes the spec, so
-  /// runs that end with different specs share no key for that package.
+  /// The state of each package on each host, for comparing runs. Keys include the spec's version
+  /// and config, so a package is compared only if both runs end with the same spec for it.
   SortedMap<String, String> governedState() {
     SortedMap<String, String> facts = new TreeMap<>();
     for (NodeWrightView view : state.nodeWrights().values()) {
@@ -190,7 +190,7 @@ final class HostAudit {
       return host.installed(installation());
     }
 
-    /// The files that the package's own interrupt last put into effect.
+    /// The files that were last loaded by whatever the package's `interrupt` restarts.
     List<Installed> running() {
       return spec.interrupt() instanceof Interrupt.Of own
           ? host.inEffect(installation(), own)

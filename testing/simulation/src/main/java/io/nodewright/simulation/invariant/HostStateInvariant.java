@@ -7,8 +7,8 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
 /// V-running: when a NodeWright becomes Ready, and when a run has converged, every selected host
-/// has the spec's files and has had each interrupt that their changes declare. When a NodeWright's
-/// deletion finishes, its packages that can be uninstalled are gone from the hosts (V-delete).
+/// has the spec's files and has had the interrupts that they require. V-delete: once a NodeWright
+/// is deleted, its packages that can be uninstalled are gone from the hosts.
 final class HostStateInvariant implements Invariant {
 
   private final HostAudit audit;

@@ -54,7 +54,7 @@ final class LeftoverRecordInvariant implements Invariant {
     return spec == null || !(spec.ref().equals(entry.ref()) || uninstalls(nodeWright, spec, entry));
   }
 
-  /// An uninstall removes whichever version is installed.
+  /// Whether the package is being uninstalled, which may change the record of any of its versions.
   private static boolean uninstalls(
       NodeWrightView nodeWright, PackageSpec spec, PackageRecordChange entry) {
     return ClusterState.uninstallRequested(nodeWright, spec)

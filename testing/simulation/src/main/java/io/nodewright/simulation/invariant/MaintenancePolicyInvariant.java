@@ -18,11 +18,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// Each new cordon respects the budget (V-unavailable), topology (V-topology), windows (V-window)
-/// and control-plane limit (V-quorum) of the node's MaintenancePolicies. This reads the nodes, not
-/// the operator's slots. A node that is soaking, unhealthy, departing or deleted in mid-work counts
-/// as unavailable.
+/// and control-plane limit (V-quorum) of the node's MaintenancePolicies. Unavailable nodes are
+/// counted from the Nodes, not from the policy's slots. They include nodes that are soaking,
+/// unhealthy, tainted for removal by an autoscaler, or deleted during an interrupt.
 final class MaintenancePolicyInvariant implements Invariant {
-  /// How long a deleted node's slot is certainly kept, allowing for the operator's clock skew.
+  /// The least time for which the operator keeps a deleted node's slot, allowing for clock skew.
   private static final Duration KEPT = Duration.ofMinutes(5);
 
   private final MaintenanceSetup maintenance;

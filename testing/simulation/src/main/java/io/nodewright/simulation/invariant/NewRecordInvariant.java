@@ -37,8 +37,8 @@ final class NewRecordInvariant implements Invariant {
     }
   }
 
-  /// Whether the version is still on the host: the node was reset, or an upgrade from it is now
-  /// being uninstalled.
+  /// Whether the version is still on the host without a record: a reset removed the record, or an
+  /// unfinished upgrade replaced it.
   private static boolean remembered(CheckContext context, PackageRecordChange entry) {
     String managed =
         NullDefaults.map(entry.node().getMetadata().getAnnotations())

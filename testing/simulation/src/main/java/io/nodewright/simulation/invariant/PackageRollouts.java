@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// Divides the Jobs of one package into rollouts, and remembers which node had order 0 in the
 /// current one.
 ///
-/// A rollout certainly begins when a node starts a different version from the one last started, and
-/// after a reset. It may have begun when the spec's version changed or all records were removed,
-/// because Jobs do not show everything that the operator started. A second 0 then means a new
-/// rollout.
+/// A new rollout always begins after a reset, or when a node starts a different version from the
+/// one last started. One may also have begun, without any Job to show it, if the spec's version
+/// changed or all records were removed. In that case, a second node with order 0 marks a new
+/// rollout instead of a violation.
 final class PackageRollouts {
 
   /// The creation of a Job.
@@ -58,8 +58,8 @@ final class PackageRollouts {
     unattributedZero.clear();
   }
 
-  /// A re-created NodeWright continues the versions that nodes already have, whose order 0 is
-  /// already used.
+  /// Handles a re-created NodeWright: the versions that nodes already have need no new order 0,
+  /// since their rollouts continue.
   void inherit() {
     unattributedZero.addAll(versionOn.values());
   }

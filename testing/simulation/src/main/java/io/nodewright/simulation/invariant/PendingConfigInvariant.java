@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A config edit that is not in effect on a host keeps its NodeWright incomplete there. Later
-/// NodeWrights begin no installation (V-order), and the runtime-required taint stays (V-taint).
+/// Until a config edit is in effect on a host, its NodeWright counts as incomplete there: later
+/// NodeWrights install nothing (V-order), and the runtime-required taint stays (V-taint).
 final class PendingConfigInvariant implements Invariant {
 
   /// A user's last write to a NodeWright, with the versions that it replaced.
@@ -55,7 +55,7 @@ final class PendingConfigInvariant implements Invariant {
 
   private void begins(CheckContext context, PackageRecordChange entry, Findings findings) {
     NodeWrightView subject = context.state().nodeWrights().get(entry.nodeWright());
-    // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
+    // Work already under way may continue: a deferred config edit can be waiting for other nodes.
     if (subject == null || PriorityOrderInvariant.passesBarriers(context, subject, entry.node())) {
       return;
     }
@@ -74,8 +74,8 @@ final class PendingConfigInvariant implements Invariant {
     }
   }
 
-  /// A healthy watch delivers edits in order. An operator that starts the version of the latest
-  /// edit has therefore seen all earlier ones, however recent they are.
+  /// Whether the operator must have seen the last edits of both NodeWrights. Without watch faults,
+  /// edits arrive in order, so acting on the later edit proves that it has seen the earlier one.
   private boolean sawBoth(CheckContext context, NodeWrightView other, PackageRecordChange entry) {
     Edit own = edits.get(entry.nodeWright());
     Edit earlier = edits.get(other.name());

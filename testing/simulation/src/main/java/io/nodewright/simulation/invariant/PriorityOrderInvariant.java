@@ -37,8 +37,8 @@ final class PriorityOrderInvariant implements Invariant {
     }
   }
 
-  /// An uninstall's interrupt starts with its Job. The record before that only marks the end of the
-  /// uninstall.
+  /// Checks the start of `uninstall-interrupt`, which is the creation of its Job. Recording that
+  /// stage only marks the end of the uninstall.
   private void interrupt(CheckContext context, Job created, Findings findings) {
     context
         .state()
@@ -68,7 +68,7 @@ final class PriorityOrderInvariant implements Invariant {
         .forEach(why -> findings.violated(id(), context.at(), what + " starts, though " + why));
   }
 
-  /// Whether the decision may have seen `subject` as blocked on the node by an earlier NodeWright,
+  /// Whether the operator may have seen `subject` as blocked on the node by an earlier NodeWright,
   /// including one that has just finished, changed or been deleted.
   static boolean mayBeBlocked(CheckContext context, NodeWrightView subject, Node node) {
     ClusterState state = context.state();
@@ -114,7 +114,7 @@ final class PriorityOrderInvariant implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
-    // A deferred config edit waits for other nodes, as a `sequencing: all` barrier does.
+    // Work already under way need not wait for a deferred config edit, which waits for other nodes.
     boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
     return waitsFor(context, other, subject, node)
         .filter(name -> context.known(TrackedCondition.holdsBack(other.name(), name)))
@@ -124,7 +124,7 @@ final class PriorityOrderInvariant implements Invariant {
         .map(name -> other.name() + " is not complete on " + name);
   }
 
-  /// The nodes on which the decision must have required `other` to be complete.
+  /// The nodes on which the operator must have waited for `other` before starting `subject` here.
   static Stream<String> waitsFor(
       CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
     boolean passes = passesBarriers(context, subject, node);
@@ -133,8 +133,8 @@ final class PriorityOrderInvariant implements Invariant {
         .filter(name -> context.knewLatest("Node", name));
   }
 
-  /// Under a MaintenancePolicy, work that has started on a node does not wait for other nodes,
-  /// because they may need its slot.
+  /// Whether `subject` may ignore `sequencing: all` on this node. Under a MaintenancePolicy,
+  /// started work continues, because the nodes that it would wait for may need this node's slot.
   static boolean passesBarriers(CheckContext context, NodeWrightView subject, Node node) {
     return !context.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
         && context.state().begun().on(subject.name(), node);

@@ -77,7 +77,7 @@ final class ReadYourWritesInvariant implements Invariant {
       return;
     }
     findings.checked(id());
-    // The cache keeps an equal view with its old resourceVersion, as when a user undoes the write.
+    // An old resourceVersion is fine if a later Node is identical: the cache keeps its old copy.
     if (Long.parseLong(seen.resourceVersion()) < last.version
         && last.laterVersions.stream().map(views::of).noneMatch(seen::sameAs)) {
       findings.violated(
@@ -88,8 +88,7 @@ final class ReadYourWritesInvariant implements Invariant {
     }
   }
 
-  /// Omits the `unverified` annotation, which the slot allocator writes independently of
-  /// reconciles.
+  /// The annotations that reconciles write: all but `unverified`, which the slot allocator writes.
   private static Map<String, String> reconciled(HasMetadata node) {
     Map<String, String> annotations =
         new HashMap<>(NullDefaults.map(node.getMetadata().getAnnotations()));

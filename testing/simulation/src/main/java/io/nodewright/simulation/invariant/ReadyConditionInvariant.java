@@ -50,7 +50,7 @@ final class ReadyConditionInvariant implements Invariant {
     findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
       Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));
-      // V-running checks uninstalled packages on the host.
+      // For an uninstall, check only the record: V-running checks that the host's files are gone.
       boolean done =
           ClusterState.uninstallRequested(view, spec)
               ? !ClusterState.recorded(spec, context.state().entries(node, view.name()))

@@ -55,7 +55,7 @@ final class RecordBeforeJobInvariant implements Invariant {
     }
   }
 
-  /// Another operator process's write arrives through the watch, so it may not have been seen yet.
+  /// Whether another operator process wrote the Node so recently that this one may not know yet.
   private boolean ofOtherLeader(String node, String process, CheckContext context) {
     LastWrite last = written.get(node);
     return last != null && !last.process.equals(process) && context.mayBeUnknown(last.at);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The nodes that were interrupted and uncordoned, and still use a slot of a MaintenancePolicy
-/// because they are soaking or unhealthy. When in doubt, it treats a slot as free.
+/// because they are soaking or unhealthy. When in doubt, a slot counts as free.
 final class RecoveringNodes {
 
   /// A slot records its start in whole seconds.

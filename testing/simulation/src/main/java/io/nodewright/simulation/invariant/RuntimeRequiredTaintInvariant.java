@@ -76,7 +76,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
     }
   }
 
-  /// Why the taint should have stayed, given what the decision must have seen; empty if it could be
+  /// Why the taint should have stayed, given what the operator must have seen; empty if it could be
   /// removed.
   private Optional<String> whyRemovalIsWrong(CheckContext context, Node node) {
     String name = node.getMetadata().getName();
@@ -84,7 +84,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
       return Optional.empty();
     }
     boolean unsure = context.mayBeUnknown(context.state().lastNodeWrightRemoval());
-    // A taint that the operator added is removed with the last NodeWright that needs it.
+    // If the operator added the taint, it may remove it once no NodeWright requires it any more.
     boolean ours =
         NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;

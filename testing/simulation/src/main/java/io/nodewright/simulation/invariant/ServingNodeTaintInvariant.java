@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// V-taint: once an existing NodeWright has worked on a host, its node is never auto-tainted as
-/// new, even after a reset. Only a reboot under `REAPPLY_ON_REBOOT` may bring the taint back.
+/// V-taint: the operator never taints a node as new, even after a reset, if a NodeWright that still
+/// exists has run a stage on it. Only a reboot under `REAPPLY_ON_REBOOT` is an exception.
 final class ServingNodeTaintInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -36,7 +36,7 @@ final class ServingNodeTaintInvariant implements Invariant {
       Host.Milestone what,
       Host.StageRun run,
       Findings findings) {
-    // A Job that was created for an earlier Node of this name may run on a new machine.
+    // Skip a Node without our annotations: the Job was meant for an earlier Node of the same name.
     Node stored = context.state().nodes().get(node);
     if (stored != null && !ClusterState.untouched(stored)) {
       workedOn.computeIfAbsent(node, _ -> new HashSet<>()).add(run.nodeWrightUid());

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The nodes that the operator may have cordoned without a maintenance slot: they had the
-/// runtime-required taint, and no workload that it must have seen.
+/// The nodes that the operator may cordon without a MaintenancePolicy's slot, because they are not
+/// in service yet: they have the runtime-required taint and no workload Pod that it must know of.
 final class SlotExemptNodes {
   private record RunningPod(String node, Instant since) {}
 

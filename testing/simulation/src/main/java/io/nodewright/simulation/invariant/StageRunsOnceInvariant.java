@@ -103,8 +103,8 @@ final class StageRunsOnceInvariant implements Invariant {
     FinishedRun last =
         ended.put(key, new FinishedRun(run, podsKnew.getOrDefault(run.pod(), Instant.MIN)));
     if (run.stage() == Stage.CONFIG && last != null && !last.run.config().equals(run.config())) {
-      // A reconfigured host may run post-interrupt once more, even if the last run already had the
-      // new files mounted.
+      // After a config change, post-interrupt may run again, even if its last run already had the
+      // new config mounted.
       ended.remove(new RunKey(key.node, key.nodeWrightUid, key.ref, Stage.POST_INTERRUPT.word()));
     }
   }
@@ -177,8 +177,8 @@ final class StageRunsOnceInvariant implements Invariant {
     }
   }
 
-  /// Whether `apply` or `upgrade` of this version has run since then. The later stages must run
-  /// again after either.
+  /// Whether `apply` or `upgrade` of this version has run since `when`, after which the later
+  /// stages must run again.
   private boolean putOnHostSince(Instant when, RunKey key) {
     List<String> first = List.of(Stage.APPLY.word(), Stage.UPGRADE.word());
     return !first.contains(key.stage)

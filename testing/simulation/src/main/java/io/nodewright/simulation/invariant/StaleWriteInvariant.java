@@ -20,9 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// V-stale: an operator write never overwrites a change that was made after its decision. This
-/// covers a Node's UID and annotations, a NodeWright's status, and the deletion of a re-created
-/// Job.
+/// V-stale: the operator never overwrites a change that was made after it decided on the write.
+/// This covers Node annotations, a NodeWright's status, and writes to a re-created Node or Job.
 ///
 /// An annotation that others changed and then restored is exempt, because no precondition on its
 /// value can detect that.
@@ -72,7 +71,7 @@ final class StaleWriteInvariant implements Invariant {
     Set<String> keys = new HashSet<>(old.keySet());
     keys.addAll(now.keySet());
     for (String key : keys) {
-      // The simulator does not see when the background loops decide their writes.
+      // The last two keys are written outside reconciles, so their decision time is unknown.
       if (Objects.equals(old.get(key), now.get(key))
           || !key.startsWith(Keys.PREFIX)
           || key.equals(Keys.UNVERIFIED)

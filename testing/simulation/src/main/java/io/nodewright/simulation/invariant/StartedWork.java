@@ -59,8 +59,8 @@ final class StartedWork {
         .containsKey(Keys.cordon(work.nodeWright()));
   }
 
-  /// Whether the NodeWright has unfinished work on the node. That includes its health check, and
-  /// the fix for a failed one.
+  /// Whether the NodeWright has unfinished work on the node, including a pending health check or
+  /// work to fix a failed one.
   boolean on(String nodeWright, Node node) {
     NodeWrightOnNode work = new NodeWrightOnNode(nodeWright, node.getMetadata().getName());
     return (underCordon.contains(work) && UncordonInvariant.cordoned(node))

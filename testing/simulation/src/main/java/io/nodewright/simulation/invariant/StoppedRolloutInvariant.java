@@ -68,7 +68,7 @@ final class StoppedRolloutInvariant implements Invariant {
       Findings findings) {
     String name = after.getMetadata().getName();
     ExpectedCompartments compartments = new ExpectedCompartments(context.state(), after, before);
-    // A stopped compartment does not block deletion, so the stop need not be kept then.
+    // Deleting the NodeWright overrides a stop, so its compartments may then resume.
     boolean deleted = after.getMetadata().getDeletionTimestamp() != null;
     boolean sure =
         !compartments.unknown()

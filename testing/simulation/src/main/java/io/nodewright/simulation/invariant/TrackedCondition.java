@@ -1,7 +1,7 @@
 package io.nodewright.simulation.invariant;
 
-/// A condition of the cluster state whose history [ClusterState] tracks. Names that do not apply to
-/// it are empty.
+/// A yes-or-no fact, such as "this node is ignored", whose history [ClusterState] tracks. It is not
+/// a Kubernetes condition. Names that its type does not use are empty.
 record TrackedCondition(Type what, String nodeWright, String name, String node) {
 
   enum Type {

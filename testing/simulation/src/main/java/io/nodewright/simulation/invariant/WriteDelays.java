@@ -7,8 +7,8 @@ import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Bounds the delay between recording a stage on a Node and creating its Job. The operator starts a
-/// stage with the record, so invariants that observe Jobs must allow for this delay.
+/// Bounds the delay between recording a stage on a Node and creating its Job. For the operator, the
+/// stage starts when it is recorded, so invariants that watch Jobs must allow for this delay.
 record WriteDelays(Scenario scenario) {
 
   /// The delay without faults. The operator may have to delete an old Job first.
