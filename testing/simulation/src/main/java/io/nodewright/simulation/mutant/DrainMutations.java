@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Mutants of drains and interrupts.
+/// Disables safeguards of drains and interrupts by altering the engine's input or output.
 final class DrainMutations {
 
   private final Safeguards safeguards;
@@ -93,7 +93,7 @@ final class DrainMutations {
     return job.restartAllowance() <= 0 ? job : job.toBuilder().restartAllowance(0).build();
   }
 
-  /// Makes a reset of a node's state also remove the annotation that owns its cordon.
+  /// Makes a reset of a node's state also remove the annotation that marks the cordon as ours.
   private static NodeActions withoutOwnership(NodeActions list) {
     List<Action> actions = new ArrayList<>();
     for (Action action : list.actions()) {

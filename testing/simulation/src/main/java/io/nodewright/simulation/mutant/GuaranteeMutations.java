@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Mutants that break the budget and the meaning of `Ready`.
+/// Deliberate engine bugs that exceed the budget or report `Ready` too early.
 final class GuaranteeMutations {
   private GuaranteeMutations() {}
 
-  /// Makes a node with another controller's taint give up its slot, as an ignored node does.
+  /// Makes a node with another controller's taint give up its budget slot, as an ignored node does.
   static FleetSnapshot freeingSlots(FleetSnapshot seen) {
     SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
     nodes.replaceAll(

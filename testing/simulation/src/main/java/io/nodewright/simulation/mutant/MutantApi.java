@@ -68,7 +68,7 @@ final class MutantApi implements KubeApi {
     try {
       T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, body) : body);
       if (node && off(Safeguard.READ_YOUR_WRITES)) {
-        // The cache ignores a response that is no newer than its own copy.
+        // Make the response look old, so that the cache ignores it and misses this write.
         patched = Kind.<T>of(ref.type()).copy(patched);
         patched.getMetadata().setResourceVersion("1");
       }

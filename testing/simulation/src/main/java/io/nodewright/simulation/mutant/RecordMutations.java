@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Mutants that ignore or lose the state that the engine keeps on Nodes and ConfigMaps.
+/// Deliberate engine bugs that ignore or lose the state kept on Nodes and ConfigMaps.
 final class RecordMutations {
 
   private final Safeguards safeguards;
@@ -46,7 +46,7 @@ final class RecordMutations {
     return safeguards.on(Safeguard.EDITS_WITHDRAWN) ? seen : holdingEdits(seen, view);
   }
 
-  /// Pretends that order 0 went to a node that joined the first batch and never starts.
+  /// Pretends that `SKYHOOK_NODE_ORDER` 0 went to a node of the first batch that never starts.
   private static FleetSnapshot spendingZero(FleetSnapshot seen) {
     FirstNode claim = new FirstNode(1, "absent", "", Instant.EPOCH, true);
     var maps = new TreeMap<>(seen.configMaps());

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// Mutants of batches, ordering and the runtime-required taint.
+/// Disables safeguards of batches, ordering and the runtime-required taint in the engine's input.
 final class RolloutMutations {
 
   private final Safeguards safeguards;
@@ -50,7 +50,7 @@ final class RolloutMutations {
     return Mutations.with(seen, seen.nodes(), views);
   }
 
-  /// Makes no node appear new.
+  /// Hides that a node is new, so that the engine does not give it the runtime-required taint.
   private static SortedMap<String, NodeView> withoutNewNodes(SortedMap<String, NodeView> nodes) {
     SortedMap<String, NodeView> mutated = new TreeMap<>();
     nodes.forEach(

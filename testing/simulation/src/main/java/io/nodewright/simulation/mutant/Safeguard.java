@@ -22,7 +22,7 @@ public enum Safeguard {
   FOREGROUND_DELETION("foreground-deletion"),
   /// A Pod whose Job was deleted still blocks a new attempt of its stage.
   LOST_PODS("lost-pods"),
-  /// A deleted, unfinished Job stays cached until its remaining Pods are cached too.
+  /// A deleted, unfinished Job stays in the cache until the Pods that it left behind are cached.
   LEFT_PODS("left-pods"),
   /// A new leader lists the previous leader's Jobs from the API server.
   INITIAL_SYNC("first-look"),
@@ -31,7 +31,7 @@ public enum Safeguard {
   /// A live read confirms a node's state before anything is deleted because of it.
   CONFIRMED_NODE("confirmed-node"),
 
-  /// A finished Job is recorded on the node before it is marked as recorded.
+  /// A Job's result is stored on the Node before the Job gets its `state-recorded` annotation.
   RECORD_BEFORE_MARKER("record-before-marker"),
   /// A node is stored as a member of its batch before a stage starts on it.
   MEMBERSHIP_BEFORE_WORK("membership-before-work"),
@@ -53,7 +53,7 @@ public enum Safeguard {
   CORDON_BEFORE_DRAIN("cordon-before-drain"),
   /// An interrupt waits until terminating Pods are gone.
   TERMINATING_PODS("terminating-pods"),
-  /// Resetting a node's state keeps the annotation that owns its cordon.
+  /// Resetting a node's state keeps the annotation that marks the cordon as ours.
   CORDON_KEPT_AT_RESET("cordon-kept-at-reset"),
   /// An interrupt fails only after its allowed restarts.
   RESTART_ALLOWANCE("restart-allowance"),
@@ -94,7 +94,7 @@ public enum Safeguard {
   SLOT_VERSION("slot-version"),
   /// `Ready` waits for a changed configMap to reach the hosts.
   READY_AFTER_CONFIG("ready-after-config"),
-  /// The agent removes the markers of other versions before it starts work.
+  /// Before it starts work, the agent removes the step markers of the package's other versions.
   STALE_MARKERS("stale-markers"),
   /// An unchanged status is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");

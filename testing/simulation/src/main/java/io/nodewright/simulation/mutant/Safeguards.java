@@ -18,7 +18,6 @@ public final class Safeguards {
     this.off = off;
   }
 
-  /// Every safeguard except the given ones.
   public static Safeguards without(Safeguard left, Safeguard... andThese) {
     return new Safeguards(EnumSet.of(left, andThese));
   }

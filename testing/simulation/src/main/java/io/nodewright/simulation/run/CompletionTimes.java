@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Records when each node first completed each NodeWright.
+/// Records when each NodeWright first became `complete` on each node.
 final class CompletionTimes extends RunObserver {
 
   private static final String STATUS = Keys.status("");

@@ -11,8 +11,8 @@ import java.util.List;
 /// V-crash: a run in which the operator dies just before or after one write, or loses one response,
 /// ends in the same state as the run without that fault.
 ///
-/// Scenarios run here without their disturbances, whose results would depend on timing. Other runs
-/// crash at arbitrary times, and V-live checks those.
+/// The scenario's own disturbances are left out, because their results depend on timing. Ordinary
+/// runs combine crashes with other disturbances, and V-live checks those.
 final class CrashComparison {
 
   private static final String ID = "V-crash";

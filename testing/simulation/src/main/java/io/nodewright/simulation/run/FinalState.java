@@ -18,9 +18,9 @@ import java.util.TreeMap;
 /// The state at the end of a run, for comparing runs: node annotations without restart counts,
 /// statuses, ConfigMaps and hosts.
 ///
-/// Annotations that depend on timing are omitted. `rebooted_<nw>` depends on whether a reboot was
-/// recorded before a reset, the runtime-required cordon on when a user uncordoned the node, and
-/// `rollout_<nw>` on which node started first.
+/// Annotations that depend on timing are omitted. For example, `rebooted_<nodewright>` depends on
+/// whether a reboot was recorded before a reset, `runtimeRequiredCordon` on when a user uncordoned
+/// the node, and `rollout_<nodewright>` on which node started first.
 ///
 /// @param facts the values, keyed by the object that they describe
 public record FinalState(SortedMap<String, String> facts) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Detects hot loops: more events in a minute of virtual time than any rollout needs.
+/// Detects hot loops: more simulator events in one virtual minute than any rollout needs.
 final class HotLoopDetector {
 
   /// The invariant id under which a hot loop is reported.

@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// V-isolation: without budgets or barriers, a node with failing steps and corrupt state delays no
-/// other node. Likewise, a NodeWright that fails everywhere delays no earlier one. Healthy nodes
-/// must complete within 30 seconds of their time in a run without faults.
+/// V-isolation: without budgets or `sequencing: all`, a node with failing steps and corrupt state
+/// delays no other node, and a NodeWright that fails everywhere delays no earlier one. Healthy
+/// nodes must complete at most 30 seconds later than in a run without faults.
 final class IsolationComparison {
 
   private static final String ID = "V-isolation";
@@ -67,8 +67,8 @@ final class IsolationComparison {
     }
   }
 
-  /// Removes everything that couples nodes by design: budgets, policies, barriers, and workloads,
-  /// which move from one drained node to the next.
+  /// Removes everything that is meant to make nodes wait for each other: budgets, policies,
+  /// `sequencing: all`, and workloads, which move from one drained node to the next.
   private static Scenario decoupled(Scenario from) {
     return new Scenario(
         from.seed(),

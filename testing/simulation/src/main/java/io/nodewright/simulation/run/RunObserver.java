@@ -7,8 +7,8 @@ import io.nodewright.simulation.server.Change;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Receives everything that happens in a run, in order. This class itself only computes a
-/// fingerprint.
+/// Receives everything that happens in a run, in order. The base class only hashes the stored
+/// changes, to tell whether two runs are identical.
 public class RunObserver {
 
   private static final long PRIME = 0x100_0000_01B3L;
@@ -30,7 +30,7 @@ public class RunObserver {
     mix(change.number());
   }
 
-  /// Called for each user action. `done` is false if it was rejected or had no effect.
+  /// Called for each user action. `done` is false if the API server or the plugin rejected it.
   void action(Instant at, Disturbance.TimedAction act, boolean done) {}
 
   /// Called when the faults end and everything is repaired.

@@ -81,7 +81,7 @@ public final class ScenarioRun {
   /// @param plan a crash or lost response at one chosen write
   public static Outcome of(
       Scenario scenario, Safeguards safeguards, WriteFaultPlan plan, RunObserver observer) {
-    // Between virtual threads, switching to a coroutine needs no kernel context switch.
+    // Run on a virtual thread, so that switching to a coroutine needs no kernel context switch.
     return CompletableFuture.supplyAsync(
             () -> new ScenarioRun(scenario, safeguards, plan, observer).run(),
             Thread::startVirtualThread)

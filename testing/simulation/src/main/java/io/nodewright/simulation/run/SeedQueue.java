@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
 
-/// Hands out a range of seeds in windows, with the largest scenarios of each window first. That
-/// keeps a slow seed from running last while the other cores are idle. Thread-safe.
+/// Hands out a range of seeds in chunks, with the largest scenarios of each chunk first. That keeps
+/// a slow seed from running last while the other cores are idle. Thread-safe.
 final class SeedQueue {
 
   private static final int WINDOW = 2_000;

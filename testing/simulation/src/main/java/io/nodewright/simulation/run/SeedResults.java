@@ -30,7 +30,6 @@ public final class SeedResults {
     failed.putAll(other.failed);
   }
 
-  /// How many seeds ran.
   public long seeds() {
     return seeds;
   }

@@ -37,7 +37,7 @@ public final class SeedRun {
     return result;
   }
 
-  /// Runs the scenario, followed by only the [StatusComparison].
+  /// Runs the scenario and its [StatusComparison], but no crash or isolation comparison.
   static Result once(Scenario scenario, Safeguards safeguards, RunObserver observer) {
     ScenarioRun.Outcome outcome =
         ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), observer);

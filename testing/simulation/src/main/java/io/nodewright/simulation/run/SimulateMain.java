@@ -15,8 +15,8 @@ public final class SimulateMain {
   /// With at least this many seeds, coverage counts are printed.
   private static final long REPORT_THRESHOLD = 5_000;
 
-  /// With at least this many seeds, a coverage count of zero fails the run. The rarest fault then
-  /// occurs about a dozen times.
+  /// With at least this many seeds, a coverage count of zero fails the run. Even the rarest fault
+  /// is expected about a dozen times in that many.
   private static final long COVERAGE_THRESHOLD = 50_000;
 
   private static final int USAGE_ERROR = 2;

@@ -149,8 +149,8 @@ public final class SimulatedSystem {
     workloads.removeStrandedReplicas();
   }
 
-  /// Omits the rule that a mutant disables, so that the operator ignores it while the invariants
-  /// still expect it.
+  /// Builds a MaintenancePolicy. A disabled safeguard's field is left out, so that the operator
+  /// ignores that rule while the invariants still expect it.
   private MaintenancePolicy policy(MaintenanceSetup.Limit limit) {
     MaintenancePolicy policy = new MaintenancePolicy();
     policy.getMetadata().setName(limit.name());

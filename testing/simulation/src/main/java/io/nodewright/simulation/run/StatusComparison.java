@@ -10,9 +10,9 @@ import java.util.List;
 
 /// V-status: erasing statuses breaks no invariant and does not change the final state of the hosts.
 ///
-/// Erasing a status may cost time, so later user actions can have different results: admission may
-/// reject one, or a deselected node may keep an older version. Hosts are therefore compared only
-/// where both runs end with the same spec for them.
+/// Erasing a status may cost time, so later user actions can have different results: the webhook
+/// may reject one, or a deselected node may keep an older version. Hosts are therefore compared
+/// only where both runs end with the same spec for them.
 final class StatusComparison {
 
   static final String ID = "V-status";

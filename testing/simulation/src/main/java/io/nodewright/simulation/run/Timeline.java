@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 /// changed. Reads as:
 ///
 /// ```text
-/// 0:00:05.254  operator-0/alpha       Node n0            aide|1.0.0 (apply, in_progress) -> (apply, complete)
-/// 0:00:05.240  engine alpha           n0                 WAITS_FOR_BATCH -> STARTED: …
+/// 0:00:05.254  operator-0/alpha  Node n0  status_alpha in_progress -> complete
+/// 0:00:05.260  engine alpha      n1 aide  <wait reason>: <message>
 /// ```
 public final class Timeline extends RunObserver {
 

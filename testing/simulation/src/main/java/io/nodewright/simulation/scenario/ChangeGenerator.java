@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Generates a small cluster in which a [ChangeSequence] is most likely to expose bugs: packages
-/// with config interrupts, often a MaintenancePolicy, and sometimes a barrier or the
+/// with config interrupts, often a MaintenancePolicy, and sometimes `sequencing: all` or the
 /// runtime-required taint. Most have no other faults, so that rollouts advance between the changes.
 final class ChangeGenerator {
 
@@ -54,7 +54,7 @@ final class ChangeGenerator {
         base.nodeWrights().stream().limit(2).map(this::configured).toList();
     if (nodeWrights.stream()
         .anyMatch(each -> NullDefaults.flag(each.getSpec().runtimeRequired(), false))) {
-      // The operator adds no auto-taint annotation to a node that registers with the taint.
+      // Add a node that registers already tainted, and so never gets the auto-taint annotation.
       disturbances.add(
           new Disturbance.TimedAction(
               Disturbance.nextId(disturbances),

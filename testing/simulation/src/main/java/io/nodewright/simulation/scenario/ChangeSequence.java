@@ -63,7 +63,7 @@ final class ChangeSequence {
     return base.with(all, faultsEnd);
   }
 
-  /// The window closes before the change, or while nodes are draining for it.
+  /// Closes the maintenance window before a change or during its drains, and reopens it later.
   private void changeOutsideWindow() {
     Duration closes = roll(2) == 0 ? now : now.plus(between(1, 20));
     at(closes, new UserAction.CloseWindows(true));
@@ -115,7 +115,7 @@ final class ChangeSequence {
         definition.uninstall() != null
             && NullDefaults.flag(definition.uninstall().enabled(), false);
     if (uninstalls) {
-      // Admission accepts the lower version only once the uninstall has finished.
+      // The webhook accepts the lower version only once the uninstall has finished.
       next(new UserAction.SetUninstall(nodeWright, name, true));
       now = now.plus(between(20, 90));
     }
@@ -180,7 +180,7 @@ final class ChangeSequence {
             : new UserAction.WipeStatus(nodeWright));
   }
 
-  /// Adds an action, then advances the time by about a stage, one node's work or a whole rollout.
+  /// Adds an action, then waits about as long as a stage, one node's work or a whole rollout takes.
   private void next(UserAction action) {
     at(now, action);
     now = now.plus(between(0, pick(List.of(3, 15, 15, 70))));

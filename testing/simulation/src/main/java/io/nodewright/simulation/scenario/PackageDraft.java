@@ -52,8 +52,8 @@ public final class PackageDraft {
     return this;
   }
 
-  /// Sets the interrupt that follows a change of the keys that match a pattern. Its `service` type
-  /// restarts a different unit from the package's own interrupt.
+  /// Adds a `configInterrupts` entry. The type `service` restarts a different systemd unit from the
+  /// one that [#interrupt] uses.
   public PackageDraft configInterrupt(String pattern, String type) {
     builder.configInterrupts(
         with(builder.configInterrupts(), pattern, interruptOf(type, "config-unit")));
@@ -74,7 +74,7 @@ public final class PackageDraft {
     return this;
   }
 
-  /// Removes a config key, and the `configInterrupts` entries that admission would then reject.
+  /// Removes a config key, and the `configInterrupts` entries that then match no key.
   public PackageDraft withoutConfigKey(String key) {
     Map<String, String> keys = new TreeMap<>(NullDefaults.map(builder.configMap()));
     keys.remove(key);

@@ -4,8 +4,8 @@ import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 
-/// Adds the situations that a MaintenancePolicy must account for: unhealthy, departing and
-/// control-plane nodes, and in-service nodes that get the runtime-required taint.
+/// Adds the cases that a MaintenancePolicy must handle: unhealthy nodes, nodes that an autoscaler
+/// removes, control-plane nodes, and nodes with workloads that get the runtime-required taint.
 record PolicyDisturbances(
     SeededRandom random, Scenario base, List<Scenario.NodePlan> nodes, List<Disturbance> all) {
 

@@ -27,7 +27,7 @@ final class PolicyGenerator {
     this.random = random;
   }
 
-  /// @param topic equal topics give equal specs
+  /// @param topic keys the random draws, so the same topic gives the same spec
   DeploymentPolicySpec spec(String topic) {
     SeededRandom of = random.part(topic);
     List<Compartment> compartments = new ArrayList<>();

@@ -14,8 +14,8 @@ public final class ScenarioGenerator {
   /// One in this many scenarios gets a combination of faults from [RaceGenerator].
   private static final int WITH_RACE = 4;
 
-  /// One in this many scenarios, except large ones, has interrupts and workloads. They use a
-  /// separate random source, so they do not affect other draws.
+  /// One in this many scenarios, except large ones, has interrupts and workloads. These come from a
+  /// separate random source, so the rest of the scenario is unchanged.
   private static final int INTERRUPTING = 5;
 
   /// One in this many scenarios is extended by [RolloutGenerator], also from a separate random

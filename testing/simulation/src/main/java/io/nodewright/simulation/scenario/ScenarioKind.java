@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /// The kinds of scenario that `--only` selects.
 public enum ScenarioKind {
-  /// A mixture of all kinds.
+  /// The default: a mixture of all kinds except [#MAINTENANCE].
   ALL("all"),
   /// Packages with interrupts, and workloads to drain. Scenarios are at most [ScenarioSize#MEDIUM].
   INTERRUPTS("interrupts"),
@@ -44,7 +44,7 @@ public enum ScenarioKind {
             .formatted(word, Arrays.stream(values()).map(ScenarioKind::cliName).toList()));
   }
 
-  /// Whether this mix can exercise every fault and invariant.
+  /// Whether a long run of this kind is expected to exercise every fault and invariant.
   public boolean hasEverything() {
     return this == ALL;
   }

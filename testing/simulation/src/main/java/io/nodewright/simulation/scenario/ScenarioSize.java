@@ -12,7 +12,7 @@ public enum ScenarioSize {
   SMALL,
   /// Six to twelve nodes and up to three NodeWrights.
   MEDIUM,
-  /// Up to fifty nodes, four packages each for up to three NodeWrights.
+  /// Up to fifty nodes, and up to three NodeWrights with up to four packages each.
   LARGE;
 
   private static final int LARGE_IN = 2_000;

@@ -9,7 +9,7 @@ import java.time.Duration;
 /// The record names appear in timelines, and the coverage report lists them as strings.
 public sealed interface UserAction {
 
-  // Edits of NodeWrights and policies. An edit that admission rejects is not retried.
+  // Edits of NodeWrights and policies. An edit that the webhook rejects is not retried.
 
   /// Sets a package's version, also in the `dependsOn` of other packages.
   record ChangeVersion(String nodeWright, String name, String version) implements UserAction {}

@@ -220,7 +220,7 @@ final class ApiServerCases {
     assertEquals(UNPROCESSABLE, strategic(cluster, node, other).code());
   }
 
-  /// Uses a ConfigMap, because controllers also write to a new Node.
+  /// Uses a ConfigMap, because controllers would change a new Node's resourceVersion.
   private static void noChange(ClusterFixture cluster) {
     String name = cluster.name("same");
     cluster.create(aConfigMap(name, Map.of("k", "v")));

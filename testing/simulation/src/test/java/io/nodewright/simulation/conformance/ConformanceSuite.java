@@ -3,7 +3,7 @@ package io.nodewright.simulation.conformance;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The conformance suite.
+/// The cases that both the simulated cluster and real Kubernetes must pass.
 public final class ConformanceSuite {
 
   private ConformanceSuite() {}

@@ -19,14 +19,14 @@ final class ChangeScenarios {
 
   private ChangeScenarios() {}
 
-  /// The edit arrives before the first reboot, so both reboots belong to one generation.
+  /// The config edit precedes the installation's reboot, so both reboots have the same generation.
   static ScenarioBuilder heldEditRequiresAReboot() {
     return nodes(1)
         .aide(draft -> draft.interrupt("reboot").configInterrupt("a.conf", "reboot"))
         .at(2, EDIT);
   }
 
-  /// Admission requires the uninstall before the lower version.
+  /// The webhook accepts the lower version only after an uninstall.
   static ScenarioBuilder rollbackAfterAFailedUpgrade() {
     return nodes(1)
         .from(0, fails("upgrade", Fault.StepFailure.CHECK_FAILS))
@@ -82,7 +82,7 @@ final class ChangeScenarios {
         .at(30, EDIT);
   }
 
-  /// The first node has finished, and the second cannot start yet.
+  /// The status is erased when `n0` has finished and a taint keeps `n1` from starting.
   static ScenarioBuilder statusLostDuringARollout() {
     return nodes(2)
         .budget(1)
@@ -91,7 +91,7 @@ final class ChangeScenarios {
         .at(50, new UserAction.Taint("n1", false));
   }
 
-  /// `n0` is admitted while the window is closed, and is no longer eligible when it opens.
+  /// `n0` joins the first batch while the window is closed, and is ignored by the time it opens.
   static ScenarioBuilder firstNodeIsHeldByAPolicy() {
     return nodes(2)
         .interrupt("reboot")
@@ -114,15 +114,15 @@ final class ChangeScenarios {
         .at(90, new UserAction.Reset("alpha", ""));
   }
 
-  /// The upgrade to 1.2.0 is only draining when the window closes.
+  /// The node is still draining for the upgrade to 1.2.0 when the maintenance window closes.
   static ScenarioBuilder windowClosesAfterARollback() {
     return nodes(1)
         .faultsEndAt(360)
         .interrupt("service")
         .aide(draft -> draft.uninstall(false, false))
         .policy(0)
-        // Pause at first: Pods bound just before the first cordon would look as if they had been
-        // re-created.
+        // Pause at first, so that the workload's Pods exist well before the first cordon. Otherwise
+        // they would look as if they had been re-created.
         .at(0, new UserAction.Pause("alpha", true))
         .at(5, new UserAction.Pause("alpha", false))
         .from(0, new Fault.NodesFail("alpha", "1.1.0", 1))

@@ -60,7 +60,7 @@ final class PolicyScenarios {
     return builder;
   }
 
-  /// `beta` is only draining a node when `alpha` moves ahead of it with a barrier.
+  /// `beta` is still draining a node when `alpha` gets an earlier priority and `sequencing: all`.
   static ScenarioBuilder barrierAppearsDuringADrain() {
     return nodes(4)
         .sharing(1, 2, MaintenanceCalendar.ORDINARY)

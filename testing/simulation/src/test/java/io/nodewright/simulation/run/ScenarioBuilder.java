@@ -49,7 +49,7 @@ final class ScenarioBuilder {
     return new ScenarioBuilder(size);
   }
 
-  /// Adds the NodeWright `beta`, which waits for `alpha` on each `node` or on `all` nodes.
+  /// Adds the NodeWright `beta`, which runs after `alpha`. `sequencing` is set on `alpha`.
   ScenarioBuilder thenBeta(String sequencing) {
     specs.put("beta", spec(200));
     return alpha(spec -> NodeWrightSpecs.withOrder(spec, 100, sequencing));
@@ -89,7 +89,7 @@ final class ScenarioBuilder {
     return interrupt("reboot");
   }
 
-  /// Puts all nodes under a MaintenancePolicy `all` that lets one be unavailable. Its window is
+  /// Puts all nodes under a MaintenancePolicy named `all`, with `maxUnavailable: 1`. Its window is
   /// open until a user closes it.
   ScenarioBuilder policy(int soakSeconds) {
     return policy(new MaintenanceSetup.Limit("all", "", 1, 1, soakSeconds));

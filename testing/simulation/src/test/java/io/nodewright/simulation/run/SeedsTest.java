@@ -27,7 +27,7 @@ class SeedsTest {
 
   private static final int SLICE = 110;
 
-  /// The number of seeds of [ScenarioKind#BOTH], which cost three times as much.
+  /// The number of seeds of [ScenarioKind#BOTH], each of which costs three ordinary ones.
   private static final int RICH = 15;
 
   /// A seed that has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].
