@@ -67,7 +67,7 @@ final class PodOutcomes {
   }
 
   /// The time from which the back-off is measured: when the Pod's last container finished. If its
-  /// main containers never ran, it is when the Pod became unready, which is its start.
+  /// main containers never ran, it is when `Ready` became False, which was at the Pod's start.
   static Instant finishedAt(Pod pod) {
     return ofContainers(status(pod).getContainerStatuses())
         .or(

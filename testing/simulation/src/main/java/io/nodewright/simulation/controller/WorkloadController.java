@@ -67,8 +67,8 @@ public final class WorkloadController {
                 || stranded(workload, pod));
   }
 
-  /// Deletes, as a user would, replicas that were scheduled onto a node after its drain timed out
-  /// and someone uncordoned it.
+  /// Deletes, as a user would, the replicas on nodes whose drain has not finished. They may have
+  /// been scheduled there after the drain timed out and someone uncordoned the node.
   public void removeStrandedReplicas() {
     removeWhere(this::stranded);
   }
@@ -241,7 +241,7 @@ public final class WorkloadController {
     return pod.build();
   }
 
-  /// Node agents tolerate every taint, including that of a cordon.
+  /// DaemonSet and static Pods tolerate every taint, including that of a cordon.
   private static void toleratesAll(PodBuilder pod) {
     pod.editSpec().addNewToleration().withOperator("Exists").endToleration().endSpec();
   }

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /// Describes a Pod to a [FaultPlan].
 ///
-/// @param job the name of its controlling Job; empty for none
+/// @param job the name of its controller, such as a Job or ReplicaSet; empty for none
 /// @param attempt how many earlier Pods of that Job came to this node
 /// @param at the current virtual time
 public record PodFacts(String node, String pod, String uid, String job, int attempt, Instant at) {}

@@ -7,8 +7,8 @@ import io.nodewright.agent.record.InterruptMarkers;
 import io.nodewright.agent.report.AgentFailure;
 import java.util.List;
 
-/// One run of an interrupt container. The agent's markers decide what remains to be done, so an
-/// interrupt that reuses a `SKYHOOK_RESOURCE_ID` is skipped here as it is on a real host.
+/// One run of an interrupt container. It uses the real agent's marker files, so an interrupt that
+/// reuses a `SKYHOOK_RESOURCE_ID` is skipped here as it is on a real host.
 final class AgentInterrupt {
 
   private final Kubelet kubelet;

@@ -74,8 +74,8 @@ final class AgentStage {
     }
   }
 
-  /// A simulated package is named after its image, so two packages with one image share marker
-  /// directories.
+  /// Opens the step journal. The package is named after its image, so two packages with the same
+  /// image share their step markers.
   private StepJournal journal(Mode of) throws AgentFailure {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();

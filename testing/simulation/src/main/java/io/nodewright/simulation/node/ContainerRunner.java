@@ -163,8 +163,8 @@ final class ContainerRunner {
                 });
       }
       case StepOutcome.Hangs _ -> {
-        // No delay: if the machine went down after the faults have ended, nothing would power it on
-        // again.
+        // Power off at once: a delay could outlast the faults, and then nothing would power the
+        // machine on again.
         timer =
             kubelet.after(
                 Duration.ZERO,

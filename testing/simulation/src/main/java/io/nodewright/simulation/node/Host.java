@@ -15,8 +15,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The disk of one machine: which stages actually ran there, and the files that they left. It
-/// survives Pods, reboots and the deletion of the Node. A new machine with the same name gets a new
-/// one.
+/// survives Pods, reboots and the deletion of the Node. A replacement machine with the same name
+/// starts with an empty disk.
 public final class Host {
 
   private final List<StageRun> begun = new ArrayList<>();
@@ -63,8 +63,8 @@ public final class Host {
     return files == null ? Installed.NOTHING : files.contents();
   }
 
-  /// The package's files as of the last time that this interrupt's targets started: one element for
-  /// each service, and none for a `noop`.
+  /// The package's files as last loaded by what this interrupt restarts: one element for each named
+  /// service, one for a reboot or a restart of all services, and none for a `noop`.
   public List<Installed> inEffect(Installation installation, Interrupt.Of interrupt) {
     return running.of(installation, interrupt);
   }
@@ -191,13 +191,12 @@ public final class Host {
 
   /// The files of a package on a host.
   ///
-  /// @param version what the `apply` and `upgrade` steps have left: a plain version only if all
-  ///   files are complete and of that version
+  /// @param version the installed version if all files are complete and of that version; otherwise
+  ///   a description of the partial or mixed files
   /// @param config what `config` steps have written, by key
   /// @param configured the version whose `config` step finished last; empty for none
   public record Installed(String version, SortedMap<String, String> config, String configured) {
 
-    /// The package is not installed.
     public static final Installed NOTHING = new Installed("", new TreeMap<>(), "");
 
     public Installed {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// The package files that a host's kernel and services loaded when they last started. A stronger
-/// interrupt covers a weaker one, as it does when the operator merges them.
+/// The package files that a host's kernel and services loaded when they last started. A reboot also
+/// counts as a restart of all services, and that as a restart of each one.
 final class LoadedFiles {
 
   private Map<Installation, Installed> atBoot = new HashMap<>();
@@ -31,7 +31,7 @@ final class LoadedFiles {
     atRestartOf.put(unit, new HashMap<>(disk));
   }
 
-  /// `configInterrupts` are for changes, so the config of a first installation needs none.
+  /// Counts a first installation's config as loaded, since `configInterrupts` apply only to edits.
   void firstConfigured(Installation installation, SortedMap<String, String> config) {
     List<Map<Installation, Installed>> all = new ArrayList<>(atRestartOf.values());
     all.addAll(List.of(atBoot, atRestartOfAll));
@@ -41,7 +41,7 @@ final class LoadedFiles {
     }
   }
 
-  /// The files in effect for each service, or for the boot, that the interrupt restarts.
+  /// The files that were last loaded by each service that the interrupt restarts, or at boot.
   List<Installed> of(Installation installation, Interrupt.Of interrupt) {
     List<Map<Installation, Installed>> loaded =
         switch (interrupt.type()) {

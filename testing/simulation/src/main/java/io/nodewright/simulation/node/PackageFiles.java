@@ -23,9 +23,9 @@ final class PackageFiles {
   private final Map<String, Instant> configChanged = new HashMap<>();
   private boolean configChecked;
 
-  /// The versions whose uninstall removes everything: the one that was configured last, and those
-  /// that finished installing since. Any other removes only what it wrote itself. While the set is
-  /// empty, nothing is fully installed and any version removes everything.
+  /// The versions whose uninstall removes all of the package's files: the one that was configured
+  /// last, and those installed since. Any other version's uninstall removes only its own files.
+  /// While the set is empty, nothing is fully installed, and any uninstall removes everything.
   private final Set<String> removers = new HashSet<>();
 
   void start(PackageStep script, Host.StageRun run) {
@@ -75,7 +75,7 @@ final class PackageFiles {
   }
 
   private void startRemoval(String version) {
-    // Whatever follows an uninstall is a first installation, even if the uninstall is cancelled.
+    // The next `config` counts as a first installation, even if this uninstall is cancelled.
     configChecked = false;
     if (removers.contains(version)) {
       removers.clear();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The steps of every simulated package, in the order in which they run. [PackageFiles] has their
-/// effects. Checks inspect nothing, so only the invariants can notice an incorrect host.
+/// effects. Check steps inspect nothing, so only the invariants can notice an incorrect host.
 enum PackageStep {
   /// Skipped if the agent has marked it as done.
   INSTALL_PAYLOAD(Mode.APPLY, false),

@@ -50,7 +50,6 @@ final class PodWorker {
     FINISHED
   }
 
-  /// Whether the kubelet ignores the Pod.
   boolean ignored() {
     return state == State.IGNORED;
   }

@@ -29,7 +29,7 @@ final class OperatorProcess implements ReconcileHooks {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-  /// A backlog limit that is small enough for simulated clusters to reach.
+  /// How many nodes may wait for the control plane; low enough for simulated clusters to reach.
   private static final int MAX_BACKLOG = 4;
 
   private final EventQueue queue;

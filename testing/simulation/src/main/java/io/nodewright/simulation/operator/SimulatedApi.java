@@ -71,7 +71,7 @@ final class SimulatedApi implements KubeApi {
   public <T extends HasMetadata> T create(T object) {
     fence.check();
     if (object instanceof Event event) {
-      // Exempt from faults, so that invariants can require a warning.
+      // Events bypass the injected faults, so that a check can rely on every one being counted.
       environment
           .server()
           .as(instance)

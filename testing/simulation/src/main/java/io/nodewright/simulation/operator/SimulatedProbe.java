@@ -5,8 +5,7 @@ import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.simulation.node.HealthLabel;
 import java.util.Optional;
 
-/// Evaluates the one expression that scenarios use. CEL and Prometheus are tested against the real
-/// thing.
+/// Evaluates the one health check that scenarios use. CEL and Prometheus are not simulated.
 final class SimulatedProbe implements HealthProbe {
   @Override
   public Optional<String> validate(String expression) {

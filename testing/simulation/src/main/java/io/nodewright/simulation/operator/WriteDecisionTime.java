@@ -2,8 +2,8 @@ package io.nodewright.simulation.operator;
 
 import java.time.Instant;
 
-/// The decision time of the write that the API server is currently serving. A write may arrive long
-/// after its decision, and must be checked only against what was known then.
+/// Tells the invariants when the operator decided on the write that the API server is serving. A
+/// write may arrive much later, and must be checked only against what the operator knew then.
 public final class WriteDecisionTime {
 
   private Instant decidedAt = Instant.MAX;
@@ -14,8 +14,8 @@ public final class WriteDecisionTime {
     return decidedAt;
   }
 
-  /// When its NodeWright was last reconciled before the write was sent. A deferred status write may
-  /// carry the result of any reconcile from [#decidedAt] to then.
+  /// When the write's NodeWright was last reconciled before it was sent. A deferred status write
+  /// may carry the result of any reconcile between [#decidedAt] and this time.
   public Instant lastDecidedAt() {
     return lastDecidedAt;
   }

@@ -115,8 +115,8 @@ final class ObjectValidation {
     }
   }
 
-  /// Only a status with many nodes can approach the limit, so others are not serialized to measure
-  /// them.
+  /// Whether the status lists enough nodes to approach etcd's limit. Only then is it worth
+  /// serializing the object to measure it.
   private static boolean mayBeLarge(NodeWright nodeWright) {
     return nodeWright.getStatus() != null
         && NullDefaults.map(nodeWright.getStatus().nodeStatus()).size() > 500;

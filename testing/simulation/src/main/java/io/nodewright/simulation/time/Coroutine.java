@@ -3,8 +3,8 @@ package io.nodewright.simulation.time;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/// Blocking code that runs only while its caller waits, so that execution is deterministic.
-/// Switching is fastest when the caller is a virtual thread too.
+/// Runs blocking code on its own thread, but only while the caller of [#resume] waits, so that
+/// execution is deterministic. Switching is fastest when the caller is a virtual thread too.
 public final class Coroutine {
   private final Semaphore resumed = new Semaphore(0);
   private final Semaphore suspended = new Semaphore(0);
@@ -64,7 +64,7 @@ public final class Coroutine {
     }
   }
 
-  /// An `Error`, so that the body's own handlers let it through.
+  /// Unwinds a cancelled body. It is an `Error` so that the body's `catch` blocks let it through.
   private static final class Cancelled extends Error {
     Cancelled() {
       super("cancelled", null, false, false);

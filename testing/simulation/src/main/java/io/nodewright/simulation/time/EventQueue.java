@@ -83,7 +83,6 @@ public final class EventQueue {
     return entry == null ? "" : entry.what;
   }
 
-  /// How many events have run.
   public long ran() {
     return ran;
   }

@@ -34,9 +34,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// The plugin's commands that edit Nodes, with the same writes as `io.nodewright.cli.edit`. Users
-/// never pass `--abandon-uninstall` or run `update-state`: those are deliberate overrides, after
-/// which no invariant could check the host. Each method returns false if the plugin would refuse.
+/// The kubectl plugin's Node edits, with the same writes as `io.nodewright.cli.edit`. Simulated
+/// users never pass `--abandon-uninstall` or run `update-state`: those are deliberate overrides,
+/// after which no invariant could check the host. Methods return false if the plugin would refuse.
 final class NodeStateCommands {
 
   private final ApiClient client;

@@ -198,7 +198,7 @@ final class SpecEdits {
   }
 
   /// Re-creates deleted policies, and cancels the uninstall of packages that others depend on.
-  /// Those would otherwise, correctly, wait forever.
+  /// Otherwise the operator would, correctly, wait for them forever.
   void recover() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       Map<String, PackageDefinition> packages = NullDefaults.map(each.getSpec().packages());

@@ -10,7 +10,7 @@ import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 
-/// Performs user actions.
+/// Performs a scenario's [UserAction]s, and repairs the cluster once the faults have ended.
 public final class Users {
 
   /// The client name under which simulated users write.

@@ -1,5 +1,5 @@
 /// Simulated users, tools and machines. They perform a scenario's actions as kubectl and the plugin
-/// would, subject to admission, and repair everything when the faults end.
+/// would, subject to the webhook, and repair everything when the faults end.
 @NullMarked
 package io.nodewright.simulation.user;
 
