@@ -11,9 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The training run for the AOT cache, started by `tools/dist.sh`. Runs several command lines in
-/// one process, so that the cache contains the classes that any of them loads. A `;` argument
-/// separates the command lines.
+/// A training run for the JVM's AOT cache, started by `tools/dist.sh`. Runs several command lines,
+/// separated by `;` arguments, in one process, so that the cache covers all their classes.
 public final class StartTraining {
 
   private static final String END = ";";

@@ -243,7 +243,7 @@ class DashboardTest {
     cluster.apply(Files.readString(FIXTURES.resolve(fixture)));
   }
 
-  /// A merge patch cannot conflict with the controllers that are still updating a new node.
+  /// Labels a node with a merge patch, which cannot conflict with controllers that update it.
   private void label(String name, String pool, String zone) {
     String patch =
         "{\"metadata\":{\"labels\":{\"pool\":\"%s\",\"topology.kubernetes.io/zone\":\"%s\"}}}"

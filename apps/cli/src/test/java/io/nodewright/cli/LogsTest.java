@@ -128,7 +128,7 @@ class LogsTest {
                 "2026-01-01T00:00:00Z",
                 "Running",
                 RUNNING,
-                INITIALIZING)), // existence check
+                INITIALIZING)), // for the command's initial check that a pod exists
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", RUNNING, INITIALIZING)),
         items(pod("try-a", "2026-01-01T00:00:00Z", "Running", ENDED, RUNNING)),
         TWO_ATTEMPTS);

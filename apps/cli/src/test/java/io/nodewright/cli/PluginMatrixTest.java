@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Runs `plan`, the dashboard and the package policy on the Kubernetes versions of the matrix.
+/// Runs `plan`, the dashboard and the chart's `packagePolicy` on several Kubernetes versions.
 @Tag("sandbox")
 class PluginMatrixTest {
   private static final String NODEWRIGHT =

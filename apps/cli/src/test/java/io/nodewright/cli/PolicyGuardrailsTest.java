@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Health checks, lost permissions and volumes, under the chart's RBAC and webhooks.
+/// MaintenancePolicy health checks, lost RBAC permissions and attached volumes, with the chart.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PolicyGuardrailsTest extends PolicySandbox {

@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 
-/// A sandbox with the chart's operator, in which each test takes hollow nodes for a pool of its
-/// own.
+/// Base class of MaintenancePolicy tests: a sandbox with the chart's operator, in which each test
+/// gets its own pool of hollow nodes.
 @SuppressWarnings("NullAway.Init") // each subclass initializes the fields
 abstract class PolicySandbox {
   Sandbox sandbox;

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 @ExtendWith(ApiServerFixture.Shared.class)
 class WatchCacheTest {
 
-  /// A large batch needs a pod watch for each node.
+  /// The dashboard opens a pod watch for each draining node, so a large batch needs many.
   @Test
   void keepsMoreWatchesOpenThanTheClientHasRequestSlots(ApiServerFixture cluster) {
     cluster.clean();

@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The `package diff` command.
 @Command(
     name = "diff",
     description = "Compare the steps, files and config keys of two package versions.",

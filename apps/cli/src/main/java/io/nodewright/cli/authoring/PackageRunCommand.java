@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The `package run` command.
 @Command(
     name = "run",
     description = {

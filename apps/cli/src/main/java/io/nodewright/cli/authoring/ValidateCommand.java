@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The `package validate` command.
 @Command(
     name = "validate",
     description = {

@@ -283,7 +283,7 @@ public final class ApiClient implements Lister, AutoCloseable {
         });
   }
 
-  /// Streams a finite text line by line. The request timeout applies to each pause.
+  /// Streams a finite response line by line. Fails if no data arrives for the request timeout.
   void text(String path, Predicate<String> more) {
     ResponseLineReader feed = new ResponseLineReader(MAX_LOG_LINE_BYTES, timeout);
     read(await(startStream(path, feed), "GET " + path), feed, more);

@@ -18,7 +18,6 @@ public final class ApiFailure extends Failure {
     return new ApiFailure(NO_RESPONSE, message);
   }
 
-  /// Whether the response was 400 Bad Request.
   boolean badRequest() {
     return code == 400;
   }

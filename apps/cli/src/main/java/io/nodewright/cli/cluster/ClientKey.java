@@ -23,9 +23,9 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 
-/// Loads a kubeconfig's client certificate and key. fabric8 cannot read EC keys in PKCS#8, which
-/// `openssl genpkey` writes. For any EC key it also loads a second security provider, which takes a
-/// fifth of a short command's run time.
+/// Loads a kubeconfig's client certificate and key. fabric8's loader cannot read EC keys in PKCS#8,
+/// which `openssl genpkey` writes. For any EC key, fabric8 also loads a second security provider,
+/// which takes a fifth of a short command's run time.
 final class ClientKey {
 
   private static final char[] NO_PASSWORD = {};
@@ -80,7 +80,7 @@ final class ClientKey {
     }
   }
 
-  /// Skips other PEM blocks, because an EC key file may begin with the curve parameters.
+  /// Reads the first private key in the PEM text. An EC key file may have curve parameters first.
   private static PrivateKey privateKey(Reader text) throws IOException, GeneralSecurityException {
     try (PEMParser pem = new PEMParser(text)) {
       for (Object found = pem.readObject(); found != null; found = pem.readObject()) {
@@ -95,8 +95,8 @@ final class ClientKey {
     throw new IOException("the client key is not an unencrypted private key in PEM");
   }
 
-  /// Looks up the algorithm by its OID, which Java's own providers know. An unknown name would make
-  /// Java load every provider.
+  /// Looks up the key's algorithm by OID, which Java's built-in security providers know. A name
+  /// that they do not know would make Java load every other provider.
   private static PrivateKey privateKey(PrivateKeyInfo info)
       throws IOException, GeneralSecurityException {
     return KeyFactory.getInstance(info.getPrivateKeyAlgorithm().getAlgorithm().getId())

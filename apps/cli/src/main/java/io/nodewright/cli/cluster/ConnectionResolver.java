@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Finds the cluster and credentials in kubectl's order: `--kubeconfig`, the files in `KUBECONFIG`,
-/// `~/.kube/config`, then the pod's ServiceAccount. Unlike fabric8, it does not let
-/// `KUBERNETES_MASTER` override the kubeconfig.
+/// `~/.kube/config`, then the pod's ServiceAccount. Unlike in fabric8, `KUBERNETES_MASTER` does not
+/// override the kubeconfig.
 final class ConnectionResolver {
 
   private static final Path SERVICE_ACCOUNT_DIR =
@@ -51,7 +51,6 @@ final class ConnectionResolver {
 
   private ConnectionResolver() {}
 
-  /// The settings for connecting to a cluster.
   record ConnectionSettings(Config config, String context, String server, Transport transport) {}
 
   /// @throws Failure if a kubeconfig file or the context is missing or unusable

@@ -41,7 +41,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
   private final Cluster cluster;
   private @Nullable Credentials last;
 
-  /// @param kubeconfig the file that names the plugin; relative paths are resolved against it
+  /// @param kubeconfig the file that names the plugin; relative paths start at its directory
   CredentialPlugin(String user, ExecConfig exec, File kubeconfig, Cluster cluster) {
     this.user = user;
     this.exec = exec;
@@ -147,7 +147,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
       return Base64.getEncoder()
           .encodeToString(Files.readAllBytes(kubeconfig.resolveSibling(file)));
     } catch (IOException e) {
-      return null; // reported when the connection loads the CA
+      return null; // the connection reads this file too, and reports the error
     }
   }
 
@@ -182,7 +182,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
     try {
       return text.isEmpty() ? Instant.MAX : Instant.parse(text);
     } catch (DateTimeParseException e) {
-      return Instant.MAX; // the API server still enforces expiry
+      return Instant.MAX; // assume no expiry; the API server still rejects an expired token
     }
   }
 

@@ -13,7 +13,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Merges kubeconfig files as kubectl does: the first entry of a name wins, and flags override it.
+/// Merges kubeconfig files as kubectl does: the first file that defines a name wins, and flags
+/// override the result.
 record Kubeconfig(List<KubeconfigFile> files) {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -21,7 +22,7 @@ record Kubeconfig(List<KubeconfigFile> files) {
   /// A named entry and the file that defines it.
   record Entry<T>(String name, T value, File file) {
 
-    /// Resolves a path in the entry, which is relative to its file.
+    /// Resolves a path from this entry against the directory of the entry's kubeconfig.
     @Nullable String resolve(@Nullable String path) {
       return path == null ? null : file.getAbsoluteFile().toPath().resolveSibling(path).toString();
     }

@@ -23,7 +23,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// One parsed kubeconfig. fabric8's loader lacks YAML merge keys and rejects files over 3 MiB.
+/// One parsed kubeconfig. Replaces fabric8's loader, which lacks YAML merge keys and rejects files
+/// over 3 MiB.
 record KubeconfigFile(File file, JsonNode content) {
 
   private static final int MAX_BYTES = 16 << 20;
@@ -81,7 +82,7 @@ record KubeconfigFile(File file, JsonNode content) {
 
   private static JsonNode parse(byte[] bytes) {
     try {
-      return JSON.readTree(bytes); // the YAML parser rejects JSON that is indented with tabs
+      return JSON.readTree(bytes); // JSON first: the YAML parser rejects tab-indented JSON
     } catch (JacksonException notJson) {
       LoadSettings settings =
           LoadSettings.builder()
@@ -96,7 +97,7 @@ record KubeconfigFile(File file, JsonNode content) {
     }
   }
 
-  /// kubectl reads YAML 1.1, in which `yes` and `on` are booleans.
+  /// Converts each `key` field to a boolean as kubectl's YAML 1.1 does: `yes` and `on` are true.
   private static void convertBoolean(JsonNode content, String key) {
     for (JsonNode parent : content.findParents(key)) {
       ((ObjectNode) parent).put(key, parent.path(key).asString("").matches("(?i)true|yes|y|on"));

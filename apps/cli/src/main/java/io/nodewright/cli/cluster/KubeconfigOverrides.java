@@ -33,7 +33,7 @@ public record KubeconfigOverrides(Map<String, String> flags, List<String> groups
 
   void overrideUser(ObjectNode user) {
     if (flag("server").startsWith("http:")) {
-      user.removeAll(); // stored credentials must not be redirected to a cleartext connection
+      user.removeAll(); // never send stored credentials to a plain HTTP --server
     }
     set(user, "token", "tokenFile", "username", "password");
     setFile(user, "client-certificate");
@@ -59,6 +59,6 @@ public record KubeconfigOverrides(Map<String, String> flags, List<String> groups
 
   @Override
   public String toString() {
-    return "Target" + flags.keySet(); // the values may include a token
+    return "Target" + flags.keySet(); // names only: the values may include a token
   }
 }

@@ -12,7 +12,7 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lists one collection, then keeps it current with a watch. Only converted views are kept.
+/// Lists one collection, then watches it. Stores only what `view` converts each object to.
 final class ListWatch<V> implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -68,7 +68,7 @@ final class ListWatch<V> implements AutoCloseable {
       } catch (StreamReadException _) {
         failed(ApiFailure.noResponse("the connection to the API server was interrupted"));
       } catch (RuntimeException e) {
-        // A parser's message may quote the object, including its env and config values.
+        // Omit the parser's message: it may quote the object, including env and config values.
         failed(
             ApiFailure.noResponse(
                 "cannot decode %s: %s".formatted(path, e.getClass().getSimpleName())));

@@ -7,13 +7,13 @@ import java.util.function.Function;
 /// Lists objects, from the API server or from a watch cache.
 public interface Lister {
 
-  /// Converts each object and returns the results that are present.
+  /// Lists a collection, converts each object with `view`, and drops the empty results.
   ///
   /// @param path of the collection, with any selectors
   /// @param view must be equivalent in every call with this path, since results may be cached
   <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view);
 
-  /// Whether each path that is listed keeps a watch open.
+  /// Whether listing a path also opens a watch on it, which stays open after the call.
   default boolean watches() {
     return false;
   }

@@ -37,7 +37,7 @@ public final class LogPrinter {
   }
 
   private record ContainerLog(PackagePod pod, StepContainer container) {
-    /// Includes the restart count, because a restarted container begins a new log.
+    /// Identifies the log. Includes the restart count, because each restart begins a new log.
     String key() {
       return pod.uid() + "/" + container.name() + "/" + container.restarts();
     }
@@ -91,7 +91,7 @@ public final class LogPrinter {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         while (true) {
-          boolean unfinished = pods.running(wanted); // checked first, so no pod is missed
+          boolean unfinished = pods.running(wanted); // before listing pods, so a last pod is seen
           List<PackagePod> found = pods.find(wanted);
           boolean prefixed = shown(found) > 1;
           reportProblems(found, reported);
@@ -116,7 +116,7 @@ public final class LogPrinter {
     }
   }
 
-  /// Cancels the logs of deleted pods. If a node is lost, its log streams never end by themselves.
+  /// Stops following deleted pods: the log stream of a pod on a lost node never ends by itself.
   private static void cancelOrphaned(Collection<FollowedLog> known, List<PackagePod> found) {
     Set<String> pods = found.stream().map(PackagePod::uid).collect(Collectors.toSet());
     for (FollowedLog each : known) {

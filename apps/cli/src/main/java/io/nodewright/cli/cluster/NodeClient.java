@@ -98,9 +98,9 @@ public final class NodeClient {
     return NodeReader.one(api.merge(path(name), complete));
   }
 
-  /// Removes an earlier operator's `managedFields` entry for the cordon in the same write as the
-  /// cordon annotation. Otherwise the cordon would seem to belong to someone else, and other
-  /// NodeWrights that share it would never uncordon the node.
+  /// If an earlier operator set the cordon annotation, extends the patch to drop that operator's
+  /// `managedFields` claim on `spec.unschedulable`. Without the annotation, the claim would look
+  /// like someone else's cordon, and other NodeWrights would never uncordon the node.
   private void disownCordon(String name, String annotation, ObjectNode metadata) {
     byte[] stored = api.get(path(name));
     JsonNode node = JsonMapper.shared().readTree(stored);

@@ -39,7 +39,7 @@ public record NodeSummary(
     return text == null ? NodeState.EMPTY : NodeStates.read(text);
   }
 
-  /// The parsed rollout annotation for this NodeWright: node order, batch and last handled boot.
+  /// This NodeWright's rollout annotation: the node's order, batch and last handled reboot.
   public RolloutRecord rollout(String nodeWright) {
     return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
@@ -61,7 +61,7 @@ public record NodeSummary(
     return Keys.ignored(labels);
   }
 
-  /// Whether the node is marked to stay cordoned after the runtime-required taint is removed.
+  /// Whether `runtimeRequiredCordonAfter` cordoned the node when its taint was removed.
   public boolean persistentCordon() {
     return annotations.containsKey(Keys.RUNTIME_REQUIRED_CORDON);
   }

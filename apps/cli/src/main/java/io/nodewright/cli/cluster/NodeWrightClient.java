@@ -33,9 +33,7 @@ public final class NodeWrightClient {
 
     record NotFound() implements Lookup {}
 
-    /// The request failed.
-    ///
-    /// @param why the error message
+    /// The request failed with the error message `why`.
     record Unreadable(String why) implements Lookup {}
   }
 

@@ -21,8 +21,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The `oidc` auth provider. fabric8 performs the refresh; on its own it would misread base64url
-/// claims, use the cluster's CA for the issuer, and save through its limited kubeconfig loader.
+/// Supplies tokens for a kubeconfig's `oidc` auth provider. fabric8 only sends the refresh request:
+/// its full implementation misreads base64url claims, verifies the issuer with the cluster's CA,
+/// and saves tokens through a kubeconfig loader that cannot read every file.
 final class OidcTokens implements OAuthTokenProvider {
 
   private static final String ID_TOKEN = "id-token";
@@ -42,7 +43,7 @@ final class OidcTokens implements OAuthTokenProvider {
   @Override
   public synchronized String getToken() {
     if (expired()) {
-      // Another process may have used the refresh token since the file was read.
+      // Reread the kubeconfig: another process may have refreshed the tokens in the meantime.
       stored(KubeconfigFile.read(user.file()))
           .forEachEntry((key, value) -> settings.put(key, value.asString("")));
     }
@@ -73,7 +74,7 @@ final class OidcTokens implements OAuthTokenProvider {
     }
     String previous = setting(ID_TOKEN);
     Config config = Config.empty();
-    config.setAuthProvider(user.value().getAuthProvider()); // receives the new tokens
+    config.setAuthProvider(user.value().getAuthProvider()); // fabric8 stores the new tokens here
     try {
       Map<String, String> request = new HashMap<>(settings);
       request.put(CA_DATA, issuerCa());
@@ -102,7 +103,7 @@ final class OidcTokens implements OAuthTokenProvider {
         : Base64.getEncoder().encodeToString(Files.readAllBytes(Path.of(file)));
   }
 
-  /// Issuers may rotate refresh tokens, so kubectl needs the new one too.
+  /// Saves both tokens to the kubeconfig: if the refresh token was rotated, kubectl needs it too.
   private void save() {
     KubeconfigFile file = KubeconfigFile.read(user.file());
     for (String key : List.of(ID_TOKEN, "refresh-token")) {

@@ -19,8 +19,8 @@ public record OperatorDeployment(
     environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
   }
 
-  /// Whether a controller-manager Deployment is this operator. It is recognized by its name labels,
-  /// or by two environment variables that are unique to it.
+  /// Whether a Deployment labeled `controller-manager` is the NodeWright operator, judged by its
+  /// name labels or by two environment variables that only this operator has.
   static boolean isOperator(JsonNode deployment) {
     JsonNode labels = deployment.path("metadata").path("labels");
     return isOperatorName(labels.path("app.kubernetes.io/part-of").stringValue(""))

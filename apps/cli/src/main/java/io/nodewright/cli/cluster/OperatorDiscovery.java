@@ -48,7 +48,7 @@ public final class OperatorDiscovery {
     if (!known.deployments().isEmpty()) {
       return known.deployments().getFirst();
     }
-    in(known.namespace()); // throws the RBAC error, if that was the cause
+    in(known.namespace()); // list again, to throw any 403 that discovery ignored
     throw new Failure("no operator deployment found in namespace \"" + known.namespace() + "\"");
   }
 
@@ -65,7 +65,7 @@ public final class OperatorDiscovery {
     return known;
   }
 
-  /// Tries each source in order of precedence.
+  /// Uses `--namespace` if given; otherwise tries `nodewright`, `skyhook`, then all namespaces.
   private Location discover() {
     if (!given.isEmpty()) {
       return new Location(given, readableIn(given));

@@ -27,7 +27,7 @@ public final class PackagePods {
     this.everyContainer = everyContainer;
   }
 
-  /// Which attempts (pods) of each node to include.
+  /// Which of a node's pods to include. Each pod is one attempt at a stage.
   public enum AttemptFilter {
     ALL,
     FIRST_FAILED,
@@ -201,8 +201,8 @@ public final class PackagePods {
     return new StepContainer(name, false, shown, 0, "");
   }
 
-  /// `PodInitializing` is reported only for the first container. For later ones it just means that
-  /// an earlier container is still running.
+  /// Why a container has not started; empty if it is just waiting for an earlier container, which
+  /// is what `PodInitializing` means for all but the first.
   private static String notStarted(JsonNode state, boolean first) {
     String reason = state.path("waiting").path("reason").stringValue("");
     boolean turn = reason.isEmpty() || (reason.equals("PodInitializing") && !first);

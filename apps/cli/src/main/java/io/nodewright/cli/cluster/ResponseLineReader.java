@@ -22,7 +22,8 @@ final class ResponseLineReader implements AsyncBody.Consumer<List<ByteBuffer>> {
 
   private record Line(String text) implements QueueItem {}
 
-  /// Asks for more data once the reader has caught up, so a slow pipe cannot fill the heap.
+  /// Queued after each chunk. The reader requests the next chunk only when it reaches this marker,
+  /// so output to a slow pipe cannot fill the heap.
   private record Resume(AsyncBody body) implements QueueItem {}
 
   private record End() implements QueueItem {}

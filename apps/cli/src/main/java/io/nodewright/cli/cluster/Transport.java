@@ -27,7 +27,7 @@ final class Transport extends OkHttpClientFactory {
     this.user = user;
   }
 
-  /// Names the proxy, without its password, at the start of an error; empty if there is none.
+  /// A prefix for error messages that names the proxy, without its password; empty if no proxy.
   String errorPrefix() {
     return proxy == null
         ? ""

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /// Decodes the `Warning` headers in which the API server returns admission warnings.
 final class WarningHeaders {
-  /// Kubernetes uses only code 299. A proxy may add others, or join several headers with commas.
+  /// Matches code 299, the only one Kubernetes uses. Proxies may add other codes or join headers.
   private static final Pattern WARNING = Pattern.compile("299 \\S+ \"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
   private WarningHeaders() {}

@@ -26,7 +26,7 @@ public final class WatchCache implements AutoCloseable {
     this.api = api;
   }
 
-  /// Increases whenever an object or the state of a connection changes.
+  /// A counter that increases whenever a watched object changes, or a watch fails or recovers.
   public long revision() {
     return revision.get();
   }
@@ -71,7 +71,7 @@ public final class WatchCache implements AutoCloseable {
       return List.copyOf(failures.values());
     }
 
-    /// Whether every path so far has been listed at least once.
+    /// Whether every path requested through this lister has had at least one successful list.
     public boolean complete() {
       return complete;
     }

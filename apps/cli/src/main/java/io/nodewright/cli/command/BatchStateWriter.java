@@ -30,9 +30,7 @@ final class BatchStateWriter {
     return compartments.size() + (compartments.size() == 1 ? " compartment" : " compartments");
   }
 
-  /// Resets the batch state.
-  ///
-  /// @param order whether to reset the node order too
+  /// Resets the batch state and, if `order` is true, the node order.
   static void write(NodeWrightClient nodeWrights, String name, boolean order) {
     for (int attempt = 1; ; attempt++) {
       NodeWrightClient.StoredStatus stored = nodeWrights.stored(name);

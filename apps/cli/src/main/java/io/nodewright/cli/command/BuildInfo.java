@@ -33,7 +33,7 @@ public record BuildInfo(String version, String commit, String date) {
         date.substring(0, Math.min(DAY, date.length())));
   }
 
-  /// Formats it for the `version` command.
+  /// Formats the metadata for the `version` command.
   public String shown() {
     return "%s (commit %s, built %s)".formatted(version, commit, date);
   }

@@ -19,11 +19,11 @@ import java.util.function.Consumer;
 /// arrived in time and ignores errors.
 final class ClusterNameLookup {
 
-  /// How long to wait for the cluster or a credential plugin. Only time in which this process uses
-  /// no CPU counts, because on a busy machine JVM startup alone can take longer.
+  /// How long to wait for the cluster or a credential plugin. Counts only time in which this
+  /// process is idle, because on a busy machine JVM startup alone could use up the timeout.
   private static final Duration IDLE_TIMEOUT = Duration.ofMillis(1800);
 
-  /// The wall-clock limit for connecting, and for each query.
+  /// The wall-clock limit, idle or not, for connecting and for each query.
   private static final Duration HARD_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

@@ -54,7 +54,7 @@ final class Completion {
     this.live = new ClusterNameLookup(session);
   }
 
-  /// Prints the candidates and the final directive.
+  /// Prints the candidates, then the `:0` or `:4` line.
   void print() {
     for (String candidate : new TreeSet<>(candidates())) {
       if (candidate.startsWith(partialWord)) {

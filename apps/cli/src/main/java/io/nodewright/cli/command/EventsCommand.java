@@ -78,7 +78,7 @@ final class EventsCommand implements Callable<Integer> {
         OperatorEvents.read(session.api(), name).stream()
             .filter(event -> ResourceKind.NODE.prefixes(event.object()) ? node : nodeWright)
             .toList();
-    // Events outlive their object, so a name that has events is accepted even if it was deleted.
+    // Events outlive their object, so report "not found" only if there are no events either.
     if (name.isEmpty()
         || !events.isEmpty()
         || (nodeWright && session.nodeWrights().find(name).isPresent())

@@ -87,13 +87,13 @@ final class ExplainCommand implements Callable<Integer> {
     return Session.requireArguments(arguments, 1).getFirst();
   }
 
-  /// The operator's Deployment, or null. Prints a note if there is none, since no rollout can
-  /// progress.
+  /// The operator's Deployment, or null if it is unreadable or missing. If it is missing, prints a
+  /// note that no rollout can progress.
   private @Nullable OperatorDeployment operator() {
     try {
       return session.operators().required();
     } catch (ApiFailure e) {
-      session.console().detail(e.line()); // the operator may still exist
+      session.console().detail(e.line()); // no note: the operator may exist, but be unreadable
     } catch (Failure e) {
       session.console().note(e.line() + "; rollouts cannot progress without the operator");
     }

@@ -73,7 +73,8 @@ enum LifecycleVerb {
     };
   }
 
-  /// The state that still stops the NodeWright afterwards, `paused` or `disabled`; empty if none.
+  /// After a resume or enable, the state that still stops the NodeWright: `disabled` or `paused`.
+  /// Otherwise empty.
   String remainingHold(NodeWrightView nodeWright) {
     return switch (this) {
       case RESUME -> nodeWright.disabled() ? "disabled" : "";

@@ -117,7 +117,7 @@ final class MigrateCommand implements Callable<Integer> {
     }
   }
 
-  /// The leading separator makes kubectl read the stream as YAML even if the first file is JSON.
+  /// Joins files into one stream. A leading `---` makes kubectl read YAML even if a file is JSON.
   private static String join(List<String> texts) {
     return texts.size() == 1
         ? texts.getFirst()

@@ -22,7 +22,7 @@ final class SelectorFlag {
     return !selector.isBlank();
   }
 
-  /// Lists the matching nodes, warning about `ignore` labels that have no effect.
+  /// Lists the matching nodes, and warns of `ignore` labels that are neither `true` nor `false`.
   NodeClient.ListResult list(Session session) {
     NodeClient.ListResult nodes = session.nodes().list(selector);
     List<String> mislabeled =
@@ -43,7 +43,7 @@ final class SelectorFlag {
     return nodes;
   }
 
-  /// The node arguments of a command that writes. They are optional only with a selector.
+  /// Parses the node arguments of a command that changes nodes. Required without `--selector`.
   NodePatterns patterns(List<String> arguments) {
     return new NodePatterns(
         given() && arguments.isEmpty() ? List.of(".*") : Session.requireAtLeastOne(arguments));

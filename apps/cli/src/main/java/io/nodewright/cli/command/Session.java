@@ -205,8 +205,8 @@ public final class Session implements AutoCloseable {
     return requireNonEmpty(arguments);
   }
 
-  /// An empty argument is usually an unset shell variable, and the API server would take an empty
-  /// name to mean all objects.
+  /// Rejects an empty argument. It is usually an unset shell variable, and the API server would
+  /// take an empty name to mean all objects.
   private static List<String> requireNonEmpty(List<String> arguments) {
     int empty = arguments.indexOf("");
     if (empty >= 0) {

@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 /// A command whose result is a list of nodes, and which therefore supports `-o name`.
 interface SupportsNameOutput extends Callable<Integer> {
 
-  /// Prints each node of the command's JSON document once.
+  /// Prints `node/NAME` once for each node in the command's JSON output.
   static void printNames(Session session, JsonNode document) {
     document.findValuesAsString("nodeName").stream()
         .distinct()

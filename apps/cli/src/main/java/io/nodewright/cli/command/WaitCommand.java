@@ -119,7 +119,7 @@ final class WaitCommand implements Callable<Integer> {
         }
       }
     } catch (ApiFailure e) {
-      session.console().detail(e.line()); // waiting does not require permission to read nodes
+      session.console().detail(e.line()); // skip the check: the user may not be able to read nodes
     }
   }
 
@@ -129,7 +129,7 @@ final class WaitCommand implements Callable<Integer> {
       boolean stale =
           condition.type().equals("Ready")
               && condition.observedGeneration() < nodeWright.generation();
-      // Older operator versions report nodes as complete while a config change is still pending.
+      // Older operators report complete while a config change is pending, so check for one here.
       boolean pending = status == Status.COMPLETE && condition.type().equals("ConfigPending");
       if (stale || pending) {
         return false;
@@ -143,8 +143,8 @@ final class WaitCommand implements Callable<Integer> {
     return published.status() == status && current;
   }
 
-  /// Checks completion against the nodes' own state. A reset or rerun does not change the
-  /// generation, so the NodeWright's status may predate it.
+  /// Whether the nodes' own state annotations also show completion. The NodeWright's status may be
+  /// stale after a reset or rerun, because neither changes the generation.
   private boolean nodesAgree(NodeWrightView nodeWright) {
     try {
       Stream<NodeSummary> chosen =
@@ -157,7 +157,7 @@ final class WaitCommand implements Callable<Integer> {
           .allMatch(
               node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
     } catch (ApiFailure e) {
-      session.console().detail(e.line()); // waiting does not require permission to read nodes
+      session.console().detail(e.line()); // the user may not read nodes, so trust the status
       return true;
     }
   }

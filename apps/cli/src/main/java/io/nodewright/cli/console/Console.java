@@ -90,7 +90,7 @@ public final class Console {
 
   /// Prompts for confirmation.
   ///
-  /// @throws Told with exit code 0 if the user declines
+  /// @throws ExitException with exit code 0 if the user declines
   /// @throws Failure if stdin is closed
   public void confirm() {
     out.flush();
@@ -138,7 +138,7 @@ public final class Console {
   }
 
   /// Escapes control characters, so that text from the cluster or a package cannot control the
-  /// terminal. JSON and YAML use the same escapes, so their values are preserved.
+  /// terminal. The escapes are valid in JSON and YAML strings, so such output keeps its meaning.
   private static String escape(String text) {
     return UNSAFE
         .matcher(text)

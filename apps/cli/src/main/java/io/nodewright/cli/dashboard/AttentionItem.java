@@ -21,7 +21,7 @@ record AttentionItem(
 
   private static final int MAX_LISTED_NODES = 3;
 
-  /// Groups all wait reasons except routine ones, most severe first.
+  /// Groups waiting nodes by NodeWright and reason, most severe first. Omits routine waits.
   static List<AttentionItem> of(List<Rollout> rollouts, ViewQuery query, Instant now) {
     List<AttentionItem> all = new ArrayList<>();
     for (Rollout rollout : rollouts) {

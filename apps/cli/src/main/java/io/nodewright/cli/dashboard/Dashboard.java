@@ -53,7 +53,7 @@ public final class Dashboard implements AutoCloseable {
     }
   }
 
-  /// The current state. During a refresh, other requests get the previous one without waiting.
+  /// The cached view of all rollouts. While one request refreshes it, others get the old one.
   Fleet fleet() {
     CachedFleet previous = cached;
     if (previous != null && refreshing.isLocked()) {

@@ -20,11 +20,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 
-/// Serves the dashboard on loopback. The token is part of the path, because browsers send a cookie
-/// to every port of a host.
+/// Serves the dashboard on loopback. The access token is in the URL path and not in a cookie, which
+/// browsers would also send to every other port of the host.
 public final class DashboardServer implements AutoCloseable {
 
-  /// Stops DNS rebinding. Any port is accepted, so that an SSH tunnel can use another one.
+  /// The allowed `Host` headers, against DNS rebinding. Any port matches, to allow SSH tunnels.
   private static final Pattern HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
 
   private static final Map<String, String> HEADERS =

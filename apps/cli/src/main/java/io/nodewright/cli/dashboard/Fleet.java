@@ -29,7 +29,7 @@ record Fleet(
     for (NodeWrightView view : snapshot.nodeWrights().values()) {
       List<Verdict> reasons =
           explanation.of(view.name(), now).stream().map(Explanation.Finding::verdict).toList();
-      // On incomplete data the engine would give wrong reasons, so use those in the status.
+      // With incomplete data the engine's wait reasons would be wrong; use the published ones.
       rollouts.add(
           Rollout.of(
               view, snapshot, read.complete() ? reasons : HeldNodes.of(view.status()).waits()));

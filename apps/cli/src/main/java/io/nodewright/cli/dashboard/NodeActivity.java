@@ -27,9 +27,8 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
   private static final int LOG_BYTES = 256 * 1024;
   private static final Pattern ANSI_ESCAPE = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
 
-  /// The end of a log.
-  ///
-  /// @param note its source, or why there is no text
+  /// The last lines of a failed step's log. `note` names the container, or says why there is no
+  /// text.
   record Log(String title, String note, String text) {}
 
   record Event(

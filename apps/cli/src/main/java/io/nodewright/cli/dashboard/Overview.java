@@ -36,7 +36,7 @@ record Overview(
       int stuck,
       List<Segment> segments) {}
 
-  /// A part of a progress bar, in percent.
+  /// One status's part of a progress bar. `start` and `width` are percentages.
   record Segment(StatusStyle status, int count, double start, double width) {}
 
   static Overview of(Fleet fleet, ViewQuery query) {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Hides the `env` values and config lines that a step has printed.
+/// Masks the packages' `env` values and `configMap` lines in logs and error messages.
 ///
 /// @param values longest first, so that a value that contains another is hidden whole
 record Redaction(List<String> values) {
 
-  /// Shorter values, such as `true` or `1`, would match unrelated text.
+  /// Shorter values, such as `true` or `1`, stay visible: they would match unrelated text.
   private static final int MIN_LENGTH = 6;
 
   private static final JsonMapper JSON = new JsonMapper();

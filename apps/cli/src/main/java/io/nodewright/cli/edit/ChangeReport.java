@@ -31,7 +31,6 @@ public final class ChangeReport {
     failed.add(new Reason(name, error));
   }
 
-  /// Records that the batch state was reset.
   public void batchReset() {
     batchReset = true;
   }

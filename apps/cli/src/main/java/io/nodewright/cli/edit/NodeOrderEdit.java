@@ -13,8 +13,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Extends a reset so that it either keeps or restarts the node numbering (`SKYHOOK_NODE_ORDER`).
-/// Both go in one patch, because the operator starts on the first nodes before the last are reset.
+/// Makes a reset keep or restart the order number (`SKYHOOK_NODE_ORDER`) of each node. The number
+/// changes in the same patch as the node's reset, because the operator may start work on one node
+/// while others are still being reset.
 public final class NodeOrderEdit {
 
   private NodeOrderEdit() {}

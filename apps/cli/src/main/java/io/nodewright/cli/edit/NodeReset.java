@@ -52,7 +52,7 @@ public final class NodeReset implements NodeChange {
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
-    // Keep one annotation. Otherwise the node would look new, and be tainted and drained at once.
+    // Leave a `managed_` annotation, or the operator would taint and drain the node as a new one.
     if (lookup instanceof Lookup.NotFound
         || !node.annotations().containsKey(Keys.managed(nodeWright))) {
       nulls.put(Keys.managed(nodeWright), EMPTY);

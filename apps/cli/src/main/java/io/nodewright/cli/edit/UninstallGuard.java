@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Prevents a reset or rerun from aborting an uninstall in progress. The operator would take the
-/// removed entry to mean that the package is uninstalled.
+/// Prevents a reset or rerun from aborting an uninstall in progress. Both remove the package's
+/// entry from the node state, which the operator would read as a finished uninstall.
 public final class UninstallGuard {
 
   private final String nodeWright;
@@ -83,8 +83,8 @@ public final class UninstallGuard {
     };
   }
 
-  /// Removes the package from the `managed_<nodewright>` annotation too. Otherwise a requested
-  /// uninstall that has not started would still run.
+  /// For `--abandon-uninstall`: also removes the package from the `managed_<nodewright>`
+  /// annotation, which lists installed packages. Otherwise a requested uninstall would still start.
   private PlannedEdit forgetInstalled(NodeSummary node, PlannedEdit step) {
     if (step instanceof PlannedEdit.Change change && lookup instanceof Lookup.Found(var view)) {
       SortedMap<PackageRef, PackageRecord> managed =

@@ -115,13 +115,13 @@ public final class Explanation {
         .toList();
   }
 
-  /// The plugin cannot see how many nodes the operator has waiting for the control plane, so it
-  /// assumes none.
+  /// Runs the engine, allowing it the maximum number of node starts. The operator allows fewer
+  /// while its nodes wait for the control plane, but the plugin cannot see that backlog.
   private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
     return engine.decide(snapshot, nodeWright, now, new DecisionCache(), Engine.MAX_BACKLOG);
   }
 
-  /// Adds what only the operator can know: start times, and requests that the API server rejected.
+  /// Adds what only the operator saw: when the wait began, and any write the API server rejected.
   private Verdict withStoredDetails(String nodeWright, Verdict wait, HeldNodes stored) {
     Verdict dated = stored.dated(wait, WaitStart.of(wait, nodeWright, seen));
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;

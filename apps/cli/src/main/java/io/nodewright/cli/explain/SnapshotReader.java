@@ -108,8 +108,8 @@ final class SnapshotReader {
         .orElse("");
   }
 
-  /// Adds the pods of these nodes to the snapshot. Denied evictions exist only in the operator's
-  /// memory, so they are reconstructed from the drain blockers that it recorded on each node.
+  /// Adds the pods of these nodes to the snapshot. The operator keeps denied evictions only in
+  /// memory, so they are rebuilt here from the drain blockers recorded on each node.
   FleetSnapshot withPods(FleetSnapshot seen, SortedSet<String> wanted, Instant now) {
     SortedMap<String, List<PodView>> onNodes = podsOn(wanted);
     SortedMap<String, List<Refused>> refused = new TreeMap<>();
@@ -243,9 +243,9 @@ final class SnapshotReader {
     return path + "?labelSelector=" + ApiClient.encoded(label);
   }
 
-  /// Older installations lack the CRD, and older roles lack the RBAC permission. A missing
-  /// permission is an error only while a policy blocks a rollout, because the explanation would
-  /// then be wrong.
+  /// Lists the MaintenancePolicies; none if an older installation lacks the CRD or the RBAC
+  /// permission. A missing permission is an error only while a policy blocks a rollout, because the
+  /// explanation would then be wrong.
   private SortedMap<String, MaintenancePolicyView> maintenancePolicies(
       Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();

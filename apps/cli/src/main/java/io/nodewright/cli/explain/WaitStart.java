@@ -16,13 +16,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives the start of a routine wait from timestamps that the cluster already has. Storing it
-/// would cost a write for every queued node.
+/// Estimates when a routine wait, such as for a batch, began, from existing timestamps. The
+/// operator does not store that time, which would cost a write for every queued node.
 final class WaitStart {
   private WaitStart() {}
 
-  /// Unknown if the wait is not routine, or if the operator has not yet acted on the change that
-  /// caused it.
+  /// When the wait began. Unknown if the wait is not routine, or if the operator has not yet acted
+  /// on the change that caused it.
   static Since of(Verdict wait, String nodeWright, FleetSnapshot seen) {
     NodeWrightView view = seen.nodeWrights().get(nodeWright);
     if (view == null || wait.reason().severity() != Severity.ROUTINE) {
@@ -34,7 +34,7 @@ final class WaitStart {
           case BEING_DELETED ->
               raised(view, "DeletionBlocked").or(() -> raised(view, "UninstallInProgress"));
           case REBOOTED, WAITS_FOR_TAINT ->
-              Optional.empty(); // these waits end with the operator's first write
+              Optional.empty(); // no timestamp: the operator's first write ends these waits
           default -> lastProgress(wait, view, seen);
         };
     return start.<Since>map(Since.At::new).orElse(new Since.Unknown());
@@ -63,7 +63,7 @@ final class WaitStart {
     }
     Optional.ofNullable(view.status().nodePriority().get(node.name())).ifPresent(times::add);
     if (times.isEmpty()) {
-      return Optional.empty(); // any Jobs are from an earlier rollout
+      return Optional.empty(); // not yet in this rollout, so any Jobs are from an earlier one
     }
     for (JobFacts job : seen.jobsOn(node.name())) {
       if (job.key().nodeWright().equals(view.name())

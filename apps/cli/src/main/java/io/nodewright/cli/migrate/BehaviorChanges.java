@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/// Finds what this operator will do differently with a cluster's Skyhooks and NodeWrights.
+/// Finds where this operator treats existing resources differently from the one it replaces.
 final class BehaviorChanges {
 
   private final List<ReviewedResource> subjects = new ArrayList<>();

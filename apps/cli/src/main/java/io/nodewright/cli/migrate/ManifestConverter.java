@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 
-/// Converts the legacy objects in a manifest and leaves all other text as it is.
+/// Converts a manifest's Skyhook API objects to the NodeWright API, and keeps all other text.
 public final class ManifestConverter {
 
   /// Metadata fields that the API server sets. They appear in `kubectl get -o yaml` output, and
@@ -97,7 +97,7 @@ public final class ManifestConverter {
   }
 
   private void metadata(Node metadata) {
-    // Nothing would ever remove the legacy finalizer from a NodeWright.
+    // Drop the Skyhook finalizer: on a NodeWright, no controller would ever remove it.
     Predicate<Node> legacyFinalizer = each -> text(each).equals(Keys.LEGACY_FINALIZER);
     Predicate<NodeTuple> lastApplied = each -> key(each).equals(LAST_APPLIED);
     get(metadata, "finalizers").ifPresent(all -> editor.removeItems(all, legacyFinalizer));

@@ -108,8 +108,8 @@ public final class MigrationCheck {
         });
   }
 
-  /// A valid object can still be denied by an admission policy. Only the operator's `MirrorFailed`
-  /// event reveals that.
+  /// Why a legacy object cannot be converted. If it is valid, an admission policy may still have
+  /// denied its converted copy, which only the operator's `MirrorFailed` event reveals.
   private List<String> problems(LegacyRules rules, JsonNode source) {
     List<String> problems = rules.problems(source);
     String event = mirrorFailuresByUid.get(source.at("/metadata/uid").stringValue(""));

@@ -27,7 +27,6 @@ public record Progress(int complete, int total) {
     return new Progress((int) done, nodeWright.spec().packages().size());
   }
 
-  /// Formats the counts, such as `1/2`.
   public String shown() {
     return complete + "/" + total;
   }

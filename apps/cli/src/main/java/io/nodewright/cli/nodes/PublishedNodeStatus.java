@@ -12,10 +12,9 @@ public final class PublishedNodeStatus {
 
   private PublishedNodeStatus() {}
 
-  /// The status for the current spec.
+  /// The status in the node's annotation, but `waiting` if `complete` refers to an older spec.
   public static Status of(NodeWrightView nodeWright, String annotation, NodeState state) {
     Status status = Status.of(annotation).orElse(Status.WAITING);
-    // After a spec change, a node still says "complete" until the operator reaches it.
     return status == Status.COMPLETE && !complete(nodeWright, state) ? Status.WAITING : status;
   }
 

@@ -38,8 +38,8 @@ final class ApplyPatch {
     return result;
   }
 
-  /// Helm and server-side apply leave no last-applied annotation; the manifest then replaces the
-  /// whole spec.
+  /// The manifest that was last applied. Helm and server-side apply do not record one; the stored
+  /// spec is then used, so that the new manifest replaces all of it.
   private static ObjectNode lastApplied(JsonNode stored) {
     ObjectNode wholeSpec = Documents.object();
     if (stored.has("spec")) {

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Builds the model from the snapshot that `explain` reads. Nodes and NodeWrights are required; any
-/// other list that is forbidden counts as empty and is reported as unchecked.
+/// Reads the cluster into a [ClusterModel], with the same code as `explain`. Nodes and NodeWrights
+/// must be readable; any other forbidden list counts as empty and is reported as unchecked.
 final class ClusterReader implements Lister {
   private final ApiClient api;
   private final StoredResources stored;
@@ -43,7 +43,7 @@ final class ClusterReader implements Lister {
     seen.jobs().values().forEach(jobs -> jobs.forEach(cluster.jobs()::put));
     for (NodeWrightView view : seen.nodeWrights().values()) {
       cluster.nodeWrights().add(view);
-      // If the real ConfigMaps cannot be read, config changes are detected against the stored spec.
+      // Assume that ConfigMaps match the stored spec. Real ones replace these below, if readable.
       view.spec().packages().values().forEach(spec -> cluster.createConfigMap(view, spec));
     }
     seen.configMaps().forEach(cluster.configMaps()::put);

@@ -16,7 +16,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
   /// Distinguishes a missing RBAC permission from an admission denial, which can also be a 403.
   private static final Pattern UNAUTHORIZED = Pattern.compile("cannot (create|patch) resource");
 
-  /// Returns the object after the change. Without write permission it is computed locally.
+  /// The object as it would be stored. Computed locally if the user may not make a dry run.
   ///
   /// @param stored the current object, or a `MissingNode` if it is new
   /// @throws Failure if the manifest is rejected
@@ -29,7 +29,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
               ? api.dryRunCreate(kind.path(), merged)
               : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);
       admitted.warnings().stream()
-          // The planner computes this warning itself: the webhook cannot see the input's policies.
+          // Drop this warning: the planner computes it too, and also sees the input's policies.
           .filter(warning -> !warning.startsWith(ControlPlaneWarning.PREFIX))
           .forEach(warning -> notices.relay(Conversion.name(merged) + ": " + warning));
       return (ObjectNode) admitted.object();

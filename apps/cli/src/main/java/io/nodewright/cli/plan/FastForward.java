@@ -23,10 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Speeds up the middle of a batch. A reconcile takes time in proportion to the cluster's size, but
-/// while running nodes only move from stage to stage, no other node matters. Those rounds run on a
-/// snapshot of the running nodes alone. A round that does anything else is discarded, and repeated
-/// on the whole cluster.
+/// Speeds up a [Forecast] in the middle of a batch. A reconcile takes time in proportion to the
+/// cluster's size, but while the batch's nodes only move from stage to stage, no other node
+/// matters. Such rounds run on a snapshot of those nodes alone. If a round does anything else, its
+/// result is discarded and it is repeated on the whole cluster.
 final class FastForward {
   private final Engine engine = new Engine();
   private final ClusterModel cluster;
@@ -35,8 +35,8 @@ final class FastForward {
     this.cluster = cluster;
   }
 
-  /// Whether a decision on the whole cluster only advances running nodes, so that no other node has
-  /// to react to it.
+  /// Whether fast-forwarding may follow this decision: it only advances nodes that are already
+  /// running, so no other node has to react to it.
   static boolean mayFollow(NodeWrightView view, Decision decision) {
     return decision.status().nodePriority().equals(view.status().nodePriority())
         && decision.own().stream()
@@ -117,7 +117,7 @@ final class FastForward {
     return cluster.snapshot(nodes, nodeWrights.all(), restrict(cluster.jobs().all(), running));
   }
 
-  /// Limits a status to these nodes, because the engine expects every node that it names to be in
+  /// Limits a status to these nodes, because the engine expects every node in the status to be in
   /// the snapshot.
   private static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
     return status.toBuilder()

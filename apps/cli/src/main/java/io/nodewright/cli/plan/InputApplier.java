@@ -77,8 +77,8 @@ final class InputApplier {
     return resources;
   }
 
-  /// Applies a Skyhook or legacy DeploymentPolicy. It creates its converted counterpart once, and
-  /// is read-only afterwards.
+  /// Applies a Skyhook or legacy DeploymentPolicy as the operator would: the first apply creates
+  /// the converted object, and later ones cannot change it.
   private Change migrate(PlanKind kind, ManifestObject object) {
     LegacyKind legacy = LegacyKind.named(object.kind()).orElseThrow();
     boolean migrated = !stored.get(kind, object.name()).isMissingNode();
@@ -126,7 +126,7 @@ final class InputApplier {
     }
     MaintenancePolicyView old = cluster.maintenance().all().get(policy.name());
     cluster.maintenance().apply(policy);
-    // Views have no value equality, because a schedule is a function.
+    // Compare the raw specs: views hold their schedules as functions, which are never equal.
     return old == null
         || !old.override().equals(policy.override())
         || !Objects.equals(
@@ -154,7 +154,7 @@ final class InputApplier {
     return cluster.nodeWrights().apply(NodeWrightViews.of(after));
   }
 
-  /// The webhook would reject a reference to a policy that exists only in the input.
+  /// Dry-runs without `deploymentPolicy` if that policy is new: the webhook would not find it.
   private NodeWright dryRunNodeWright(ManifestObject object, JsonNode before) {
     String policy = object.json().path("spec").path(POLICY_FIELD).stringValue("");
     if (!inputPolicies.contains(policy)

@@ -47,8 +47,8 @@ final class MaintenanceModel {
     return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
-  /// The next time to reevaluate the policies, if a window has yet to open or a slot has yet to
-  /// expire.
+  /// When to next reevaluate the policies; empty unless a window has yet to open or a slot has yet
+  /// to expire.
   Optional<Instant> nextOpening() {
     return Optional.of(deadline)
         .filter(time -> time.isBefore(Instant.MAX))

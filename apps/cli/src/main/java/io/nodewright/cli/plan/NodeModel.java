@@ -33,8 +33,8 @@ final class NodeModel {
   private final Set<String> cordoned = new HashSet<>();
 
   void add(Node node) {
-    // Save memory: images are most of a Node's size, and managedFields matter only if it is
-    // cordoned.
+    // Drop fields to save memory: images are most of a Node's size, and managedFields matter only
+    // on a cordoned node.
     node.getStatus().setImages(List.of());
     // Volumes are assumed to detach with their pods.
     node.getStatus().setVolumesAttached(List.of());
@@ -136,7 +136,7 @@ final class NodeModel {
       case PatchOperation.Remove(String path) when path.startsWith("/spec/taints/") ->
           node.getSpec().getTaints().remove(Integer.parseInt(key(path)));
       case PatchOperation.Remove(String path) -> map(node, path).remove(key(path));
-      // There is no concurrent writer, and the maps always exist.
+      // Nothing to do: the model has no concurrent writer to test for, and its maps always exist.
       case PatchOperation.Test _,
           PatchOperation.TestOn _,
           PatchOperation.TestAbsent _,

@@ -20,7 +20,7 @@ final class NodeWrightModel {
   }
 
   /// Applies the spec and the pause and disable flags, and returns whether they changed. Keeps the
-  /// status, which was read together with the nodes.
+  /// earlier status, because that one was read with the nodes and so matches their state.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
     return store(

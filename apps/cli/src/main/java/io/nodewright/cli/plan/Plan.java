@@ -65,7 +65,7 @@ public record Plan(
   /// Nodes that run the same stages and interrupts.
   ///
   /// @param stages in order, by `package:version`
-  /// @param interrupts in order, after merging
+  /// @param interrupts in order; packages that share one interrupt count once
   public record Group(
       List<String> nodes, Map<String, List<String>> stages, List<Disruption> interrupts) {}
 

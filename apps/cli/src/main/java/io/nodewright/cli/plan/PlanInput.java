@@ -44,7 +44,7 @@ public record PlanInput(
     return new PlanInput(objects, new TreeSet<>(deletions), skipped);
   }
 
-  /// A NodeWright with a mistyped API group must be reported, not skipped.
+  /// Whether to plan the object. Includes NodeWrights of any API group, so a typo is reported.
   private static boolean relevant(ManifestObject object) {
     return object.apiVersion().startsWith(Keys.PREFIX)
         || object.apiVersion().startsWith(Keys.LEGACY_PREFIX)

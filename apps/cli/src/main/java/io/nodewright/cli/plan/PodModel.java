@@ -59,8 +59,8 @@ final class PodModel {
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
     for (NodeWrightView each : nodeWrights) {
-      // An empty map suffices: the engine also looks for protected pods among each watched node's
-      // pods.
+      // List no protected pods here: the engine also finds them among the pods of each watched
+      // node, in `onNodes`.
       guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
     }
     return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));

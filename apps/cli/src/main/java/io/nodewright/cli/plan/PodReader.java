@@ -37,7 +37,7 @@ final class PodReader {
     this.notices = notices;
   }
 
-  /// The pods of a node. Call it once per node.
+  /// The pods of a node. Call only once per node, because the result is not kept.
   List<PodView> on(String node) {
     if (requests++ == 0) {
       notices.tryRead(

@@ -113,8 +113,8 @@ final class RolloutLog {
     previous = status;
   }
 
-  /// A node that was skipped in its batch can join the next batch in the same status write. It is
-  /// recognized by its later position in the node order.
+  /// Whether the node joined a batch in this status. A skipped node can move to the next batch
+  /// without leaving `nodePriority`; only its higher `nodeOrder` then shows the move.
   private boolean newlyAdmitted(String node, PublishedStatus status) {
     return !previous.nodePriority().containsKey(node)
         || (awaitingWork.containsKey(node)

@@ -50,7 +50,7 @@ final class StrictJson {
       return JsonIgnoreProperties.Value.empty();
     }
 
-    /// Kubernetes' own types collect unknown fields in a map.
+    /// Disables the catch-all setter with which fabric8's types would accept unknown fields.
     @Override
     public Boolean hasAnySetter(MapperConfig<?> config, Annotated member) {
       return false;

@@ -12,7 +12,7 @@ final class ViewStore<V> {
   private final SortedMap<String, V> views = new TreeMap<>();
   private @Nullable ByName<V> snapshot;
 
-  /// Returns whether the view differs from the one it replaces.
+  /// Stores the view, and returns whether it differs from the one it replaces.
   boolean put(String name, V view) {
     snapshot = null;
     return !view.equals(views.put(name, view));

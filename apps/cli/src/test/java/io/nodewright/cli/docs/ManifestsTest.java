@@ -35,7 +35,7 @@ class ManifestsTest {
 
   @TempDir Path folder;
 
-  /// JUnit would log a warning for every symlink in the sandbox.
+  /// Deletes the sandbox before JUnit does, which would log a warning for every symlink in it.
   @AfterEach
   void removeSandbox() throws IOException {
     FolderRemoval.of(folder.resolve("sandbox"));

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Compares a host with the spec. It replays the host's journal to find the files that were there
-/// at the last boot or restart.
+/// Compares a host with the spec. Replays the test package's journal of steps to find which files
+/// were present at the last boot or service restart, and so are in effect.
 final class HostCheck {
   private final List<String> differences = new ArrayList<>();
   private final SortedMap<String, String> inEffect = new TreeMap<>();

@@ -29,7 +29,7 @@ final class RebootCauses {
     add(interrupt == Interrupt.REBOOT);
   }
 
-  /// Reports reboots that had no cause, and starts a new count.
+  /// Returns an error if the host rebooted more often than changes justify, and resets the count.
   List<String> settle(int totalReboots) {
     int reboots = totalReboots - earlierReboots;
     List<String> differences =
@@ -41,8 +41,8 @@ final class RebootCauses {
     return differences;
   }
 
-  /// Any change may cancel the Job of an earlier reboot before its result is recorded. That reboot
-  /// is then still pending, and runs again.
+  /// Counts a change that declares a reboot, and any change after one: it may cancel the reboot's
+  /// Job before the result is recorded, so that the reboot runs again.
   private void add(boolean declaresReboot) {
     if (declaresReboot || causes > 0) {
       causes++;

@@ -31,7 +31,7 @@ public record Sequence(
     return "seed-" + seed;
   }
 
-  /// One node always has to wait, so that every rollout has a phase in which only some nodes are
+  /// One less than the node count, so that every rollout has a phase in which only some nodes are
   /// updated.
   int maxUnavailable() {
     return nodes - 1;

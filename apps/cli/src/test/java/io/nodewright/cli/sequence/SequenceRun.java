@@ -106,7 +106,7 @@ final class SequenceRun implements AutoCloseable {
     if (action instanceof Edit && refusal.isEmpty()) {
       rebootCauses.values().forEach(causes -> causes.edited(before, user.spec()));
     }
-    // A refused command may already have changed some nodes.
+    // Count a rerun even if the command was refused: it may already have changed some nodes.
     journalLengths.keySet().stream().map(rebootCauses::get).forEach(RebootCauses::rerun);
     if (user.spec().uninstalling()) {
       reruns.clear();
