@@ -25,7 +25,7 @@ final class HeapTrimmer {
         });
   }
 
-  /// Collects the old generation if it has grown by half. Other collectors have no such pool.
+  /// Runs a full GC if the old generation grew by half since the last one. Serial collector only.
   static void trim() {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals("Tenured Gen")) {

@@ -42,8 +42,7 @@ public final class OperatorMain {
                 .unstarted(
                     () -> {
                       process.stop();
-                      // Exit with 0 after a graceful shutdown. On SIGTERM the JVM would exit with
-                      // 143.
+                      // Set the exit code here: after SIGTERM the JVM would exit with 143, not 0.
                       Runtime.getRuntime().halt(exitCode.get());
                     }));
     try {

@@ -131,7 +131,7 @@ final class OperatorProcess {
     webhooks = serveWebhooks();
     serveProbes();
     CompletableFuture<Void> listed = controller.startWatches();
-    serveMetrics(); // before the election, so that a port conflict exits before leading
+    serveMetrics(); // before the election, so a replica whose port is taken never leads
     election.start();
     migration.start();
     loop.start();

@@ -76,7 +76,7 @@ public final class Fabric8Api implements KubeApi {
   @Override
   public void evict(Eviction eviction) {
     ObjectMeta pod = eviction.getMetadata();
-    // Admission webhooks learn of a dry run from the query, not from the body.
+    // Repeat dryRun in the query: admission webhooks do not see the one in the request body.
     String query =
         NullDefaults.list(eviction.getDeleteOptions().getDryRun()).isEmpty() ? "" : "?dryRun=All";
     requests.send(
@@ -104,7 +104,7 @@ public final class Fabric8Api implements KubeApi {
     return scope.withLabelSelector(Selectors.write(query.labels())).withFields(query.fields());
   }
 
-  /// Reports complete lists. The informer applies changes to the store itself.
+  /// Reports each completed list. Ignores other events: the informer updates the store itself.
   private record ListCompletionListener<T>(Consumer<String> listed)
       implements ResourceEventHandler<T> {
     @Override

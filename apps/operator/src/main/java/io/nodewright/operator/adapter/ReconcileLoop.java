@@ -48,7 +48,7 @@ public final class ReconcileLoop {
                 // Annotation edits and deletions are delivered only with these two settings.
                 .withGenerationAware(false)
                 .withTriggerReconcilerOnAllEvents(true)
-                // The cache enqueues updates, because it can tell our own writes from others'.
+                // Ignore updates: our cache enqueues them, as it can recognize our own writes.
                 .withOnUpdateFilter((_, _) -> false)
                 .withItemStore(controller.caches().nodeWrights())
                 .withInformerListLimit(KubeApi.PAGE_SIZE));

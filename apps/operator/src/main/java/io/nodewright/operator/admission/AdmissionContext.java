@@ -6,7 +6,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/// The dependencies of the webhooks on the rest of the operator.
+/// What the webhooks need from the rest of the operator.
 ///
 /// @param probe evaluates a MaintenancePolicy's `node` health checks
 public record AdmissionContext(

@@ -33,7 +33,7 @@ record AdmissionRequest(
     return new AdmissionRequest(
         uid,
         request.path("operation").asString(""),
-        // A collection delete names each object only in oldObject.
+        // When a whole collection is deleted, only oldObject has each object's name.
         request.at("/oldObject/metadata/name").asString(request.path("name").asString("")),
         request.path("object"),
         request.path("oldObject"));

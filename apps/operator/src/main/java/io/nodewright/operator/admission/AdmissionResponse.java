@@ -39,7 +39,6 @@ record AdmissionResponse(
     return new AdmissionResponse("", List.of(), additions);
   }
 
-  /// A copy with these warnings appended.
   AdmissionResponse withWarnings(List<String> more) {
     return new AdmissionResponse(
         refusal, Stream.concat(warnings.stream(), more.stream()).toList(), additions);

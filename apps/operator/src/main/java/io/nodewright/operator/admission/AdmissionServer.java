@@ -47,7 +47,7 @@ final class AdmissionServer implements AutoCloseable {
     server = HttpsServer.create(at.address(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    // The JDK's default 404 does not read the request, which resets the connection.
+    // Read the request before a 404. The JDK's default handler does not, and resets the connection.
     server.createContext("/", AdmissionServer::serveNotFound);
     answerers.forEach(
         (path, answerer) -> server.createContext(path, exchange -> serve(exchange, answerer)));

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the lookups behind warnings, which must neither fail a request nor make it time out.
+/// Runs lookups that only produce admission warnings, so errors and slow results are dropped.
 ///
 /// @param timeout for all tasks together
 record BestEffort(Duration timeout) {
@@ -24,7 +24,7 @@ record BestEffort(Duration timeout) {
   /// Runs the tasks in parallel, and returns the results of those that succeeded in time, in task
   /// order.
   <T> List<T> results(List<Callable<T>> tasks) {
-    // A busy virtual thread is not preempted, so it could keep the caller from timing out.
+    // Platform threads: a busy virtual thread is not preempted, and could delay the timeout.
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().name("admission-lookup").daemon().factory());

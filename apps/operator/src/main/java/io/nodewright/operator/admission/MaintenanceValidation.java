@@ -65,9 +65,9 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
 
   private record ExpressionErrors(List<String> rejected, List<String> tolerated) {}
 
-  /// Tolerates type errors in an expression that is already stored or that passes on a node. It may
-  /// predate type checking, and rejecting it on a restore from backup would leave the nodes without
-  /// their policy.
+  /// Checks the CEL expressions, but tolerates type errors in one that is already stored or that
+  /// passes on a node. Such an expression may predate type checking, and rejecting it during a
+  /// restore from backup would leave the nodes without their policy.
   private ExpressionErrors expressionErrors(Guardrails spec, JsonNode old) {
     List<String> stored =
         old.at("/spec/healthChecks")

@@ -15,8 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Tries a policy's `node` checks on a sample of its nodes. A check that none of them passes is
-/// often a mistake, and would keep nodes from ever releasing their slots.
+/// Tries a MaintenancePolicy's `node` health checks on a sample of its nodes. A check that fails on
+/// all of them is often a mistake, and would keep nodes from ever releasing their slots.
 ///
 /// @param liveNode reads a full Node, because the cache keeps too few fields for a check
 record NodeCheckWarnings(

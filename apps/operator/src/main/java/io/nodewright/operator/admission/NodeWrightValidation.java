@@ -50,7 +50,7 @@ record NodeWrightValidation(
         stored, written, new Surroundings(recorded.apply(stored), policies));
   }
 
-  /// An undecodable stored object bypassed the webhook. Treat it as empty, so that it can be fixed.
+  /// Decodes the old object. One that cannot be decoded counts as empty, so that it can be fixed.
   private static NodeWright stored(AdmissionRequest request) {
     try {
       return ObjectDecoder.read(request.oldObject(), NodeWright.class);

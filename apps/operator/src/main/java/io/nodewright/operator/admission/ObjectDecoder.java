@@ -13,7 +13,7 @@ final class ObjectDecoder {
 
   private ObjectDecoder() {}
 
-  /// @throws Undecodable naming the field that cannot be deserialized
+  /// @throws DecodingException naming the field that cannot be deserialized
   static <T> T read(JsonNode object, Class<T> kind) throws DecodingException {
     try {
       T read = CLIENT.unmarshal(object.toString(), kind);

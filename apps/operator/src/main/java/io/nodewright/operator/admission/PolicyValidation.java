@@ -31,7 +31,7 @@ record PolicyValidation(Function<String, List<String>> users) implements Admissi
     try {
       return ObjectDecoder.read(request.oldObject(), DeploymentPolicy.class);
     } catch (ObjectDecoder.DecodingException e) {
-      return new DeploymentPolicy(); // it bypassed the webhook, and must remain fixable
+      return new DeploymentPolicy(); // treat it as empty, so that an update can fix it
     }
   }
 }

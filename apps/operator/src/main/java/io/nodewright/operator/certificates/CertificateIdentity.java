@@ -10,7 +10,7 @@ import java.util.TreeSet;
 public record CertificateIdentity(
     String namespace, String secret, String service, SortedSet<String> names) {
 
-  /// The Service name in upstream's chart, which serves the webhooks again after a rollback.
+  /// The Service in NVIDIA's Skyhook chart, which serves the webhooks again after a rollback.
   private static final String LEGACY_SERVICE = "skyhook-operator-webhook-service";
 
   public CertificateIdentity {

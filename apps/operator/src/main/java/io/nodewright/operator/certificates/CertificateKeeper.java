@@ -72,9 +72,9 @@ public final class CertificateKeeper implements AutoCloseable {
     thread.start();
   }
 
-  /// Whether the serving certificate is valid and in every `caBundle`. False if no reconcile has
-  /// succeeded within the CA overlap period, because the certificate's CA may have been removed
-  /// since.
+  /// Whether the serving certificate is valid and trusted by every `caBundle`. False if no
+  /// reconcile has succeeded for [CertificateTimes#overlap], because another replica may have
+  /// removed the certificate's CA since.
   public boolean ready() {
     ServingCertificate now = served.get();
     Instant time = clock.instant();
@@ -185,9 +185,8 @@ public final class CertificateKeeper implements AutoCloseable {
     return webhooksExisted && seen.bundles().isEmpty();
   }
 
-  /// Issues a certificate. CAs that are currently trusted stay in the bundle for the overlap
-  /// period, even if the Secret was lost, because replicas still serve certificates that they
-  /// signed.
+  /// Issues a certificate. CAs that the webhooks trust now stay in the bundle for the overlap
+  /// period, even if the Secret was lost, because replicas still serve certificates from those CAs.
   private ServingCertificate issue(WebhookTrust.CaBundles seen, Instant now) {
     ServingCertificate made = issuer.issue(identity.names(), now, times.lifetime());
     SequencedSet<X509Certificate> authorities = new LinkedHashSet<>(made.authorities());

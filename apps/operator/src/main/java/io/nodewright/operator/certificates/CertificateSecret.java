@@ -21,7 +21,7 @@ final class CertificateSecret {
 
   private CertificateSecret() {}
 
-  /// @throws UnusableCertificate if the certificate or key is missing, malformed or mismatched
+  /// @throws UnusableCertificateException if certificate or key is missing, malformed or mismatched
   static ServingCertificate read(Secret stored) throws UnusableCertificateException {
     Map<String, String> data = NullDefaults.map(stored.getData());
     List<X509Certificate> chain = new ArrayList<>(Pem.certificates(bytes(data, CHAIN)));

@@ -27,7 +27,7 @@ public final class Pem {
 
   /// Parses all certificates in the text. Blank text has none.
   ///
-  /// @throws UnusableCertificate if the text is malformed
+  /// @throws UnusableCertificateException if the text is malformed
   static List<X509Certificate> certificates(byte[] text) throws UnusableCertificateException {
     if (new String(text, StandardCharsets.UTF_8).isBlank()) {
       return List.of();
@@ -45,7 +45,7 @@ public final class Pem {
 
   /// Parses a private key in PKCS#8, PKCS#1 or EC format.
   ///
-  /// @throws UnusableCertificate if the text contains no valid key
+  /// @throws UnusableCertificateException if the text contains no valid key
   public static PrivateKey key(byte[] text) throws UnusableCertificateException {
     try (PEMParser parser =
         new PEMParser(new StringReader(new String(text, StandardCharsets.UTF_8)))) {

@@ -7,10 +7,8 @@ import java.util.SortedSet;
 /// The next step in rotating the stored certificate, as a pure function of the Secret and the time.
 sealed interface RotationStep {
 
-  /// The certificate needs no change.
   record Keep() implements RotationStep {}
 
-  /// Issue a new certificate.
   record Issue(String why) implements RotationStep {}
 
   /// Remove the CAs of earlier certificates from the bundle.
@@ -20,7 +18,7 @@ sealed interface RotationStep {
 
   /// Chooses the step for a certificate that was parsed successfully.
   ///
-  /// @param madeFor the Service that it was issued for
+  /// @param madeFor the Service that the stored certificate was issued for
   static RotationStep of(
       ServingCertificate stored,
       String madeFor,

@@ -10,9 +10,7 @@ final class TrustTimer {
   private @Nullable ServingCertificate tracked;
   private Instant since = Instant.MAX;
 
-  /// Records an observation.
-  ///
-  /// @return when the certificate became trusted; `now` if it is not trusted
+  /// Records whether the certificate is trusted, and returns since when; `now` if it is not.
   Instant since(ServingCertificate certificate, boolean trusted, Instant now) {
     boolean same = tracked != null && tracked.leaf().equals(certificate.leaf());
     if (!trusted || !same || since.equals(Instant.MAX)) {

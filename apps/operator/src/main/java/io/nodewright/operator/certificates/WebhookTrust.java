@@ -39,8 +39,9 @@ final class WebhookTrust {
       bundles = List.copyOf(bundles);
     }
 
-    /// False if the webhooks call only another Service in this namespace. Its pods and ours would
-    /// keep replacing each other's certificate.
+    /// Whether we may issue a certificate. False if the webhooks call only another Service in this
+    /// namespace, because that Service's pods and ours would keep replacing each other's
+    /// certificate.
     boolean mayIssue() {
       return !bundles.isEmpty() || !callsOtherService;
     }
@@ -63,7 +64,7 @@ final class WebhookTrust {
       try {
         return Pem.certificates(bundle.getBytes(StandardCharsets.UTF_8));
       } catch (UnusableCertificateException e) {
-        return List.of(); // the next injection repairs it
+        return List.of(); // a malformed caBundle trusts nothing until it is injected again
       }
     }
   }

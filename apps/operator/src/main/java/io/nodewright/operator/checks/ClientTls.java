@@ -62,7 +62,7 @@ final class ClientTls {
   private KeyManager[] identity() throws IOException, GeneralSecurityException {
     Certificate[] certificates = certificates("tls.crt", chain);
     PrivateKey privateKey = privateKey();
-    // The server would report a mismatch only as a failed handshake.
+    // Check the key here, because the server would report a mismatch only as a failed handshake.
     if (!KeyPairs.match(certificates[0].getPublicKey(), privateKey)) {
       throw new IOException("tls.key does not belong to the first certificate in tls.crt");
     }

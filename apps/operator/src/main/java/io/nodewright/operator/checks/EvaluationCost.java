@@ -20,7 +20,7 @@ final class EvaluationCost {
   /// List element comparisons per unit of cost. They are slower than character comparisons.
   private static final long ELEMENT_COMPARISONS = 10;
 
-  /// The longest number that one formatting clause can print, with 100 decimals.
+  /// The most characters that one `format()` placeholder prints for a number, at 100 decimals.
   private static final long LONGEST_CLAUSE = 410;
 
   /// Calls that return an existing value, whose cost has already been counted.

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Observes one CEL evaluation. It enforces the cost limit, rejects mismatched comparisons that
-/// escaped the type check, and records which element decided a macro.
+/// Observes one CEL evaluation. It enforces the cost limit, rejects comparisons of different types
+/// that the type check missed, and records the element at which `all` or `exists` stopped.
 final class EvaluationTracer implements CelEvaluationListener {
 
   /// The calls and loops to intercept, by expression ID. CEL reports only results, so a call is
@@ -55,7 +55,7 @@ final class EvaluationTracer implements CelEvaluationListener {
   private final Map<Long, Object> results = new HashMap<>();
   private final Map<String, Object> variables = new HashMap<>();
 
-  /// By the ID of a loop's step, the variables that its latest iteration used.
+  /// The values of each loop's variables in its latest iteration, by the ID of the loop's step.
   private final Map<Long, Map<String, Object>> iterations = new HashMap<>();
 
   private long cost;
@@ -87,8 +87,8 @@ final class EvaluationTracer implements CelEvaluationListener {
     }
   }
 
-  /// `||` and `&&` can absorb an error, so this is rethrown at every step until the evaluation
-  /// ends.
+  /// Throws if the cost limit was exceeded. Called at every step, because CEL's `||` and `&&` can
+  /// swallow an earlier exception.
   void throwIfStopped() {
     if (!stopReason.isEmpty()) {
       throw new EvaluationAbortedException(stopReason);
@@ -117,7 +117,8 @@ final class EvaluationTracer implements CelEvaluationListener {
     }
   }
 
-  /// A computed field name or `dyn()` hides a type, and `"0" != 0` would be true.
+  /// Rejects comparisons such as `"0" != 0`. `dyn()` or a computed field name hides them from the
+  /// type check.
   private void requireSameType(Object left, Object right) {
     if (!(left instanceof String text)) {
       return;
@@ -139,7 +140,7 @@ final class EvaluationTracer implements CelEvaluationListener {
     iterations.put(loop.loopStep().id(), used);
   }
 
-  /// `all` and `exists` end at the first element that changes their initial result.
+  /// Records the element at which `all` or `exists` stopped early, for the failure message.
   private void afterLoop(CelComprehension loop, Object result) {
     Map<String, Object> used = iterations.remove(loop.loopStep().id());
     CelExpr initial = loop.accuInit();

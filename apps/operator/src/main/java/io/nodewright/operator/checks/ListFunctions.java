@@ -56,8 +56,8 @@ final class ListFunctions {
             "@lastIndexOf", parameters, args -> (long) ((List<?>) args[0]).lastIndexOf(args[1])));
   }
 
-  /// The parsed tree, with `indexOf` and `lastIndexOf` calls on lists renamed as in
-  /// [#addSearchesTo].
+  /// Returns the parsed tree with `indexOf` and `lastIndexOf` calls on lists renamed to the names
+  /// that [#addSearchesTo] binds.
   static CelAbstractSyntaxTree bindSearches(
       CelAbstractSyntaxTree parsed, CelAbstractSyntaxTree checked) {
     CelMutableAst tree = CelMutableAst.fromCelAst(parsed);

@@ -19,7 +19,7 @@ final class NodeCelEnvironment {
   private NodeCelEnvironment() {}
 
   private static Cel build() {
-    // Kubernetes has reverse() only for lists, and two libraries cannot bind the same name.
+    // Omit the string reverse(): Kubernetes has it only for lists, and a name binds only once.
     CelStringExtensions strings =
         CelExtensions.strings(
             EnumSet.complementOf(EnumSet.of(CelStringExtensions.Function.REVERSE)));

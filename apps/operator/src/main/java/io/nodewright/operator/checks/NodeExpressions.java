@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Compiles and evaluates CEL expressions over a Node. CEL is loaded on first use of this class.
 public final class NodeExpressions {
-  /// Leaves room in a failure message for the values that the expression read.
+  /// Limits an error's length, so that a failure message has room for the values that were read.
   private static final int MAX_ERROR = 150;
 
   private static final int MAX_CACHED = 256;
@@ -72,8 +72,8 @@ public final class NodeExpressions {
     try {
       CelAbstractSyntaxTree parsed = NodeCelEnvironment.CEL.parse(expression).getAst();
       try {
-        // The checked tree is not run: it was rewritten for the checker, and a Node is a map at run
-        // time.
+        // Run the parsed tree, not the type-checked one, which was rewritten for the checker and
+        // treats a Node as a struct. At run time it is a map.
         return program(ListFunctions.bindSearches(parsed, TypeCheck.run(parsed)), "", false);
       } catch (CelException e) {
         if (!TypeCheck.passesUntyped(parsed)) {

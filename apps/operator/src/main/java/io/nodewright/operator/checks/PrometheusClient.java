@@ -20,8 +20,8 @@ import java.util.concurrent.TimeoutException;
 record PrometheusClient(PrometheusSettings settings) {
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-  /// Thanos is asked to fail if a store is down, because older query frontends drop the warning
-  /// that marks a partial response.
+  /// `partial_response=false` makes Thanos fail if a store is down, because older query frontends
+  /// drop the warning that marks a partial response.
   private static final String OPTIONAL_PARAMETERS = "limit=100&partial_response=false&";
 
   /// Runs the query and returns why the check fails. It passes only on a complete result with no
@@ -66,11 +66,11 @@ record PrometheusClient(PrometheusSettings settings) {
             .build();
     String parameter = "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
     try {
-      // A request's own timeout does not cover the body.
+      // Time out on the future, because an HttpRequest's timeout does not cover reading the body.
       return get(client, OPTIONAL_PARAMETERS + parameter, credentials)
           .thenCompose(
               response ->
-                  // Google's managed service rejects parameters that it does not know.
+                  // Retry with only the query: Google's managed service rejects unknown parameters.
                   response.statusCode() == 400
                       ? get(client, parameter, credentials)
                       : CompletableFuture.completedFuture(response))

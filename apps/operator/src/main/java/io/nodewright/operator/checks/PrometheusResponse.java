@@ -52,8 +52,8 @@ record PrometheusResponse(HttpResponse<String> response, ResponseSanitizer text)
     if (body.path("isPartial").asBoolean(false)) {
       return Optional.of("the result is incomplete: the server marked it as partial");
     }
-    // Thanos and remote read report missing data as warnings. Thanos and Prometheus before 2.54
-    // also list notes on a query's style there.
+    // Thanos and remote read report missing data as warnings. Skip "PromQL info" entries: they are
+    // only style hints, which Thanos and Prometheus before 2.54 list as warnings too.
     JsonNode warnings = body.path("warnings");
     return (warnings.isString() ? Stream.of(warnings) : warnings.valueStream())
         .map(warning -> warning.isString() ? warning.stringValue() : warning.toString())
@@ -64,7 +64,7 @@ record PrometheusResponse(HttpResponse<String> response, ResponseSanitizer text)
         .map(all -> "the result may be incomplete: " + text.quote(all));
   }
 
-  /// Leaves out the value, which would change the status with every query.
+  /// Names a series. Omits its value, which would change the policy's status with every query.
   private static String describe(JsonNode series) {
     JsonNode labels = series.path("metric");
     return labels.isEmpty() ? "a value" : labels.path("alertname").stringValue(labels.toString());

@@ -17,7 +17,7 @@ final class QuantityFunctions {
   static final FunctionRegistry.Type<Amount> QUANTITY =
       new FunctionRegistry.Type<>(OpaqueType.create("Quantity"), Amount.class);
 
-  /// The length and the three-digit exponent bound the digits that arithmetic has to handle.
+  /// With the three-digit exponent in [#SYNTAX], limits how large a number arithmetic must handle.
   private static final int MAX_LENGTH = 128;
 
   private static final Pattern SYNTAX =
@@ -85,7 +85,7 @@ final class QuantityFunctions {
     if (text.length() > MAX_LENGTH || !SYNTAX.matcher(text).matches()) {
       return Optional.empty();
     }
-    // fabric8 rounds the factor of Ei to 16 digits.
+    // Compute Ei as 1024 Pi, because fabric8 rounds the factor for Ei to 16 digits.
     BigDecimal value =
         text.endsWith("Ei")
             ? new Quantity(text.replace("Ei", "Pi"))

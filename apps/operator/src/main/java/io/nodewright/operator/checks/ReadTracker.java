@@ -32,7 +32,7 @@ final class ReadTracker {
   /// Fields that tell the elements of a list apart, such as the type of a condition.
   private static final List<String> IDENTITIES = List.of("type", "key", "name");
 
-  /// Quoting these would rewrite the policy's status with every heartbeat.
+  /// Fields whose values are not shown: each heartbeat would then change the policy's status.
   private static final List<String> VOLATILE = List.of(".lastHeartbeatTime", ".resourceVersion");
 
   /// The values read, by path, oldest first; null for a missing value. An object's entry is dropped
@@ -93,7 +93,7 @@ final class ReadTracker {
   }
 
   /// @param paths the value's path, preceded by those of its ancestors
-  /// @param identity the field that the path already shows; empty for none
+  /// @param identity the field, such as `type`, that names a list element in its path; may be empty
   private Object track(Object json, List<String> paths, String identity) {
     return switch (json) {
       case Map<?, ?> map -> new TrackedMap(map, paths, identity);
@@ -139,7 +139,7 @@ final class ReadTracker {
     return Stream.concat(paths.stream(), Stream.of(path)).toList();
   }
 
-  /// A JSON object whose lookups are recorded. Iterating is not, because CEL does so to convert it.
+  /// A JSON object that records lookups, but not iteration, which CEL uses to convert any map.
   final class TrackedMap extends AbstractMap<String, Object> {
     private final Map<String, Object> entries = new LinkedHashMap<>();
     private final List<String> paths;

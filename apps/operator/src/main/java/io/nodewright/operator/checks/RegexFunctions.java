@@ -22,7 +22,7 @@ final class RegexFunctions {
   private static final String TOO_LARGE =
       "the regular expression is too large; use + or * instead of large counts";
 
-  /// A quotation, an escape, a character class, a counted repetition, or any other character.
+  /// One regex token: `\Q…\E`, an escape, a character class, `{n,m}`, or any other character.
   private static final Pattern TOKEN =
       Pattern.compile(
           "(?s)\\\\Q.*?(?:\\\\E|$)|\\\\[pPx]\\{\\w*\\}|\\\\."
@@ -66,8 +66,8 @@ final class RegexFunctions {
     }
   }
 
-  /// Estimates the size of a pattern with its repetitions written out, up to [#MAX_EXPANDED]. RE2/J
-  /// writes them out before its size can be checked, and nested ones would fill the heap.
+  /// Estimates a pattern's size with repetitions such as `a{9}` expanded, up to [#MAX_EXPANDED].
+  /// RE2/J expands them before we can check the size, and nested ones would fill the heap.
   static long expandedSize(String regex) {
     Deque<Long> outer = new ArrayDeque<>();
     long size = 0;

@@ -21,7 +21,7 @@ final class ResponseSanitizer {
   private static final Pattern SECRET_HEADER =
       Pattern.compile("(?i)key|token|secret|auth|password|cookie|credential");
 
-  /// Also catches a token that was echoed only in part.
+  /// Matches an echoed `Authorization` value, even a partial one that equals no known secret.
   private static final Pattern AUTHORIZATION = Pattern.compile("(Bearer|Basic) [\\w.~+/=-]{16,}");
 
   private static final Pattern MARKUP =

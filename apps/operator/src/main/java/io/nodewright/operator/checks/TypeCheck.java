@@ -84,9 +84,9 @@ final class TypeCheck {
     return error instanceof TypeCheckException mistake && mistake.misspelling;
   }
 
-  /// Whether the expression compiles with `node` as an untyped map, as in earlier releases. A
-  /// stored policy may contain it, so it still runs, and [EvaluationTracer] catches its mismatched
-  /// comparisons.
+  /// Whether the expression compiles with `node` as an untyped map, as earlier releases required.
+  /// Such an expression still runs, because a stored policy may contain it. [EvaluationTracer] then
+  /// catches comparisons of different types.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
         CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {
@@ -123,14 +123,14 @@ final class TypeCheck {
         requireNoTypo(literal.get(), object);
       }
     } else if (call.function().equals("matches")) {
-      // CEL compiles a literal pattern with the expression, before any cost is charged.
+      // Check the size now: CEL compiles a literal pattern before the cost limit applies.
       RegexFunctions.requireExpandable(stringLiteral(call.args().getLast()).orElse(""));
     } else if (literal.isPresent()) {
       checkLiteral(call, literal.get());
     }
   }
 
-  /// A malformed literal would otherwise fail only after the first node was disrupted.
+  /// Parses a literal argument now. Otherwise an error would show only after a node was disrupted.
   private static void checkLiteral(CelCall call, String text) throws CelException {
     switch (call.function()) {
       case "quantity" -> QuantityFunctions.quantity(text);
@@ -141,8 +141,8 @@ final class TypeCheck {
     }
   }
 
-  /// `in` may test for a field that the Node model lacks, unless it looks like a typo of a known
-  /// one.
+  /// Rejects `'name' in object` if the name looks like a typo of a known field. Other unknown names
+  /// are allowed, because a Node may have fields that the model lacks.
   private static void requireNoTypo(String name, StructType object) throws CelException {
     if (!object.fieldNames().contains(name)
         && object.fieldNames().stream().anyMatch(field -> TypeHints.isTypoOf(name, field))) {

@@ -41,7 +41,7 @@ final class TypeCheckRewriter {
   /// Wraps the list, map or object that a CEL macro iterates over.
   static final String RANGE = "@range";
 
-  /// Wraps a default value, which then has the type of the value that it stands in for.
+  /// Wraps a default such as `{}` or `null`, so that it takes the type of the value it replaces.
   private static final String DEFAULT = "@default";
 
   private long lastId;
@@ -132,7 +132,7 @@ final class TypeCheckRewriter {
     }
   }
 
-  /// In `int(has(x) ? x : 0)` the branches may differ, because both are converted.
+  /// Lets the branches in `int(has(x) ? x : 0)` differ in type, because either one is converted.
   private void untypeBranches(CelMutableExpr expr) {
     if (expr.getKind() == Kind.CALL && expr.call().function().equals("_?_:_")) {
       for (int branch = 1; branch <= 2; branch++) {

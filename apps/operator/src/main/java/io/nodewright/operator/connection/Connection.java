@@ -18,7 +18,7 @@ public final class Connection {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-  /// Longer than the minute between the API server's bookmarks, which keep most watches open.
+  /// Longer than the minute between the API server's bookmark events, so healthy watches stay open.
   private static final Duration WATCH_IDLE_TIMEOUT = Duration.ofSeconds(75);
 
   private Connection() {}
@@ -55,7 +55,7 @@ public final class Connection {
     return derive(base, timeout, base.getHttpClient().newBuilder().tag(new RequestGuard(allowed)));
   }
 
-  // Client.newClient(RequestConfig) is not enough: raw() ignores that configuration.
+  // Builds a new client, because raw() ignores a timeout set by Client.newClient(RequestConfig).
   private static KubernetesClient derive(
       KubernetesClient base, Duration timeout, HttpClient.DerivedClientBuilder http) {
     Config config =

@@ -36,7 +36,7 @@ record RequestGuard(BooleanSupplier allowed) {
     }
   }
 
-  /// Callers must treat an aborted write like any other whose outcome is unknown.
+  /// Reports an abort as an I/O error, so callers treat the write's outcome as unknown.
   private static Throwable asIoFailure(Throwable e) {
     boolean aborted =
         e instanceof CancellationException || e.getCause() instanceof CancellationException;

@@ -54,8 +54,8 @@ final class Transport
   record ClientFactory(Duration watchIdleTimeout) implements HttpClient.Factory {
     @Override
     public HttpClient.Builder newBuilder(Config config) {
-      // The JDK does not health-check HTTP/2 connections, so one dead connection would fail every
-      // request. With HTTP/1.1, a request that times out takes its connection with it.
+      // Use HTTP/1.1, where a timeout closes the request's connection. The JDK does not
+      // health-check HTTP/2 connections, so one dead connection would fail every request.
       HttpClient jdk = new TunedJdkClient(config).newBuilder(config).preferHttp11().build();
       ClientBuilder builder = new ClientBuilder(this, (JdkHttpClientImpl) jdk);
       HttpClientUtils.applyCommonConfiguration(config, builder, this);

@@ -24,8 +24,8 @@ final class TunedJdkClient extends JdkHttpClientFactory {
     return HttpClient.newBuilder().executor(Thread::startVirtualThread);
   }
 
-  /// Offers ChaCha20 first. Without C2's intrinsics, which the image disables, it takes less than
-  /// half the CPU of AES-GCM. A server that does not support it picks a later suite.
+  /// Prefers ChaCha20 cipher suites. The image disables the C2 compiler, and without its intrinsics
+  /// AES-GCM takes over twice the CPU. A server that lacks ChaCha20 picks another suite.
   @Override
   protected void additionalConfig(HttpClient.Builder builder) {
     String[] suites = ((SSLSocketFactory) SSLSocketFactory.getDefault()).getDefaultCipherSuites();

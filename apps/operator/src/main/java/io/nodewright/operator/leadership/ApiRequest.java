@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
-/// Sends exactly one request and bounds the wait for the whole response. fabric8's `patch` reads
-/// the object first, and its `delete` takes no UID precondition.
+/// Sends exactly one request, with a timeout for the whole response. Used instead of fabric8's
+/// `patch`, which reads the object first, and `delete`, which takes no UID precondition.
 final class ApiRequest {
 
   private final KubernetesClient client;

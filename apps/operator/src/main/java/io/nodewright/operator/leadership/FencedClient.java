@@ -8,7 +8,7 @@ import io.nodewright.operator.connection.Connection;
 import java.time.Duration;
 
 /// The client for all of the leader's writes. A write starts only while the [WriteFence] is open,
-/// and is aborted if it closes, which happens 5 s before another replica can acquire the lease.
+/// and is aborted if the fence closes, which is 5 s before another replica can acquire the lease.
 public final class FencedClient {
 
   /// Outlasts the API server's own 34 s limit on a write, so that slow admission webhooks delay our
@@ -31,7 +31,7 @@ public final class FencedClient {
   /// Sends one patch, and returns the patched object.
   ///
   /// @param path an API path, such as `/api/v1/nodes/gpu1/status`
-  /// @throws FenceClosed if this replica is not the leader
+  /// @throws io.nodewright.controller.port.NotLeaderException if this replica is not the leader
   /// @throws io.fabric8.kubernetes.client.KubernetesClientException with the response's status
   ///   code, or 0 if there was no response
   public <T> T patch(String path, PatchType type, String body, Class<T> kind) {
@@ -49,7 +49,7 @@ public final class FencedClient {
 
   /// Checks leadership and returns the client for writes. Call it again for each write.
   ///
-  /// @throws FenceClosed if this replica is not the leader
+  /// @throws io.nodewright.controller.port.NotLeaderException if this replica is not the leader
   public KubernetesClient forWrite() {
     fence.check();
     return writer;

@@ -35,7 +35,7 @@ public final class Leadership implements LeaderElection {
   /// long, so the usual 2 s would not allow a handover within 3 s.
   public static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
-  /// Leaves time for a second attempt before the renew deadline.
+  /// Short enough that a failed lease request can be retried before the renew deadline.
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
   private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
@@ -115,8 +115,8 @@ public final class Leadership implements LeaderElection {
         CompletableFuture<?> running =
             new LeaderElector(client, config(ended::countDown), threads).start();
         election.set(running);
-        // The elector's future may never complete if stopping fails, so its callback also counts
-        // down.
+        // Wait for this future or the stopped-leading callback, whichever comes first: the future
+        // may never complete if the elector fails while stopping.
         CompletableFuture<?> endSignal = running.whenComplete((_, _) -> ended.countDown());
         ended.await();
         endSignal.cancel(true);
@@ -133,7 +133,7 @@ public final class Leadership implements LeaderElection {
   private LeaderElectionConfig config(Runnable onEnded) {
     LeaderCallbacks callbacks =
         new LeaderCallbacks(
-            () -> {}, // onStartLeading is unused: the fence opening is the precise signal
+            () -> {}, // onStartLeading: unused, as leading starts when the fence opens
             () -> {
               fence.close();
               if (stopped.getCount() > 0) {

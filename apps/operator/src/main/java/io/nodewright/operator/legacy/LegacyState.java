@@ -31,9 +31,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 
-/// Adopts and prunes the nodes, ConfigMaps and pods of a Skyhook. Both are idempotent, so the next
-/// leader simply repeats an interrupted run. One Skyhook is processed at a time, which bounds
-/// memory and the load on the API server.
+/// Hands a Skyhook's node state and ConfigMaps over to its NodeWright (adopt), and later removes
+/// the old keys and pods (prune). Both are idempotent, so the next leader repeats an interrupted
+/// run. One Skyhook is processed at a time, to bound memory and the load on the API server.
 final class LegacyState {
 
   private static final long PAGE_SIZE = 200;
@@ -48,7 +48,7 @@ final class LegacyState {
     this.client = context.client();
   }
 
-  /// Copies node state to the current keys, and returns the number of nodes that had any.
+  /// Copies node state from the Skyhook's keys to the NodeWright's; returns how many nodes had any.
   synchronized int adoptNodes(String name) {
     LegacyNodeState state = new LegacyNodeState(name);
     Set<String> adopted = ConcurrentHashMap.newKeySet();
@@ -64,7 +64,7 @@ final class LegacyState {
   }
 
   synchronized void adoptConfigMaps(NodeWrightView owner) {
-    // The current label finds those that NVIDIA NodeWright has relabeled but not annotated.
+    // Keys.NAME finds ConfigMaps that NVIDIA's operator has relabeled, but not yet annotated.
     for (String label : List.of(Keys.LEGACY_NAME, Keys.LEGACY_NODE_METADATA, Keys.NAME)) {
       patchConfigMaps(label, owner.name(), each -> LegacyConfigMaps.adopt(each, owner));
     }
@@ -101,8 +101,8 @@ final class LegacyState {
     packagePods(name).forEach(pod -> context.writes().forWrite().resource(pod).delete());
   }
 
-  /// The Skyhook operator's package pods. It may have run in another namespace, where a second
-  /// label is required so that no workload is mistaken for one.
+  /// The Skyhook operator's package pods, in any namespace. Outside ours, a pod must also have the
+  /// package label, so that no workload is mistaken for a package pod.
   List<Pod> packagePods(String name) {
     return client
         .pods()

@@ -59,10 +59,10 @@ public final class Migration implements AutoCloseable {
     }
   }
 
-  /// Whether a NodeWright may be reconciled now. Ask before taking the snapshot to decide on.
+  /// Whether a NodeWright may be reconciled now. Call this before taking the cluster snapshot.
   ///
-  /// Ordering and the runtime-required taint depend on all NodeWrights, so each also waits while
-  /// another is being mirrored or adopted, unless that has failed.
+  /// Ordering and the runtime-required taint depend on all NodeWrights, so each one also waits
+  /// while any Skyhook is being mirrored or adopted, unless that step has failed.
   public boolean mayReconcile(String nodeWright) {
     return context.caches().nodeWrights().view(nodeWright).map(this::mayReconcile).orElse(true);
   }
@@ -78,7 +78,7 @@ public final class Migration implements AutoCloseable {
             && !adopting(current));
   }
 
-  /// Adds the nodes on which any Skyhook's pods still run to those the engine must leave alone.
+  /// Returns `busy`, the nodes the engine must skip, plus those where Skyhook package pods run.
   public SortedMap<String, String> withOccupiedNodes(SortedMap<String, String> busy) {
     SortedMap<String, String> all = new TreeMap<>(busy);
     for (Takeover takeover : takeoversByUid.values()) {
@@ -104,8 +104,8 @@ public final class Migration implements AutoCloseable {
         .anyMatch(nodeWright -> takeover(nodeWright).adopting());
   }
 
-  /// Waits, once, until every NodeWright's adoption has ended, because even a deleted Skyhook can
-  /// have left pods running.
+  /// Whether all nodes with running Skyhook pods are known. Adoption finds those pods, even of a
+  /// deleted Skyhook, so this is false until every NodeWright's adoption has ended once.
   private boolean occupiedNodesKnown() {
     if (!occupiedNodesKnown) {
       List<Takeover> started =
@@ -168,7 +168,7 @@ public final class Migration implements AutoCloseable {
       if (Retries.persistent(e, discoveryFailures)) {
         unreadable = MigrationHold.unreadable(MigrationContext.describe(e));
       }
-      // Capped at a few seconds, because every reconcile may be waiting for this.
+      // Cap the back-off at a few seconds, because every reconcile may be waiting for discovery.
       nextDiscovery = Instant.now().plus(Retries.backOff(Math.min(discoveryFailures, 3)));
     }
   }

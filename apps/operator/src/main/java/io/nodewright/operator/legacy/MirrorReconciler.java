@@ -18,14 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Mirrors each object of one legacy kind (the source) to the current API group (the target). It
-/// never deletes a target.
+/// Mirrors each object of one Skyhook API kind (the source): keeps a converted copy of it in the
+/// NodeWright API group (the target). Never deletes a target.
 abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S> {
 
-  /// How soon a deleted target or a newly won lease is noticed. A resync only reads caches.
+  /// Requeue interval, to notice a deleted target or a new leader. An idle run only reads caches.
   private static final Duration RESYNC = Duration.ofSeconds(1);
 
-  /// Failed attempts between two events; about ten minutes at the longest back-off.
+  /// The `MirrorFailed` event is repeated after this many failed attempts, which take about ten
+  /// minutes at the longest back-off.
   private static final int REPORT_EVERY = 10;
 
   // One subclass per kind, because the Java Operator SDK reads the resource type from the
@@ -45,7 +46,7 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
   /// The outcome of the last attempt to mirror one generation of a source.
   ///
   /// @param failures consecutive failed attempts; 0 after a success
-  /// @param reported whether the failure was reported, as one that a retry is unlikely to fix
+  /// @param reported whether the failure looked permanent, so that an event was emitted
   private record Attempt(long generation, int failures, boolean reported) {}
 
   private final LegacyKind kind;
@@ -78,7 +79,7 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
     return sources.values().filter(each -> !each.isMarkedForDeletion()).toList();
   }
 
-  /// Whether a target is about to be created or updated. Reported failures do not count.
+  /// Whether a target still has to be created or updated, not counting those that keep failing.
   boolean pending() {
     return sources().stream().anyMatch(each -> !inSync(each) && !lastAttempt(each).reported());
   }
@@ -116,7 +117,8 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
     }
   }
 
-  /// Handled here and not by the framework's retry, which logs a stack trace for a user's mistake.
+  /// Records a failure and returns the back-off. The SDK's own retry would log a stack trace even
+  /// for a user's mistake.
   private Duration failed(S source, RuntimeException cause) {
     ObjectMeta meta = source.getMetadata();
     Attempt last = lastAttempt(source);

@@ -25,7 +25,7 @@ final class Mirrors implements AutoCloseable {
     this.kinds = Set.copyOf(kinds);
     skyhooks = new MirrorReconciler.Skyhooks(context);
     policies = new MirrorReconciler.Policies(context);
-    // Fails with the API server's own message if RBAC permissions are missing.
+    // Probe each kind, so that a missing RBAC permission fails with the API server's own message.
     kinds.forEach(kind -> context.client().raw(kind.path() + "?limit=1"));
     framework = kinds.isEmpty() ? null : start(context.client());
   }
@@ -75,7 +75,7 @@ final class Mirrors implements AutoCloseable {
                     .withExecutorService(
                         Executors.newSingleThreadExecutor(
                             Thread.ofVirtual().name("mirror").factory()))
-                    // The SDK's default handler exits the process.
+                    // Replace the SDK's default handler, which exits the process.
                     .withInformerStoppedHandler((_, _) -> watchEnded.set(true))
                     .withReconciliationTerminationTimeout(Duration.ofSeconds(1))
                     .checkingCRDAndValidateLocalModel(false));

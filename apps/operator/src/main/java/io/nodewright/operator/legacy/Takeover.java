@@ -24,8 +24,9 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes one NodeWright through adoption, the rollback window and pruning, on a thread of its own.
-/// Progress is stored in two annotations on the NodeWright, each written after the work it records.
+/// Moves a Skyhook's state to its NodeWright, on a thread of its own: copies the state (adoption),
+/// keeps the old copy for the rollback window, then removes it (pruning). Progress is stored in two
+/// annotations on the NodeWright, each written after the work it records.
 final class Takeover implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
@@ -162,10 +163,11 @@ final class Takeover implements Runnable {
       phase = Phase.DONE;
       return;
     }
-    // Listed first, because other NodeWrights proceed if a write below is denied.
+    // List pods first: if a write below is denied, other NodeWrights proceed, and must avoid the
+    // nodes where these pods run.
     setUnfinishedPods(state.packagePods(name).stream().filter(LegacyPods::unfinished).toList());
     state.adoptConfigMaps(nodeWright);
-    // Nodes are adopted only once, or the legacy copies would undo a later reset.
+    // Copy node state only once. Copying it again after a user's reset would undo that reset.
     if (!annotations.containsKey(Keys.LEGACY_MIGRATED_AT)) {
       state.adoptConfigUpdates(name);
       int nodes = state.adoptNodes(name);
@@ -188,8 +190,8 @@ final class Takeover implements Runnable {
     phase = Phase.ROLLBACK_WINDOW;
   }
 
-  /// Also true for a NodeWright that the user created before the mirror did, which must not rerun
-  /// packages either.
+  /// Whether the NodeWright succeeds a Skyhook of the same name. Includes one that the user created
+  /// by hand, which must not rerun the Skyhook's packages either.
   private boolean replacesSkyhook(Map<String, String> annotations) {
     String label = LegacyKeys.of(Keys.status(name));
     return annotations.containsKey(Keys.MIRRORED_FROM)
@@ -199,8 +201,8 @@ final class Takeover implements Runnable {
         || context.read(LegacyKind.SKYHOOK.path() + "/" + name).isPresent();
   }
 
-  /// A deletion that uninstalls packages ends the rollback window early. Otherwise the next
-  /// NodeWright of this name would adopt state that lists them as installed.
+  /// Whether the NodeWright is being deleted and uninstalls packages. That ends the rollback window
+  /// early, or the next NodeWright of this name would adopt state that lists them as installed.
   private static boolean uninstalling(NodeWrightView nodeWright) {
     return nodeWright.deleting()
         && nodeWright.spec().packages().values().stream().anyMatch(PackageSpec::uninstallEnabled);

@@ -1,6 +1,7 @@
-/// Migration from the Skyhook API: mirrors legacy objects, holds reconciles while a legacy rollout
-/// is unfinished, adopts node state, and prunes it after the rollback window. The rest of the
-/// operator uses only [io.nodewright.operator.legacy.Migration].
+/// Migration from the Skyhook API: copies legacy objects to the NodeWright API (mirroring), holds
+/// reconciles while a legacy rollout is unfinished, copies node state to the new keys (adoption),
+/// and removes the old keys after the rollback window (pruning). The rest of the operator uses only
+/// [io.nodewright.operator.legacy.Migration].
 @NullMarked
 package io.nodewright.operator.legacy;
 

@@ -24,7 +24,7 @@ public final class JsonLogs {
           // Warns about every watch that an outage interrupts, although watches reconnect.
           "io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl",
           Level.ERROR,
-          // Repeats one error every few seconds during an outage. Leadership logs it once.
+          // Repeats one error every few seconds in an outage; the Leadership class logs it once.
           "io.fabric8.kubernetes.client.extended.leaderelection",
           Level.OFF);
 

@@ -51,7 +51,7 @@ final class MetricSamples {
     this.status = status;
   }
 
-  /// Whether the samples come from these same instances. They are immutable, so identity is enough.
+  /// Whether the samples were computed from these objects. They are immutable, so `==` is enough.
   @SuppressWarnings("ReferenceEquality")
   boolean computedFrom(
       NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {

@@ -62,7 +62,7 @@ final class NodeWrightMetrics implements MultiCollector {
       forget();
       return new MetricSnapshots();
     }
-    // Checked here, because a reconcile may report a NodeWright after its deletion event.
+    // Drop deleted NodeWrights at scrape time: a reconcile may report one after its delete event.
     byName.keySet().removeIf(exists.negate());
     Map<MetricFamily, List<Sample>> byFamily = new EnumMap<>(MetricFamily.class);
     for (MetricSamples each : byName.values()) {

@@ -20,8 +20,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// The registry of all metrics that the operator exports, about NodeWrights and about the process
-/// itself.
+/// The registry of all the operator's metrics, about NodeWrights and about the process itself.
 public final class OperatorMetrics {
 
   static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
@@ -82,7 +81,7 @@ public final class OperatorMetrics {
     new MaintenanceMetrics(registry, policies).register();
   }
 
-  /// Registers the JVM metrics, which is slow.
+  /// Registers the JVM metrics. This is slow, so the constructor does not do it.
   public void watchJvm() {
     JvmMetrics.builder().register(registry);
   }

@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 /// Parses environment variables, collecting their errors and effective values.
 final class EnvironmentReader {
 
-  /// Turns the text of a variable into its value.
   interface Parser<T> {
     T parse(String text) throws InvalidValueException;
   }

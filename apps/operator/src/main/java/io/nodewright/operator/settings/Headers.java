@@ -14,7 +14,7 @@ final class Headers {
   private static final Pattern HEADER = Pattern.compile("([A-Za-z0-9][\\w.-]*):[ \\t]*(.*)");
   private static final String HIDDEN = "[redacted]";
 
-  /// The HTTP client refuses these, or could not read the response.
+  /// Headers that the HTTP client refuses to send, or that would make the response unreadable.
   private static final Set<String> RESERVED =
       Set.of(
           "accept-encoding",

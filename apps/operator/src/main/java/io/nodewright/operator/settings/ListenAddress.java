@@ -7,8 +7,6 @@ public sealed interface ListenAddress {
 
   record Disabled() implements ListenAddress {}
 
-  /// The server listens on this host and port.
-  ///
   /// @param host a name or address; empty for all interfaces
   /// @param port 1 to 65535
   record HostPort(String host, int port) implements ListenAddress {

@@ -76,7 +76,7 @@ public record OperatorSettings(
 
   /// Parses the environment.
   ///
-  /// @throws InvalidSettings listing every invalid variable
+  /// @throws InvalidSettingsException listing every invalid variable
   public static OperatorSettings from(Map<String, String> environment)
       throws InvalidSettingsException {
     EnvironmentReader read = new EnvironmentReader(environment);
@@ -117,7 +117,7 @@ public record OperatorSettings(
         packagePullPolicy);
   }
 
-  // Problems are reported in this order.
+  // Invalid variables are reported in the order in which they are read here.
   private static OperatorSettings read(EnvironmentReader from, List<String> warnings) {
     return OperatorSettingsBuilder.builder()
         .namespace(from.read("NAMESPACE", "nodewright", SettingParsers::dnsLabel))
