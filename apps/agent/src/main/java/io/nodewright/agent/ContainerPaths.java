@@ -11,7 +11,6 @@ import java.nio.file.Path;
 public record ContainerPaths(
     String hostMount, Path resolvConf, Path nodeFiles, Path terminationLog) {
 
-  /// The paths used in production.
   public static ContainerPaths production() {
     return new ContainerPaths(
         "/root",

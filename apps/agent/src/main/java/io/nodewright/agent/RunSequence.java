@@ -110,7 +110,7 @@ record RunSequence(
     return result.config();
   }
 
-  /// Not an error, because existing packages often differ from their entry in the NodeWright.
+  /// Only logs a different name or version in config.json, which is common in existing packages.
   private void logVersionMismatch(PackageConfig config) {
     ResourceId id = settings.resourceId();
     if (!config.name().equals(id.packageKey()) || !config.version().equals(id.version())) {
@@ -162,8 +162,9 @@ record RunSequence(
         streams.stderr());
   }
 
-  /// The owner ID omits the generation, so a run cleans up after earlier generations. That is safe
-  /// because a package of a NodeWright never runs twice at once on a host.
+  /// Temporary files are named by NodeWright and package, without the generation, so a run also
+  /// removes those of earlier generations. That is safe because one NodeWright never runs the same
+  /// package twice at once on a host.
   private TempFiles tempFiles() {
     String owner = settings.rootDir() + " " + settings.resourceId().packageKey();
     return new TempFiles(Integer.toHexString(owner.hashCode()));

@@ -133,7 +133,7 @@ class AgentProcessTest {
   @Test
   @DisplayName("a full disk fails the run and leaves no partial marker")
   void diskFull() throws IOException, InterruptedException {
-    // Let the agent write its start record while the disk still has space.
+    // Let the agent write its `started/<key>` file while the disk still has space.
     assertEquals(0, host.run("config").exit());
     // A file size limit of zero simulates a full disk: files can be created but not written.
     host.set("SKYHOOK_AGENT_WRITE_LOGS", "false");

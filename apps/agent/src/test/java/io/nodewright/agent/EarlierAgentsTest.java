@@ -112,7 +112,7 @@ class EarlierAgentsTest {
   @EnumSource
   void anEarlierAgentMayRunBetweenTwoRunsOfThisOne(Writer writer) throws IOException {
     host.use("app", "1.0.0").complete("apply");
-    // A future timestamp, which also simulates a clock that is later set back.
+    // Date the earlier agent's run in the future, as if the clock had since been set back.
     now = Instant.now().plusSeconds(3600);
     installed(writer, "app", "2.0.0", "upgrade");
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// Runs the agent in-process on mutated config.json files and interrupt payloads. Every run must
 /// end promptly with a valid exit code and message, and without a stack trace.
 ///
-/// Each input is generated from its number, which a failure reports.
+/// Each input is generated from a seed number, which a failure reports so that it can be replayed.
 class FuzzTest {
 
   private static final Duration NO_HANG = Duration.ofSeconds(20);

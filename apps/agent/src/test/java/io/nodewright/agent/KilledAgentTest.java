@@ -132,8 +132,8 @@ class KilledAgentTest {
     }
   }
 
-  /// Allows repeated entries, since a check that is killed after recording its version records it
-  /// again.
+  /// Allows duplicate entries: a check that is killed after recording the version is rerun and
+  /// records the version again.
   private static void assertHistory(TestHost host) throws IOException {
     try {
       Json.Obj ledger =

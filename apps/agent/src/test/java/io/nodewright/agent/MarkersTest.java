@@ -327,7 +327,7 @@ class MarkersTest {
   @Test
   @DisplayName("if a marker cannot be written, the run fails and leaves neither marker")
   void cannotBeRecorded() throws IOException {
-    // The step creates a directory at its own marker's path, after the agent has checked it.
+    // Block the write: the step creates a directory where its fingerprint marker would go.
     String flag = "$SKYHOOK_DIR/../flags/tuning/1.1.6";
     host.script(
         "a.sh",

@@ -65,7 +65,7 @@ class OutputTest {
           public synchronized void write(byte[] bytes, int from, int count) {
             super.write(bytes, from, count);
             if (toString(StandardCharsets.UTF_8).endsWith("half a ")) {
-              unblockStep(); // the step is blocked until now
+              unblockStep(); // the step finishes only if its partial line arrives
             }
           }
         };

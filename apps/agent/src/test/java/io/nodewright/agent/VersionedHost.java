@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A host on which several keys and versions of the package `tuning` run. Its `apply` has the steps
-/// `one` and `two`; every other mode has one step that is named after it.
+/// A host that runs the package `tuning` in several versions and under several `spec.packages`
+/// keys. `apply` has the steps `one` and `two`; other modes have one step, named after the mode.
 final class VersionedHost {
 
   static final String FLAGS = TestHost.STATE + "/flags/tuning/";

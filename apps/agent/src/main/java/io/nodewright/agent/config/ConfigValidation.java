@@ -28,7 +28,7 @@ public sealed interface ConfigValidation {
   ///
   /// @param messagePrefix a message prefix that names the failed check; may be empty
   /// @param findings the findings up to and including that check; a run reports only these
-  /// @param later the findings of the remaining checks, where they could still be applied
+  /// @param later the findings of the checks after the failed one; only `validate` reports these
   record Invalid(
       String messagePrefix,
       List<Finding> findings,

@@ -80,8 +80,7 @@ public enum Mode {
     return this == UPGRADE || this == UPGRADE_CHECK;
   }
 
-  /// Whether this mode skips a step that has a completion marker, unless the step sets
-  /// `idempotence`.
+  /// Whether this mode skips steps with a completion marker. A step with `idempotence` still runs.
   public boolean skipsDoneSteps() {
     return this == APPLY || this == POST_INTERRUPT;
   }

@@ -33,7 +33,7 @@ final class SchemaV1 {
               + "(?:[.](?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*))?"
               + "(?:[+]([0-9a-zA-Z-]+(?:[.][0-9a-zA-Z-]+)*))?");
 
-  // The version becomes a file name. The limit also bounds the cost of matching the pattern.
+  // Limits the version's length, because it becomes a file name. Also bounds the regex's cost.
   private static final int MAX_NAME = 255;
 
   private SchemaV1() {}

@@ -28,7 +28,7 @@ final class HostFiles {
     Path temp = tempFiles.beside(target);
     try {
       if (exists) {
-        // Files.copy is the only JDK call that preserves extended attributes outside "user.*".
+        // Start from a copy of the old file: only Files.copy keeps its ACL and SELinux label.
         Files.copy(target, temp, StandardCopyOption.COPY_ATTRIBUTES);
         Files.setPosixFilePermissions(temp, PosixFilePermissions.fromString("rw-------"));
         overwrite(source, temp);
@@ -43,7 +43,7 @@ final class HostFiles {
         if (!exists) {
           throw e;
         }
-        // A mount point, such as resolv.conf on a containerized node, cannot be renamed over.
+        // Write in place: renaming fails on a mount point, like a containerized node's resolv.conf.
         Files.setPosixFilePermissions(target, permissions);
         overwrite(source, target);
       }

@@ -103,7 +103,7 @@ public final class RootDirOverlay {
         throw new IOException("\"" + root.hostPath(target) + "\" is not a regular file");
       }
       root.createDirectories(
-          root.hostPath(target) + "/.."); // the target of a symlink may not exist
+          root.hostPath(target) + "/.."); // a symlink may lead into a missing directory
       sweepBeside(target);
       HostFiles.replace(entry.source(), target, tempFiles);
       return;

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/// Names and cleans up the temporary files and directories used for atomic replacement by rename. A
-/// killed run leaves them behind for the next run of the same owner to remove. Other owners' files
-/// are never removed, because their agents may be running in the same directory.
+/// Names and cleans up the temporary files and directories used for atomic replacement by rename.
+/// If a run is killed, the next run of the same package removes its leftovers. Other packages'
+/// files are never removed, because their agents may be using the same directory.
 ///
 /// @param owner a short alphanumeric ID for one package of one NodeWright
 public record TempFiles(String owner) {
@@ -26,7 +26,7 @@ public record TempFiles(String owner) {
       Long.toHexString(System.nanoTime() ^ (ProcessHandle.current().pid() << 40));
   private static final AtomicLong COUNTER = new AtomicLong();
 
-  /// Whether the name is that of any owner's temporary file.
+  /// Whether the name is that of a temporary file, of this or any other package.
   public static boolean isTempFile(String name) {
     return name.startsWith(PREFIX);
   }
@@ -47,13 +47,12 @@ public record TempFiles(String owner) {
     } catch (IOException e) {
       Files.deleteIfExists(fresh);
       if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
-        throw e; // otherwise another agent created it first
+        throw e; // not an error if another agent created the directory first
       }
     }
   }
 
-  /// Removes the temporary files that this owner's earlier runs left in the directory, if it
-  /// exists.
+  /// Removes the temporary files of this package's earlier runs. The directory need not exist.
   void sweep(Path directory) throws IOException {
     if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;

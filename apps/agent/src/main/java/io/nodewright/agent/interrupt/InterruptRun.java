@@ -13,8 +13,8 @@ import io.nodewright.agent.step.StepOutcome;
 import java.io.IOException;
 import java.util.List;
 
-/// Performs an interrupt once per resource ID. Commands that have a completion marker are skipped,
-/// so a killed run resumes at the first command without one.
+/// Performs an interrupt once per `SKYHOOK_RESOURCE_ID`. Commands that have a completion marker are
+/// skipped, so a killed run resumes at the first command without one.
 public record InterruptRun(
     InterruptRequest request,
     InterruptMarkers markers,
@@ -88,8 +88,8 @@ public record InterruptRun(
     }
   }
 
-  /// Only warns if the log cannot be closed, so that the command's failure stays the reported
-  /// cause.
+  /// Only warns if the log cannot be closed, so that the command's failure is still the one
+  /// reported.
   private void closeQuietly(StepLog log) {
     try {
       log.close();

@@ -82,7 +82,7 @@ record Reboot(
     }
   }
 
-  /// Always fails, because only a new boot ID, seen by the next run, proves that the host rebooted.
+  /// Waits for the shutdown, then fails the run: only a later run can see the new boot ID.
   private void awaitShutdown() throws AgentFailure {
     if (stop.raisedWithin(SHUTDOWN)) {
       throw commands.failure("reboot was accepted; stopped by a signal during host shutdown");

@@ -24,7 +24,7 @@ public enum RebootDecision {
     String id() throws AgentFailure;
   }
 
-  /// Decides from the markers of the interrupt's resource ID.
+  /// Decides from the markers that earlier runs of this interrupt left, and the current boot ID.
   public static RebootDecision of(InterruptMarkers markers, BootIdSupplier boot)
       throws AgentFailure {
     if (markers.complete(0)) {

@@ -22,7 +22,7 @@ final class SysctlReload {
     if (installed.test("systemctl") && hasUnit(root, "systemd-sysctl")) {
       return HostCommand.restartOf("systemd-sysctl");
     }
-    // -e skips keys that this kernel lacks, as the two services do.
+    // -e ignores keys that this kernel lacks, as procps and systemd-sysctl do.
     return installed.test("sysctl") ? HostCommand.of("sysctl", "-e", "--system") : DEBIAN;
   }
 

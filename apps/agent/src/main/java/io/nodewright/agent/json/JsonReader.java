@@ -32,7 +32,7 @@ public final class JsonReader {
 
   /// Parses a complete document.
   ///
-  /// @throws JsonFault if it is not valid JSON, is too large or is nested too deeply
+  /// @throws InvalidJsonException if it is not valid JSON, is too large or is nested too deeply
   public static JsonDocument read(byte[] bytes) throws InvalidJsonException {
     if (bytes.length > MAX_BYTES) {
       throw new InvalidJsonException("too large");

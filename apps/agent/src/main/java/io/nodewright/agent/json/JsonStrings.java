@@ -6,7 +6,7 @@ public final class JsonStrings {
   private JsonStrings() {}
 
   /// Quotes a string. Escapes quotes, backslashes and control characters, and also `<`, `>`, `&`,
-  /// U+2028 and U+2029, because step fingerprints hash this exact form. Other characters are kept.
+  /// U+2028 and U+2029, because the names of completion markers contain a hash of this exact form.
   public static String quote(String text) {
     StringBuilder json = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {

@@ -192,8 +192,8 @@ final class LibC {
     return result < 0 ? -stateView.getInt(ERRNO) : result;
   }
 
-  // A restricted method, because a wrong signature can corrupt memory. Every function in this class
-  // takes at most six integer or pointer arguments.
+  // The JDK restricts downcallHandle because a wrong signature can corrupt memory. This one is
+  // safe: every function in this class takes at most six integer or pointer arguments.
   @SuppressWarnings("restricted")
   private static MethodHandle callOfSixWords() {
     return LINKER.downcallHandle(SIX_WORDS, CAPTURE);

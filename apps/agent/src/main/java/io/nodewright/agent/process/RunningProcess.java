@@ -14,7 +14,7 @@ public final class RunningProcess {
   private static final int BUFFER = 16 * 1024;
   private static final int POLL_INTERVAL_MS = 100;
 
-  // struct pollfd: int fd, short events, short revents. poll ignores a negative fd.
+  // Size and offsets of struct pollfd {int fd; short events, revents}. poll ignores a negative fd.
   private static final int POLLFD = 8;
   private static final int EVENTS = 4;
   private static final int REVENTS = 6;

@@ -104,7 +104,7 @@ public record InterruptMarkers(
     }
   }
 
-  /// Removes the `.pending` marker, for when the reboot was not requested after all.
+  /// Removes the `.pending` marker. Call this if the run fails before it requests the reboot.
   public void removePending() throws AgentFailure {
     try {
       state.delete(pendingFile());

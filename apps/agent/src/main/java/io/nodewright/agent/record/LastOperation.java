@@ -9,14 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The install or uninstall that was last started for a package key on this host. Stored in
-/// `started/<key>`, which older agents ignore.
+/// The install or uninstall that was last started on this host for one key of a NodeWright's
+/// `spec.packages`. Stored in `started/<key>`, which older agents ignore.
 ///
 /// @param work the operation that the key's completion markers belong to
-/// @param otherWork the time of the latest other version or uninstall that the markers have already
-///   been checked against
-/// @param ignoresUnowned whether markers without a package key are stale for this key, and were
-///   kept only because another key may need them
+/// @param otherWork when this key last ran another version or an uninstall, as of the last marker
+///   cleanup; a different time on the next run triggers another cleanup
+/// @param ignoresUnowned whether this key must ignore markers that name no package key: they are
+///   stale for it, and were kept only because another key may need them
 record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) {
 
   static final String DIRECTORY = "started";
@@ -35,12 +35,12 @@ record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) 
   /// @param packageVersion from `config.json`
   record Operation(String version, String packageName, String packageVersion, boolean uninstall) {}
 
-  /// The package keys that have a record.
+  /// The package keys that have a file in `started`.
   static List<String> keys(StateTree state) throws IOException {
     return state.fileNames(DIRECTORY).stream().filter(key -> !TempFiles.isTempFile(key)).toList();
   }
 
-  /// A corrupt file matches no version, so the steps run again.
+  /// Reads the key's file, if any. A corrupt file matches no version, so all steps run again.
   static Optional<LastOperation> read(StateTree state, String key) throws IOException {
     return state
         .read(DIRECTORY + "/" + key)

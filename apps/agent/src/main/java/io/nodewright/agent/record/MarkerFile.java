@@ -63,7 +63,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
     return files;
   }
 
-  /// Empty if another package's agent has just removed the file.
+  /// Reads one marker; empty if another package's agent has just removed it.
   private static Optional<MarkerFile> read(
       StateTree state, String name, String version, String file) throws IOException {
     String path = "flags/" + name + "/" + version + "/" + file;
@@ -72,7 +72,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
       return Optional.empty();
     }
     String text = new String(bytes.get(), StandardCharsets.UTF_8);
-    // The recorded time survives a copy of the disk, which the modification time may not.
+    // Prefer the time in the file, because copying the disk may change the modification time.
     Optional<Instant> recorded = UtcTime.parse(field(text, LAST_RUN));
     try {
       Instant written = recorded.isPresent() ? recorded.get() : state.modified(path);

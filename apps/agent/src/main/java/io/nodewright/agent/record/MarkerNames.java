@@ -12,8 +12,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The two file names of a step's completion marker. Both are derived from the configured
-/// arguments, before `env:` references are resolved.
+/// The two file names of a step's completion marker, for upstream's 6.x and 7.x agents. Both are
+/// derived from the configured arguments, before `env:` references are resolved.
 ///
 /// @param legacy the name used by upstream's 6.x agent; a `/` in its base64 part creates a
 ///   subdirectory
@@ -31,8 +31,7 @@ public record MarkerNames(String legacy, String fingerprint, String fingerprintF
     return new MarkerNames(legacy, fingerprint, step.baseName() + "-" + fingerprint + ".flag");
   }
 
-  /// Whether every path component fits the file system's length limit. Longer names are not
-  /// written.
+  /// Whether every path component fits the file system's limit. If not, the marker is not written.
   static boolean fits(String name) {
     return Arrays.stream(name.split("/", -1))
         .allMatch(component -> utf8(component).length <= MAX_COMPONENT);

@@ -22,8 +22,8 @@ final class PastRunEvidence {
   private final List<PackageCopy> copies;
   private final VersionHistory history;
 
-  /// Whether another key uses the same package name. The history and upstream's markers could then
-  /// be that key's.
+  /// Whether another key in `spec.packages` has the same `package_name`. The history and upstream's
+  /// markers record no key, so they could then belong to either.
   private final boolean nameShared;
 
   PastRunEvidence(

@@ -22,8 +22,7 @@ import java.util.Optional;
 public record StaleMarkers(
     StateTree state, PackageConfig config, ResourceId id, VersionHistory history) {
 
-  /// Removes stale markers before a run in that mode. An uninstall removes all of the key's
-  /// markers.
+  /// Removes stale markers before `mode` runs. An uninstall removes all of the key's markers.
   ///
   /// @throws AgentFailure if a marker cannot be removed or the start cannot be recorded
   public void removeBefore(Mode mode) throws AgentFailure {
@@ -66,8 +65,9 @@ public record StaleMarkers(
     }
   }
 
-  /// The time before which this version's markers are stale. Each `otherWork` time is applied only
-  /// once, so a clock that was set back cannot make every retry repeat its steps.
+  /// The time before which this version's markers are stale. `otherWork`, when another version or
+  /// an uninstall last ran, is ignored if an earlier run already used it. Otherwise, after the
+  /// clock was set back, new markers would look stale and every retry would repeat its steps.
   private static Instant validFrom(
       LastOperation.Operation work, LastOperation last, Instant otherWork) {
     if (work.uninstall() || !last.work().equals(work)) {

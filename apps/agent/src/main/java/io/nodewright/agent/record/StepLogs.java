@@ -58,7 +58,7 @@ public record StepLogs(
     }
   }
 
-  /// 0 if no log has that timestamp; otherwise one more than the highest suffix in use.
+  /// The suffix for a new log: 0 if no log has that timestamp, otherwise the highest in use plus 1.
   private static long numberAfter(LogRetention retention, String time) throws IOException {
     long next = 0;
     for (LogName name : retention.all()) {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// The completion markers of one package version, in `flags/<name>/<version>`. Compatible with
-/// upstream's 6.x and 7.x agents, whose markers record no fingerprint or package key. If another
-/// package key already owns a step's usual marker names, the step gets a single marker with this
-/// key in its name.
+/// upstream's 6.x and 7.x agents, whose markers record no fingerprint or package key. Two keys in
+/// `spec.packages` may share this directory. If another key already wrote a step's [MarkerNames],
+/// this key writes one marker with the key in its name instead.
 public final class StepMarkers {
 
   private static final String FINGERPRINT = "fingerprint: ";
@@ -77,8 +77,8 @@ public final class StepMarkers {
     }
   }
 
-  /// Writes the fingerprint marker if a run was killed after writing only the legacy one, because
-  /// upstream's 7.x agent reads just one of the two. Markers from older agents are left alone.
+  /// Adds the step's second (fingerprint) marker if a run was killed after writing the first, so
+  /// that upstream's 7.x agent also sees the step as done. Older agents' markers are left alone.
   public void complete(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     try {

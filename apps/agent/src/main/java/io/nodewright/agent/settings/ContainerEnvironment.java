@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Computes the base environment for steps and interrupt commands: the container's environment
 /// without the variables that belong to the agent's Java runtime.
 ///
-/// The image lists the variables that it sets in `NODEWRIGHT_AGENT_OWN_ENV`, as `NAME=value` pairs
+/// An image may list its own variables in `NODEWRIGHT_AGENT_OWN_ENV`, as `NAME=value` pairs
 /// separated by `;`. A variable is removed if it still has the listed value; any other value came
 /// from the package. Without that list, all Java runtime variables are removed. A `PATH` entry in
 /// the list names the directories to remove from `PATH`.

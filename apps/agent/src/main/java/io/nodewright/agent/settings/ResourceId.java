@@ -3,11 +3,11 @@ package io.nodewright.agent.settings;
 import io.nodewright.agent.report.AgentFailure;
 import org.jspecify.annotations.Nullable;
 
-/// The parsed `SKYHOOK_RESOURCE_ID`: `<id>_<package>_<version>`. The package part may contain `_`,
-/// so the ID ends at the first underscore and the version starts after the last.
+/// The parsed `SKYHOOK_RESOURCE_ID`, `<id>_<package>_<version>`, with which the operator identifies
+/// the work. Only `<package>` may contain `_`, so the value is split at its first and last `_`.
 ///
 /// @param text the whole value
-/// @param packageKey the package's key in the NodeWright; a single path component
+/// @param packageKey the package's key in the NodeWright's `spec.packages`; a single path component
 /// @param version a single path component
 public record ResourceId(String text, String packageKey, String version) {
 

@@ -49,10 +49,10 @@ public sealed interface StepArguments {
     return step.arguments();
   }
 
-  /// Resolves `env:NAME` from the agent's own environment, not the step's.
+  /// Resolves each `env:NAME` argument from the agent's own environment, not from the step's `env`.
   static StepArguments resolve(Step step, StepVersions versions, Map<String, String> environment) {
     if (step.upgradeStep()) {
-      return new Resolved(shown(step, versions)); // no env: references
+      return new Resolved(shown(step, versions)); // just the two versions
     }
     List<String> values = new ArrayList<>();
     Set<String> missing = new LinkedHashSet<>();

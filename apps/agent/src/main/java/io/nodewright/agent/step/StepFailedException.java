@@ -2,8 +2,7 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.report.AgentFailure;
 
-/// A step failed. Unlike an [AgentFailure], this does not prevent the remaining checks from
-/// running.
+/// A step failed. Unlike after an [AgentFailure], a check mode still runs its remaining steps.
 final class StepFailedException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -35,7 +35,7 @@ public final class StepJournal {
     this.stale = new StaleMarkers(state, config, id, history);
   }
 
-  /// Call this before the run changes anything on the host.
+  /// Removes stale completion markers. Call this before the package changes anything on the host.
   public void begin() throws AgentFailure {
     if (!mode.isCheck()) {
       stale.removeBefore(mode);

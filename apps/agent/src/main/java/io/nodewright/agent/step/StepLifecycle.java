@@ -31,7 +31,7 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
 
   /// Runs the step.
   ///
-  /// @throws StepFailed if the step fails
+  /// @throws StepFailedException if the step fails
   /// @throws AgentFailure if its log or completion marker cannot be written
   void run(Step step, SuccessRecorder record) throws AgentFailure, StepFailedException {
     printHeader(step);
