@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// Builds the top layer of an image, which holds the AOT cache. It is a separate layer because
-/// training is not reproducible. A cache is reused for the same lower layers and JVM flags, so a
-/// rebuild gives the same image.
+/// Builds the top layer of an image, which holds the AOT cache. It is a separate layer because the
+/// training run that creates the cache is not reproducible. A cache is reused for the same lower
+/// layers and JVM flags, so a rebuild gives the same image.
 ///
 /// @param keep the directory in which AOT caches are kept between builds
 record AotCacheLayer(Path keep, ImageContents files, Path work) {

@@ -133,8 +133,8 @@ final class BuildCommand implements Callable<Integer> {
     return foundation;
   }
 
-  /// Java is updated quarterly, and the image inherits this JDK's vulnerabilities and time zone
-  /// data.
+  /// Warns if this JDK has missed two quarterly updates, because the image inherits its
+  /// vulnerabilities and time zone data.
   private void warnAboutOldJdk() {
     LocalDate released = LocalDate.parse(System.getProperty("java.version.date"));
     if (released.plusMonths(6).isBefore(LocalDate.now(ZoneOffset.UTC))) {

@@ -9,8 +9,7 @@ import java.util.List;
 ///
 /// @param archive the image as a tar file
 /// @param layers base layer first
-/// @param plainDigest the manifest digest without the AOT cache layer, which is reproducible across
-///   machines
+/// @param plainDigest the image's digest without the AOT cache layer; reproducible across machines
 public record BuiltImage(
     ImageLayout layout, Path archive, Path sbom, List<PackedLayer> layers, String plainDigest) {
 

@@ -16,8 +16,8 @@ import java.util.List;
 
 /// The source of an image's base layers for one platform: its Debian packages and its Java runtime.
 sealed interface RuntimeSource {
-  /// Uses this machine's JDK where possible, and Debian's for other platforms or when `jdk` cannot
-  /// link a runtime from its own modules, as conda-forge's cannot.
+  /// Uses `jdk` where possible. Uses Debian's JDK for other platforms, or if `jdk` cannot link a
+  /// runtime from its own modules (conda-forge's build cannot).
   static RuntimeSource of(Platform platform, String mirror, Path keep, Path jdk)
       throws IOException {
     return platform.isCurrent() && canLink(jdk)

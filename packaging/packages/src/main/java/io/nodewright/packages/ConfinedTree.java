@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// Writes below a directory without following symlinks. Symlinks in a package, an image or a test
-/// host are meant for another root, so following one could change the user's own files.
+/// host point into another file system, so following one here could change the user's own files.
 public record ConfinedTree(Path root) {
 
   private static final int UMASK = 022;

@@ -21,7 +21,8 @@ public record PackageContents(Path folder) {
   private static final Set<String> STANDARD =
       Set.of("config.json", "skyhook_dir", "root_dir", "configmaps");
 
-  /// Nodes do not copy top-level dotfiles, and the operator mounts its own `node-metadata`.
+  /// Top-level names to leave out: dotfiles, which nodes do not copy; `node-metadata`, which the
+  /// operator mounts; and documentation and build files.
   private static final Pattern EXCLUDED =
       Pattern.compile(
           "[.].*|node-metadata|(?i)(readme|changelog|dockerfile|containerfile|makefile)([.].*)?");

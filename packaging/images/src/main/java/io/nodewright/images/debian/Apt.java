@@ -18,7 +18,7 @@ public record Apt(List<String> options) {
     options = List.copyOf(options);
   }
 
-  /// Updates the package lists. A user who cannot write the system's lists gets them in `lists`.
+  /// Updates the package lists. Stores them in `lists` if the system's directory is not writable.
   Apt updated(Path lists) throws IOException {
     Apt apt = this;
     if (equals(SYSTEM) && !Files.isWritable(Path.of("/var/lib/apt/lists"))) {

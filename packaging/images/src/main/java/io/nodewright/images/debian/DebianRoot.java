@@ -82,7 +82,7 @@ public final class DebianRoot {
         folder.resolve("tmp"), PosixFilePermissions.fromString("rwxrwxrwx"));
   }
 
-  /// Keeps the copyright files, which must be distributed with the packages.
+  /// Deletes all but the copyright files, which must be distributed with the packages.
   private static void removeDocumentation(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return;

@@ -24,8 +24,8 @@ public record ImageContents(ImageDefinition program, Path root) {
 
   public static final String CACHE = "opt/nodewright/cache";
 
-  /// Keeps machine code out of the AOT cache. JDK 25 loads it without checking CPU features, and
-  /// can crash on a CPU older than the builder's.
+  /// Keeps machine code out of the AOT cache. JDK 25 loads such code without checking CPU features,
+  /// and can crash on a CPU older than the build machine's.
   private static final List<String> PORTABLE_CACHE =
       List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
 
@@ -63,7 +63,7 @@ public record ImageContents(ImageDefinition program, Path root) {
 
   /// Copies the jars and the launcher script, and writes the JVM's argument file.
   ///
-  /// @param libraries its dependencies, in Maven repository layout
+  /// @param libraries the dependencies of `jar`, in Maven repository layout
   public void copyJars(Path jar, Path libraries) throws IOException {
     Files.createDirectories(root.resolve(LIBRARIES));
     Files.createDirectories(root.resolve(PROGRAM));

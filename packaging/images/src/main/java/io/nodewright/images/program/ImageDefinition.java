@@ -30,11 +30,11 @@ public record ImageDefinition(
           "io.nodewright.operator.OperatorMain",
           List.of(
               "-XX:+UseSerialGC",
-              // Classes, compiled code and threads need the other half of the default 512 MiB
-              // limit.
+              // Leave half of the pod's memory (512 MiB by default) for classes, compiled code and
+              // threads.
               "-XX:MaxRAMPercentage=50",
               "-XX:+UseCompactObjectHeaders",
-              // C2 needs much more native memory while it compiles.
+              // Use only the C1 compiler, because C2 needs much more native memory.
               "-XX:TieredStopAtLevel=1",
               "-XX:TrimNativeHeapInterval=30000",
               "-XX:+ExitOnOutOfMemoryError",

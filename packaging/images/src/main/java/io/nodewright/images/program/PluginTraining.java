@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Runs the plugin's AOT training against a fake cluster with one NodeWright. `tools/dist.sh` calls
-/// it.
+/// Runs the kubectl plugin's AOT training against a fake cluster with one NodeWright. Called by
+/// `tools/dist.sh`.
 public final class PluginTraining {
 
   private static final int NODES = 500;

@@ -86,7 +86,7 @@ final class TrainingApiServer implements AutoCloseable {
     byte[] body = exchange.getRequestBody().readAllBytes();
     Optional<String> object = objects.apply(path);
     if (exchange.getRequestHeaders().containsKey("Upgrade")) {
-      reply(exchange, 200, "{}"); // makes the client watch over plain HTTP
+      reply(exchange, 200, "{}"); // refuse the WebSocket, so the client watches over HTTP
     } else if (object.isPresent()) {
       reply(exchange, 200, object.get());
     } else if (!exchange.getRequestMethod().equals("GET")) {

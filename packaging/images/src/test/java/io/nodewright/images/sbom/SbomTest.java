@@ -14,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// SBOM generation.
 class SbomTest {
   @TempDir private Path folder;
 

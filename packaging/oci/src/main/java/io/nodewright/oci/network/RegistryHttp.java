@@ -31,7 +31,7 @@ public final class RegistryHttp {
   private final Map<String, HttpClient> clientsByProxy = new HashMap<>();
 
   static {
-    // Java would not send a proxy's password for HTTPS requests, unlike curl and Go.
+    // Allow basic proxy authentication for HTTPS, as curl and Go do. Java disables it by default.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
   }
 
@@ -43,7 +43,7 @@ public final class RegistryHttp {
 
   /// Sends one request and follows no redirect.
   ///
-  /// @throws UnreachableServer if repeating the request would not help
+  /// @throws UnreachableServerException if repeating the request would not help
   public HttpResponse<String> send(HttpRequest request, BodyHandler<String> body)
       throws IOException, InterruptedException {
     String server = request.uri().getAuthority();

@@ -20,8 +20,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// The CAs that a registry's certificate may come from. Java reads none of the places where other
-/// container tools find them.
+/// The CAs to trust for a registry. Includes the CA files that other container tools read, which
+/// Java ignores by default.
 final class TrustedCertificates {
   private static final List<String> SYSTEM_BUNDLES =
       List.of(

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads registry credentials from `~/.docker/config.json`, as written by `docker login` and
-/// `podman login`. jib-core 0.27 is not used because it ignores identity tokens other than Azure's.
+/// `podman login`. Jib's reader (0.27) would ignore identity tokens other than Azure's.
 ///
 /// @param file need not exist
 public record DockerConfig(Path file) {

@@ -79,7 +79,7 @@ final class RepositoryClient {
 
   /// Stores a manifest under a tag or its digest.
   ///
-  /// @return whether the registry indexed its `subject`, and so supports the referrers API
+  /// @return whether the registry indexed the manifest's `subject` for the referrers API
   boolean putManifest(String reference, String mediaType, byte[] content) throws IOException {
     HttpResponse<String> response =
         send(
@@ -121,7 +121,7 @@ final class RepositoryClient {
     expect(response, 200);
   }
 
-  /// Starts over after a broken connection or an overloaded server.
+  /// Uploads a blob, starting over after a broken connection or a transient HTTP error.
   private void upload(String digest, BodyPublisher content) throws IOException {
     for (int attempt = 1; ; attempt++) {
       HttpResponse<String> begun = send(request("blobs/uploads/").POST(BodyPublishers.noBody()));
@@ -263,7 +263,7 @@ final class RepositoryClient {
     return origin(uri).equalsIgnoreCase(origin(registry.uri("")));
   }
 
-  /// `host` and `host:443` are the same server.
+  /// The host and port, with the default port filled in so that `host` equals `host:443`.
   static String origin(URI uri) {
     int standard = "https".equals(uri.getScheme()) ? 443 : 80;
     return "%s:%d".formatted(uri.getHost(), uri.getPort() < 0 ? standard : uri.getPort());

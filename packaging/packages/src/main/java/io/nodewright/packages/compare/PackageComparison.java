@@ -53,7 +53,7 @@ public record PackageComparison(PackageFolder older, PackageFolder newer) {
     }
   }
 
-  /// Steps are matched by path and arguments.
+  /// Compares the steps of one mode. Steps with equal path and arguments count as the same step.
   private static void steps(List<Difference> all, Mode mode, List<Step> before, List<Step> after) {
     List<String> earlier = before.stream().map(step -> shown(mode, step)).toList();
     List<String> later = after.stream().map(step -> shown(mode, step)).toList();

@@ -31,7 +31,7 @@ public record BaseLayers(String name, ImageLayout layout, String architecture) {
     ConfinedTree tree = new ConfinedTree(Files.createTempDirectory(work, "merged"));
     Path merged = tree.resolve(PACKAGE);
     for (Path layer : layout.layerFiles(architecture)) {
-      // Whiteouts apply to lower layers only, wherever they appear in the archive.
+      // Apply a layer's whiteouts (deletions) before its files: they affect only lower layers.
       if (Files.exists(merged)) {
         TarReader.eachInLayer(layer, (entry, _) -> applyWhiteout(tree, Path.of(entry.path())));
       }

@@ -37,7 +37,7 @@ final class CheckScriptIssues {
         (mode.isCheck() ? checks : works).add(PackageFiles.ofStep(step.path()));
       }
     }
-    checks.removeAll(works); // a script that is also a regular step
+    checks.removeAll(works); // ignore check scripts that are also regular steps
     List<Issue> issues = new ArrayList<>();
     for (String check : checks) {
       String text = files.text(check);

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 /// Finds structural problems: no uninstall steps, unused config keys and reserved file names.
 final class LayoutIssues {
 
-  /// A script that lists the `configmaps` directory or passes it on may read any key without naming
-  /// it.
+  /// Matches a use of the whole `configmaps` directory, which may read any key without naming it.
   private static final Pattern ALL_KEYS = Pattern.compile("configmaps[/\"']*([*\\s;)]|$)");
 
   private LayoutIssues() {}

@@ -55,7 +55,7 @@ enum Shell {
   }
 
   private Optional<SyntaxError> parse(Path script) throws IOException {
-    // -n does not execute shopt, so extended patterns must be enabled here.
+    // With -n, bash does not run the script's `shopt -s extglob`, so enable extglob here.
     List<String> command =
         this == BASH ? List.of(program, "-O", "extglob", "-n") : List.of(program, "-n");
     ProcessBuilder builder =

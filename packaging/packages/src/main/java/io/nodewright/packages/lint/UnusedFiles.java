@@ -26,7 +26,7 @@ final class UnusedFiles {
   private static final String FOLDER = "skyhook_dir/";
   private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
 
-  /// A glob or a variable in a path can refer to any file.
+  /// Matches a path with a glob or a variable. It could refer to any file, so none is reported.
   private static final Pattern COMPUTED_PATH =
       Pattern.compile("(STEP_ROOT|skyhook_dir|\\$0\"?\\))[}\"]*/[\\w.\"-]*[*$]");
 

@@ -24,8 +24,7 @@ import java.util.regex.Pattern;
 public record Skeleton(
     String name, String version, Set<SkeletonStage> stages, SkeletonInterrupt interrupt) {
 
-  /// The name is restricted because it becomes a package key, a file name and part of an image
-  /// name.
+  /// Restricted because the name becomes a package key, a file name and part of an image name.
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9_-]{0,41}[a-z0-9])?");
 
   private static final Pattern VERSION = Pattern.compile("[0-9]+[.][0-9]+[.][0-9]+([-+].+)?");
@@ -180,7 +179,7 @@ public record Skeleton(
     }
   }
 
-  /// The key in `spec.packages`, which has 2 to 43 characters, no underscore, and ends in a letter.
+  /// The name as a valid `spec.packages` key: 2 to 43 characters, no underscore, a letter last.
   private String key() {
     String key = name.replace('_', '-');
     return key.matches(".+[a-z]") ? key : key.substring(0, Math.min(key.length(), 39)) + "-pkg";

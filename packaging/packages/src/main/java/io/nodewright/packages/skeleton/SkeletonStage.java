@@ -23,7 +23,6 @@ public enum SkeletonStage {
     return id;
   }
 
-  /// Looks up a stage by name.
   public static Optional<SkeletonStage> of(String word) {
     return Arrays.stream(values()).filter(each -> each.id.equals(word)).findFirst();
   }

@@ -65,7 +65,7 @@ record FileState(Kind kind, String mode, String owner, String content, long size
       return Optional.of(new FileState(Kind.FILE, mode, owner, digest(path), is.size(), written));
     }
     return Optional.of(
-        overlay ? NOTHING : new FileState(Kind.OTHER, mode, owner, "", 0, 0)); // a whiteout
+        overlay ? NOTHING : new FileState(Kind.OTHER, mode, owner, "", 0, 0)); // overlay whiteout
   }
 
   private static boolean opaque(Path folder) throws IOException {

@@ -15,8 +15,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A snapshot of the disposable host's files, by path. Its `/usr` is an overlay on this machine's,
-/// so only the differences are recorded there.
+/// A snapshot of a [TrialHost]'s files, by path. That host's `/usr` is an overlay on this machine's
+/// `/usr`, so only the files that differ are recorded there.
 final class HostSnapshot {
 
   private static final Path USR = Path.of("/usr");

@@ -64,7 +64,7 @@ final class RootFileSystemSetup {
     try (Stream<Path> all = Files.walk(source)) {
       for (Path each : all.skip(1).toList()) {
         Path path = source.relativize(each);
-        // Top-level directories are mount points, or already link to /usr.
+        // Keep the host's existing top-level entries, which include mount points and /usr links.
         if (path.getNameCount() > 1
             || !Files.exists(work.resolve("host").resolve(path), LinkOption.NOFOLLOW_LINKS)) {
           tree.copy(each, location(path));

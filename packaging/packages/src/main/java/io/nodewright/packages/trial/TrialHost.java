@@ -19,8 +19,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A disposable host: a directory in its own Linux namespaces, with a simulated container for the
-/// agent.
+/// The disposable host on which `package run` tests a package: a directory in its own Linux
+/// namespaces, with a simulated container for the agent.
 final class TrialHost implements AutoCloseable {
 
   private static final int OUTPUT_LIMIT = 64 * 1024;
@@ -45,7 +45,7 @@ final class TrialHost implements AutoCloseable {
   ///
   /// @param work an empty directory
   /// @param seeds directories whose files are copied to the host first
-  /// @throws IOException if this machine does not allow it; the message suggests a fix
+  /// @throws IOException if this machine cannot create the namespaces or mounts
   static TrialHost start(Path work, List<Path> seeds) throws IOException {
     RootFileSystemSetup.populate(Files.createDirectories(work.resolve("host")));
     RootFileSystemSetup.populate(Files.createDirectories(work.resolve("container")));
@@ -153,7 +153,7 @@ final class TrialHost implements AutoCloseable {
     return lines;
   }
 
-  /// The end of a file, since a step may print more than fits in memory.
+  /// Reads only the end of a file, because a step may print more than fits in memory.
   private static String text(Path file) throws IOException {
     long skipped = Math.max(0, Files.size(file) - OUTPUT_LIMIT);
     try (InputStream in = Files.newInputStream(file)) {

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The inputs of a trial run.
+/// The inputs of a [TrialRun], which tests a package on a disposable local host.
 ///
 /// @param before at most one older version, to test an upgrade from
 /// @param change new values for testing a config update; empty for none

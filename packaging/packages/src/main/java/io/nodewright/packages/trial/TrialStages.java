@@ -119,7 +119,7 @@ final class TrialStages {
           agent(List.of("interrupt", "/root", installed().copy(), data));
       if (result.code() == 0) {
         result =
-            agent(List.of("interrupt", "/root", installed().copy(), data)); // verifies a reboot
+            agent(List.of("interrupt", "/root", installed().copy(), data)); // confirms any reboot
       }
       StageOutcome outcome = outcome("interrupt", result, before);
       outcome.changes().forEach(change -> byInterrupt.add(change.path()));
@@ -177,7 +177,7 @@ final class TrialStages {
         .lines()
         .filter(line -> !line.matches("time=\\S+ level=(INFO|WARN) .*"))
         .map(line -> line.replaceFirst("^time=\\S+ level=ERROR ", "agent: "))
-        .map(line -> line.replaceFirst(" log=\"[^\"]*\"", "")) // the log is deleted
+        .map(line -> line.replaceFirst(" log=\"[^\"]*\"", "")) // deleted with the host
         .forEach(lines::add);
     return String.join("\n", lines);
   }

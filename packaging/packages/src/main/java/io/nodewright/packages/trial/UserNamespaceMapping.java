@@ -25,7 +25,7 @@ final class UserNamespaceMapping {
 
   /// Waits for `process` to enter a new user namespace, then writes its ID mappings.
   ///
-  /// @throws IOException if it does not; the message suggests a fix
+  /// @throws IOException if it enters none; the message suggests a fix
   static void map(Process process) throws IOException {
     Path there = Path.of("/proc", Long.toString(process.pid()));
     awaitNamespace(process, there);
