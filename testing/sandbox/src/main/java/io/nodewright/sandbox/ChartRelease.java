@@ -73,7 +73,7 @@ public final class ChartRelease {
     int webhookPort = FreePorts.reserve();
     sandbox.createNamespace(NAMESPACE);
     var services = sandbox.client().services().inNamespace(NAMESPACE).withLabels(WEBHOOK_LABELS);
-    services.delete(); // on an upgrade, Helm cannot undo the redirect below
+    services.delete(); // on an upgrade, Helm cannot undo the ExternalName patch below
     Commands.run(helm(sandbox, chart, values, webhookPort));
     services
         .resources()
@@ -197,7 +197,7 @@ public final class ChartRelease {
       throw new IllegalStateException("the operator exited during startup");
     }
     try {
-      // The API server loads the webhooks' CA bundle shortly after the operator is ready.
+      // Also try a dry run: the API server loads the webhooks' CA after the operator is ready.
       return operator.ready()
           && sandbox.client().resource(ADMISSION_PROBE).dryRun().create() != null;
     } catch (KubernetesClientException e) {

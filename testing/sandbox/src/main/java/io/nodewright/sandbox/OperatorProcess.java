@@ -28,8 +28,7 @@ public final class OperatorProcess implements AutoCloseable {
   private final Command command;
   private Process process;
 
-  /// Supplies the command line. Evaluated at each start, because an AOT cache may have been created
-  /// since the previous one.
+  /// Supplies the command line at each start, so that a restart can use a newly created AOT cache.
   interface Command {
     List<String> get() throws IOException;
   }

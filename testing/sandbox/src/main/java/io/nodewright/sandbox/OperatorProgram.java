@@ -52,7 +52,7 @@ final class OperatorProgram {
     createAotCache(this::train);
   }
 
-  /// Creates the AOT cache with a training run of the caller's, unless it exists.
+  /// Creates the AOT cache by running `training`, unless the cache exists.
   static void createAotCache(AotCache.Training training) throws IOException {
     AotCache.of(CACHES, jvm(), currentBuild(), training);
   }
@@ -66,8 +66,7 @@ final class OperatorProgram {
     return command;
   }
 
-  /// The AOT training run: starts the operator, then stops it cleanly so that it releases its
-  /// lease.
+  /// The AOT training run: starts the operator, then stops it cleanly to release its lease.
   private void train(String argument) throws IOException {
 
     Path log = folder.resolve("logs/operator-training.log");
@@ -118,9 +117,9 @@ final class OperatorProgram {
         "--enable-native-access=ALL-UNNAMED");
   }
 
-  /// The class path of the operator image, if the operator's jar is in its build directory.
-  /// Otherwise this JVM's, without directories if the operator is in a jar: they would prevent an
-  /// AOT cache.
+  /// The class path of this build's operator: the jars of its image, if the build has collected
+  /// them in `image-lib`, or else this JVM's class path. If the operator is in a jar, directories
+  /// are left out, because they prevent an AOT cache.
   static List<Path> currentBuild() {
     Path source = source();
     Path libraries = source.resolveSibling("image-lib");

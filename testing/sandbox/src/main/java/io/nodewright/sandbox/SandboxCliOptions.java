@@ -72,7 +72,7 @@ final class SandboxCliOptions {
     return chartValues;
   }
 
-  /// Validates the options and returns what to start in `folder`.
+  /// Validates the options and converts them to [SandboxOptions] for a sandbox in `folder`.
   SandboxOptions in(Path folder) {
     if (!operator && !chartValues.isEmpty()) {
       throw new IllegalArgumentException("--set requires --operator");

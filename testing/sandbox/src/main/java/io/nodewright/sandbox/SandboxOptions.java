@@ -55,8 +55,7 @@ public record SandboxOptions(
     labels = new TreeMap<>(labels);
   }
 
-  /// Options for the Kubernetes version in `NODEWRIGHT_KUBERNETES`, or the default version if it is
-  /// unset.
+  /// Takes the Kubernetes version from `NODEWRIGHT_KUBERNETES`, or uses the default if it is unset.
   public SandboxOptions(
       Path folder,
       int nodes,

@@ -44,7 +44,7 @@ final class UpCommand implements Callable<Integer> {
       err.println(
           "A sandbox is already running. To change its options, run ./nodewright sandbox down first.");
     } else {
-      // Install here, where the user can see the progress.
+      // Install the programs in this foreground process, so that the user sees the progress.
       options.provideBinaries();
       if (size.operator()) {
         ChartRelease.provideHelm();

@@ -31,12 +31,12 @@ final class ClusterReset implements AutoCloseable {
       Pattern.compile(
           "\\w+/kube-(system|public)/.*|serviceaccounts/(default|kube-node-lease)/default|configmaps/(default|kube-node-lease)/kube-root-ca.crt");
 
-  /// Resources that only reflect others.
+  /// Resources that Kubernetes derives from other objects, so the reset does not list them.
   private static final Set<String> DERIVED = Set.of("apiservices", "ipaddresses", "events");
 
   private final KubernetesClient client;
 
-  /// The generation, or else the labels, of each original object by UID.
+  /// By UID, what reveals a change to an original object: a CRD's generation, or else the labels.
   private final Map<String, String> original = new HashMap<>();
 
   private record Entry(ResourceDefinitionContext type, GenericKubernetesResource object) {
@@ -66,12 +66,11 @@ final class ClusterReset implements AutoCloseable {
     list().forEach(entry -> original.put(entry.uid(), entry.version()));
   }
 
-  /// Deletes every newer object, whatever its finalizers.
+  /// Deletes every object created since the constructor ran, removing its finalizers.
   ///
-  /// @return false if the cluster is not reusable, because an original object has changed or is
-  ///   gone
+  /// @return false if the cluster is not reusable, as when an original object changed or is gone
   boolean run() {
-    // These would reject the requests below.
+    // A test's webhooks and admission policies could reject the requests below.
     client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
     client.admissionRegistration().v1().mutatingWebhookConfigurations().delete();
     client.admissionRegistration().v1().validatingAdmissionPolicyBindings().delete();
@@ -83,8 +82,7 @@ final class ClusterReset implements AutoCloseable {
         return all.size() == original.size()
             && all.stream().allMatch(entry -> entry.version().equals(original.get(entry.uid())));
       }
-      // Namespaces go first, so that nothing is created in them, and are finalized once they are
-      // empty.
+      // Delete namespaces first, so that nothing new is created in them. Finalize them once empty.
       newer.stream()
           .sorted(Comparator.comparing(entry -> !isNamespace(entry)))
           .forEach(this::delete);
@@ -115,7 +113,7 @@ final class ClusterReset implements AutoCloseable {
     }
   }
 
-  /// The namespace controller would take five seconds.
+  /// Finalizes the namespace directly, because the namespace controller would take five seconds.
   private void finalizeNamespace(Entry entry) {
     String name = entry.object().getMetadata().getName();
     try {

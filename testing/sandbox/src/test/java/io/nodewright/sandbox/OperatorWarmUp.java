@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 
-/// Creates the operator's AOT cache from a rollout with a reboot, with the chart's webhooks and
-/// metrics.
+/// Creates the operator's AOT cache. The training run is a rollout with a reboot, with the chart's
+/// webhooks and metrics enabled.
 final class OperatorWarmUp {
 
   private static final String NODEWRIGHT =
@@ -30,7 +30,7 @@ final class OperatorWarmUp {
 
   private OperatorWarmUp() {}
 
-  /// Other test JVMs wait for the first one, and then find its cache.
+  /// Holds a file lock, so that one test JVM creates the cache and the others reuse it.
   static void createAotCache() throws IOException {
     Path lock =
         Files.createDirectories(Checkout.root().resolve("target")).resolve("operator-aot.lock");

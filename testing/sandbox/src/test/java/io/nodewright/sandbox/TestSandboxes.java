@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/// Starts sandboxes for tests. Those of one JVM reuse a control plane, which is emptied in between,
-/// because starting one takes more CPU time than most tests.
+/// Starts sandboxes for tests. Sandboxes in one JVM reuse a control plane, which is emptied between
+/// them, because starting one takes more CPU time than most tests.
 ///
 /// The product's CRDs are already installed. A test that needs a cluster without them, or that
 /// tampers with etcd, calls [Sandbox#start].
@@ -40,7 +40,8 @@ public final class TestSandboxes {
 
   private TestSandboxes() {}
 
-  /// As [Sandbox#start]. Options that change the control plane's flags get one of their own.
+  /// Like [Sandbox#start]. Starts a new control plane only if `options` need other flags or no
+  /// pooled one is idle.
   public static Sandbox start(SandboxOptions options) throws IOException {
     SandboxOptions plain = SandboxOptions.in(options.folder());
     if (options.audit()
@@ -99,7 +100,7 @@ public final class TestSandboxes {
     }
   }
 
-  /// An operator that is still running would act on the next test's objects.
+  /// Whether a process in `pids` still runs. A leftover operator would disturb the next test.
   private static boolean anyProcessRuns(Path pids) throws IOException {
     if (!Files.isDirectory(pids)) {
       return false;

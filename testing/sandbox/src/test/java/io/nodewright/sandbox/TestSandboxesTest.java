@@ -64,7 +64,7 @@ class TestSandboxesTest {
     }
   }
 
-  /// The API server calls deleted webhooks for a moment.
+  /// Tries to apply the objects, which fails while the API server still calls a deleted webhook.
   private static boolean applied(Sandbox sandbox) {
     try {
       sandbox.apply("---\n" + OBJECTS);

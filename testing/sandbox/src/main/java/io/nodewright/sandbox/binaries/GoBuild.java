@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// Each is built in a wrapper module that requires only the program's module. Go ignores the
 /// `replace` directives of dependencies, so [GoModule] generates equivalent ones.
 final class GoBuild {
-  /// Compiles faster, for programs that are tested against but never measured.
+  /// Go flags that shorten the build, for programs whose speed no benchmark measures.
   static final List<String> UNOPTIMIZED = List.of("-gcflags=all=-N -l -dwarf=false");
 
   private static final Logger LOG = LoggerFactory.getLogger(GoBuild.class);
@@ -97,8 +97,7 @@ final class GoBuild {
     builder
         .environment()
         .putAll(Map.of("CGO_ENABLED", "0", "GOFLAGS", "-mod=mod -buildvcs=false", "GOWORK", "off"));
-    // Compiler processes are short-lived, and would spend a quarter of their time on garbage
-    // collection.
+    // The short-lived compiler processes would spend a quarter of their time collecting garbage.
     builder.environment().putAll(Map.of("GOGC", "off", "GOMEMLIMIT", "1GiB"));
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     try {

@@ -20,7 +20,7 @@ final class GoModule {
 
   private GoModule() {}
 
-  /// The wrapper's `go.mod` for `program`, given the text of the `upstream` one.
+  /// The wrapper's `go.mod`, given the text of the program's own `go.mod` in `upstream`.
   static String requiring(KubeProgram program, String upstream) {
     List<String> lines = upstream.lines().toList();
     StringBuilder text = new StringBuilder("module nodewright.local/tools\n\n");

@@ -66,8 +66,8 @@ public record KubeProgram(String name, String module, String version, String mai
 
   /// This program for a cluster of the given version.
   KubeProgram at(KubernetesVersion kubernetes) {
-    // Use the etcd version that Kubernetes requires: most of its packages are already compiled for
-    // the API server.
+    // If Kubernetes is built from source, build the etcd version in its go.mod: most of those
+    // packages are already compiled for the API server.
     return partOfKubernetes() || (kubernetes.builtFromSource() && module.equals(ETCD_MODULE))
         ? new KubeProgram(name, KUBERNETES_MODULE, kubernetes.gitVersion(), mainPackage)
         : this;

@@ -21,7 +21,7 @@ public enum KubernetesVersion {
 
   public static final KubernetesVersion NEWEST = V1_37;
 
-  /// The version of a sandbox: the newest that conda-forge has, so it installs in seconds.
+  /// The default for a sandbox: the newest version on conda-forge, so it installs in seconds.
   public static final KubernetesVersion DEFAULT = V1_34;
 
   private final String release;
@@ -45,7 +45,7 @@ public enum KubernetesVersion {
             .formatted(text, Stream.of(values()).map(String::valueOf).collect(joining(", "))));
   }
 
-  /// The versions to test: the oldest and newest if `list` is empty, `all`, or those that it names.
+  /// Parses a comma-separated list of versions, or `all`. Empty means the oldest and the newest.
   public static List<KubernetesVersion> matrix(String list) {
     return switch (list) {
       case "" -> List.of(OLDEST, NEWEST);
@@ -54,7 +54,7 @@ public enum KubernetesVersion {
     };
   }
 
-  /// Whether it has to be built from its Go module, which takes minutes.
+  /// Whether conda-forge lacks this version, so that it must be built with Go, which takes minutes.
   public boolean builtFromSource() {
     return compareTo(DEFAULT) > 0;
   }

@@ -45,7 +45,7 @@ public record ProgramCache(Path folder) {
     Files.writeString(stamp(program), program.moduleAtVersion() + "\n");
   }
 
-  /// Adds an installed program by a hard link, which stays valid in another mount namespace.
+  /// Hard-links `installed` into the cache. A symlink could break in another mount namespace.
   void link(KubeProgram program, Path installed) throws IOException {
     Path link = folder.resolve("." + program.name() + ".new");
     Files.deleteIfExists(link);

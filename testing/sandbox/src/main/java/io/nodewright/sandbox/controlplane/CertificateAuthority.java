@@ -43,8 +43,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 
-/// The CA of one sandbox. Its key is kept only in memory, so a restarted sandbox has new
-/// certificates.
+/// The CA of one sandbox. Its key is not saved, so a restarted sandbox has new certificates.
 final class CertificateAuthority {
   private static final String CURVE = "secp256r1";
   private static final ASN1ObjectIdentifier CURVE_ID = SECObjectIdentifiers.secp256r1;
@@ -61,7 +60,7 @@ final class CertificateAuthority {
     KeyPair holder = newKeys();
     X509Certificate[] chain = {certify(holder, "localhost", List.of(), List.of("DNS:localhost"))};
     try {
-      // In memory only; PKCS12 would spend start-up time on encrypting the key.
+      // JKS, because PKCS12 would spend startup time encrypting a key that never leaves memory.
       KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
       store.setCertificateEntry("ca", certificate);

@@ -89,13 +89,12 @@ record CommandLines(
                 "--service-account-issuer=https://kubernetes.default.svc",
                 "--service-account-key-file=" + key("service-account.key"),
                 "--service-account-signing-key-file=" + key("service-account.key"),
-                // With WatchList on etcd 3.4, every watch without a resourceVersion fails.
+                // On etcd 3.4, WatchList makes every watch without a resourceVersion fail.
                 "--feature-gates=WatchList=false",
                 "--profiling=false"));
     words.addAll(settings.reach().nodes() ? realNodeFlags() : loopbackFlags());
     if (settings.audit()) {
-      // Enabled only when auditing permissions, because the plugin can take 30 s to notice a new
-      // CRD.
+      // This plugin can take 30 s to notice a new CRD, so enable it only when auditing.
       words.add("--enable-admission-plugins=OwnerReferencesPermissionEnforcement");
       words.add("--audit-log-path=" + settings.auditLog());
       words.add("--audit-policy-file=" + settings.auditPolicy());

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Component {
   private static final Duration READY_WITHIN = Duration.ofMinutes(3);
 
-  /// The time between SIGTERM and SIGKILL. The API server would wait a minute for clients to
-  /// disconnect.
+  /// The time between SIGTERM and SIGKILL. Short, because the API server would otherwise wait a
+  /// minute for its clients to disconnect.
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
   private static final int LOG_BYTES = 3000;

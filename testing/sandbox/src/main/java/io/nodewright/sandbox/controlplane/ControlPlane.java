@@ -45,7 +45,7 @@ public final class ControlPlane implements AutoCloseable {
     try {
       plane.define(settings);
       plane.component(ETCD).start();
-      // An API server that finds no etcd backs off for a second.
+      // Wait for etcd first: an API server that cannot reach it backs off for a second.
       plane.component(ETCD).awaitReady();
       plane.startAndAwait(API_SERVER);
       plane.component(CONTROLLERS).start();
@@ -122,7 +122,7 @@ public final class ControlPlane implements AutoCloseable {
   @Override
   public void close() throws IOException {
     for (Component component : List.copyOf(components.values()).reversed()) {
-      // Only etcd has state to flush.
+      // Only etcd has state to flush, so the others need no graceful stop.
       if (component != components.get(ETCD)) {
         component.kill();
       }

@@ -16,7 +16,8 @@ public final class FreePorts {
   private static final int END = 30_000;
   private static final int ATTEMPTS = 1000;
 
-  /// Holding the UDP port of the same number keeps other sandboxes away until this JVM exits.
+  /// A UDP socket for each reserved TCP port number, held until this JVM exits. Other sandboxes
+  /// skip a number whose UDP port is taken.
   private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
   private FreePorts() {}

@@ -66,7 +66,7 @@ final class Demo implements AutoCloseable {
             .formatted(options.nodes(), options.kubernetes()));
     Sandbox sandbox = Sandbox.start(options);
     try {
-      sandbox.faults().delayPodStatus(Duration.ofSeconds(2)); // saves most pod status writes
+      sandbox.faults().delayPodStatus(Duration.ofSeconds(2)); // merges most pod status writes
       Path packages = project.resolve("samples/packages");
       sandbox
           .images()

@@ -69,8 +69,7 @@ final class AgentAotCache {
                 "PATH", "/usr/bin:/bin",
                 "COPY_RESOLV", "false",
                 "SKYHOOK_RESOURCE_ID", "a-0-1_a_1.0.0",
-                // Do not chroot: the training runs on the local machine, with a temporary directory
-                // as the host.
+                // Prefix paths with the temporary host directory instead of chrooting into it.
                 "NODEWRIGHT_AGENT_ROOT_MODE", "prefix"));
     return builder.start();
   }

@@ -30,7 +30,7 @@ final class AgentProgram {
           "-Xmx48m",
           "--enable-native-access=ALL-UNNAMED");
 
-  /// The entry point of the agent image. Earlier releases have none.
+  /// The script that starts the agent in its image. Agents of earlier releases run without it.
   private static final String LAUNCHER = "agent-launcher.sh";
 
   private AgentProgram() {}

@@ -14,8 +14,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /// Unpacks one image layer on top of the lower layers.
 ///
-/// The whiteout file `.wh.NAME` deletes NAME from the lower layers, and `.wh..wh..opq` deletes
-/// their content of its directory. Paths and links that lead outside the root are rejected.
+/// A whiteout file `.wh.NAME` deletes NAME from the lower layers, and `.wh..wh..opq` deletes all
+/// that they have in its directory. Paths and links that lead outside the root are rejected.
 final class LayerUnpacker {
   private static final String WHITEOUT_PREFIX = ".wh.";
   private static final int MAX_LINKS = 40;

@@ -2,7 +2,6 @@ package io.nodewright.sandbox.kubelet;
 
 import java.time.Instant;
 
-/// The current state of a container.
 sealed interface ContainerState {
   /// Not running yet, or waiting for a restart.
   ///

@@ -24,7 +24,7 @@ public final class Kubelet implements AutoCloseable {
   private final KubeletContext parts;
   private final Map<String, NodeRuntime> nodes = new ConcurrentHashMap<>();
   private final Map<String, PodWorker> workers = new HashMap<>();
-  // UIDs of pods whose worker has finished. The watch may still deliver earlier states of them.
+  // UIDs of pods whose worker has finished, so that a late watch event cannot run them again.
   private final Set<String> finished = new HashSet<>();
   private final SharedIndexInformer<Pod> pods;
   private boolean closed;

@@ -32,8 +32,8 @@ public final class KubeletFaults {
         .findFirst();
   }
 
-  /// Merges the status updates of each unfinished pod over `delay`, as a kubelet that polls its
-  /// container runtime does. By default every change is reported immediately.
+  /// Delays the status updates of unfinished pods by up to `delay` and sends only the latest, like
+  /// a kubelet that polls its container runtime. By default every change is reported immediately.
   public void delayPodStatus(Duration delay) {
     statusDelay = delay;
   }

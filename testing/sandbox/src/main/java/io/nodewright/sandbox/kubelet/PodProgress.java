@@ -67,8 +67,8 @@ final class PodProgress {
     return started;
   }
 
-  /// Marks the unfinished containers of a terminated pod as `ContainerStatusUnknown`, except those
-  /// whose turn never came.
+  /// Marks the unfinished containers of a terminated pod as `ContainerStatusUnknown`. Skips init
+  /// containers that never ran, and all regular containers if initialization did not finish.
   synchronized void markUnfinishedUnknown(Instant now) {
     init.replaceAll((_, record) -> withUnknownExit(record, record.everRan(), now));
     boolean initialized = initialized();

@@ -72,8 +72,8 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /// Recovers a pod that was started before a kubelet restart, and whose containers have died.
-  /// Returns true if its restart policy is `Never`, so that it must not run again.
+  /// Restores the state of a pod that ran before a kubelet restart, which killed its containers.
+  /// Returns true if there was such a run and the restart policy `Never` forbids another.
   private boolean recoveredAsLost() {
     boolean started =
         pod.getStatus().getStartTime() != null && progress.recover(pod, Instant.now());
@@ -190,8 +190,7 @@ final class PodWorker implements Runnable {
           case PHASES -> phase != PodPhase.PENDING || anythingRuns(facts);
           case END -> phase.terminal();
         };
-    // Unless every change is reported, write each phase only once, however many containers start in
-    // it.
+    // Except with EVERY_CHANGE, write the status once per phase, not once per container.
     String phaseKey = phase.text() + disposition.get();
     boolean fresh = !phaseKey.equals(reportedPhase.get());
     if (reportable && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {
@@ -201,8 +200,7 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /// The pod with its last reported status, so that unchanged conditions keep their transition
-  /// time.
+  /// The pod with its last reported status, so that unchanged conditions keep their timestamps.
   private Pod withLastReportedStatus() {
     Pod seen = new Pod();
     seen.setSpec(pod.getSpec());

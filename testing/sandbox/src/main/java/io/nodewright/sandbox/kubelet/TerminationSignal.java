@@ -26,8 +26,7 @@ final class TerminationSignal {
     later.execute(() -> end(why));
   }
 
-  /// Signals that the pod no longer exists in the API server, which cancels any remaining grace
-  /// period.
+  /// Signals that the Pod object is gone, which cancels any remaining grace period.
   void markDeleted() {
     gone.complete(null);
     end(new TerminationReason.Deleted(Duration.ZERO));

@@ -77,7 +77,7 @@ public final class ContainerProcess {
     if (!problem.isEmpty()) {
       return CompletableFuture.completedFuture(new Termination.NotStarted(problem));
     }
-    // A node that kills its containers during shutdown already reports that it is not up.
+    // If a shutdown killed the container, `up()` is already false, so this is a normal exit.
     if (machine.up()) {
       return CompletableFuture.completedFuture(new Termination.Exited(code));
     }
@@ -98,9 +98,9 @@ public final class ContainerProcess {
   /// Kills processes that the container left behind. They are found by mount namespace, because
   /// there is no cgroup.
   ///
-  /// The kernel reuses namespace numbers. If a running container has the same number, nothing of
-  /// this one remains. Processes of running containers are skipped, because one that is starting
-  /// may not have recorded its number yet.
+  /// The kernel reuses the ID of an empty namespace, so if a running container has this one's ID,
+  /// there is nothing to kill. Processes of running containers are always spared, because a
+  /// container that is starting may not have recorded its ID yet.
   private void killLeftovers() {
     RUNNING.remove(this);
     String name = namespace();

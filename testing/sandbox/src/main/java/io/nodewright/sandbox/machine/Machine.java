@@ -152,8 +152,8 @@ public final class Machine implements AutoCloseable {
     return command;
   }
 
-  /// Drops the capabilities that affect the shared kernel. Needed without a user namespace, where
-  /// root on the node is the real root.
+  /// A command prefix that drops the capabilities that affect the shared kernel. Needed without a
+  /// user namespace, where root on the node is the real root.
   private static List<String> dropCapabilities() {
     return List.of(
         HostPrograms.path("setpriv"),

@@ -134,9 +134,9 @@ public final class Heartbeats implements AutoCloseable {
       return this;
     }
 
-    /// Records a renewal, and returns whether the node may have been marked not ready because
-    /// renewals were more than `bound` apart, as in an outage or system sleep. Stays true for a
-    /// while, because the node controller's lease watch can take a minute to recover.
+    /// Records a renewal, and returns whether to resend the node's status. After a gap longer than
+    /// `bound`, as in an outage or system sleep, the node may have been marked not ready. Resending
+    /// continues for a while, because the node controller can take a minute to see leases again.
     private synchronized boolean recordRenewalAndCheckResend(Duration bound) {
       Instant now = Instant.now();
       if (Duration.between(last, now).compareTo(bound) > 0) {

@@ -1,7 +1,6 @@
 package io.nodewright.sandbox.pod;
 
-/// Thrown if a pod refers to something that does not exist, such as a ConfigMap. The kubelet
-/// retries.
+/// Thrown if a pod refers to a missing object, such as a ConfigMap. The kubelet retries.
 final class ConfigurationMissing extends Exception {
   /// @param message what is missing, in the kubelet's wording
   ConfigurationMissing(String message) {

@@ -49,7 +49,7 @@ public final class AotCache {
       return List.of();
     }
     Path cache = file(keep, command, classPath);
-    // The modification time records the last use; setting it fails if there is no cache.
+    // Record this use in the modification time. Setting it fails if the cache does not exist.
     return cache.toFile().setLastModified(System.currentTimeMillis()) ? List.of(cache) : List.of();
   }
 
@@ -84,7 +84,7 @@ public final class AotCache {
     return Integer.toHexString(all.toString().hashCode());
   }
 
-  /// Recently used caches stay, because a sandbox of another build may be about to open one.
+  /// Deletes caches not used recently. Another build's sandbox may be about to open a recent one.
   private static void removeUnused(Path keep) throws IOException {
     long cutoff = Instant.now().minus(KEEP_UNUSED).toEpochMilli();
     try (DirectoryStream<Path> caches = Files.newDirectoryStream(keep, "*.aot")) {

@@ -2,7 +2,7 @@ package io.nodewright.sandbox.process;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Holds back the JVM's exit on SIGINT or SIGTERM until it is closed, so that cleanup can finish.
+/// On SIGINT or SIGTERM, delays the JVM's exit until [#close], so that cleanup can finish.
 public final class ShutdownSignal implements AutoCloseable {
   private final CompletableFuture<Boolean> received = new CompletableFuture<>();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();

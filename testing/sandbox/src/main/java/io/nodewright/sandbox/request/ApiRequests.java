@@ -25,7 +25,8 @@ public final class ApiRequests {
 
   private final KubernetesClient client;
 
-  /// The JDK fails requests beyond the API server's 100 streams per connection, which others share.
+  /// Limits concurrent requests. The JDK's client fails any beyond the API server's 100 HTTP/2
+  /// streams per connection, and other callers use the same connection.
   private final Semaphore streams = new Semaphore(30, true);
 
   /// Uses the connection and credentials of `client`.
