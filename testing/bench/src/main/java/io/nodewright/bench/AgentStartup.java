@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Starts this build's agent with a one-step package. The step prints a line and blocks, so that
-/// the agent's resource usage can be read at that point.
+/// Starts this build's agent with a one-step package. The step prints a line and then blocks, so
+/// that the agent's resource usage up to that line can be read from `/proc`.
 ///
 /// @param host the directory that acts as the host
 record AgentStartup(Path host) {

@@ -114,7 +114,7 @@ final class CliBench implements Callable<Integer> {
         .build();
   }
 
-  /// Waits for the API server to recover from creating the nodes, until runs stop getting faster.
+  /// Repeats a command until it stops getting faster: creating the nodes slows the API server.
   private static void settle(CliRun measured) throws IOException, InterruptedException {
     long best = Long.MAX_VALUE;
     for (int alike = 0; alike < STABLE_RUNS; ) {

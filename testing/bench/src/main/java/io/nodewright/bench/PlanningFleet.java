@@ -66,7 +66,7 @@ final class PlanningFleet {
 
   /// A node's annotations for one NodeWright.
   ///
-  /// @param word the status
+  /// @param word the node's status, such as `in_progress`
   private record NodeAnnotations(NodeState state, String text, String word) {
     NodeRecord record() {
       String absent = NodeRecord.ABSENT;
@@ -80,7 +80,7 @@ final class PlanningFleet {
     IN_PROGRESS,
     WAITING;
 
-    /// A node that is in progress for one NodeWright is complete for the earlier ones.
+    /// The progress of node number `node` for NodeWright number `nodeWright`.
     static NodeProgress of(int node, int nodeWright) {
       return switch (node % 3) {
         case 0 -> COMPLETE;
@@ -157,8 +157,7 @@ final class PlanningFleet {
         new TreeMap<>());
   }
 
-  /// Runs the engine a few times and stores each status, so that compartments and batches are
-  /// realistic.
+  /// Runs the engine a few times and stores the statuses, for realistic compartments and batches.
   private void settle() {
     Engine engine = new Engine();
     for (int round = 0; round < 3; round++) {
@@ -196,8 +195,8 @@ final class PlanningFleet {
     return new PackageRef((which == 0 ? "base-" : "extra-") + nodeWright, "1.0.0");
   }
 
-  /// The possible node annotations for each NodeWright. Nodes with equal annotations share these
-  /// objects, as they do in the operator.
+  /// For each NodeWright, the node annotations for each [NodeProgress]. Nodes with equal
+  /// annotations share these objects, as they do in the operator.
   private static List<Map<NodeProgress, NodeAnnotations>> records(int restarts) {
     List<Map<NodeProgress, NodeAnnotations>> records = new ArrayList<>();
     for (int k = 0; k < NODE_WRIGHTS; k++) {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/// Gives hollow nodes the labels and images of cloud nodes, about 6 KB of JSON each, and pods to
-/// evict.
+/// Makes each hollow Node as large as a cloud node, about 6 KB of JSON, by adding labels and an
+/// image list. With `--drain`, also creates pods to evict.
 record ClusterPopulator(KubernetesClient client) {
 
   private static final int CONCURRENCY = 8;

@@ -21,7 +21,7 @@ record OperatorBuild(String name, Path root) {
     return new OperatorBuild("checkout", Checkout.root()).buildImage();
   }
 
-  /// Builds a commit in the user's cache, unless it is there already.
+  /// Builds the operator image of `commit` in the user's cache directory, unless it is cached.
   static OperatorBuild of(String commit) throws IOException {
     String id;
     try {
@@ -40,7 +40,7 @@ record OperatorBuild(String name, Path root) {
     Path archive = Files.createDirectories(root).resolve("source.tar");
     run(Checkout.root(), "git", "archive", "-o", archive.toString(), id);
     run(root, "tar", "-xf", archive.toString(), "--exclude=*/src/test");
-    // Older launchers always run static analysis, which is slow and does not affect the classes.
+    // Older `./nodewright` scripts always run Error Prone, which is slow and changes no classes.
     Path pom = root.resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /// One rollout by one build's operator.
 ///
 /// The JVM sizes itself for the memory limit as in a container, and the run fails if its peak
-/// resident memory exceeds the limit. Unlike a cgroup, that needs no root, and counts mapped files.
+/// resident memory exceeds the limit. Unlike a cgroup limit, this check needs no root and counts
+/// memory-mapped files.
 final class OperatorRun {
 
   private static final Duration POLL = Duration.ofMillis(500);
@@ -114,7 +115,7 @@ final class OperatorRun {
     return staleness;
   }
 
-  /// In MiB. Fails the run if the operator has exited or exceeded its limit.
+  /// The peak resident memory in MiB. Throws if the operator has exited or exceeded its limit.
   private long peakMemory(OperatorProcess operator) throws IOException {
     if (!operator.alive()) {
       throw failure(operator, "exited");

@@ -5,8 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The command-line options that define what is rolled out, to how many nodes and under which
-/// limits.
+/// The command-line options for what is rolled out, to how many nodes and under which limits.
 final class Scenario {
 
   @Option(names = "--nodes", paramLabel = "N", description = "Hollow nodes.")
@@ -56,7 +55,7 @@ final class Scenario {
         : Optional.empty();
   }
 
-  /// Apply and config, plus interrupt and post-interrupt with `--drain`.
+  /// Each NodeWright runs apply and config, plus interrupt and post-interrupt with `--drain`.
   int stagesPerNode() {
     return nodeWrights * (drain ? 4 : 2);
   }
@@ -90,7 +89,7 @@ final class Scenario {
             drain ? "interrupt: {type: service, services: [containerd]}" : "");
   }
 
-  /// As permissive as the budget, so that the result shows the cost of the checks, not their waits.
+  /// A policy no stricter than `--budget`, so that its checks cost time but hold no node back.
   String maintenancePolicy() {
     return """
         apiVersion: nodewright.nvidia.com/v1alpha1

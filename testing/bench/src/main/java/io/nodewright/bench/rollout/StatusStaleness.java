@@ -23,7 +23,7 @@ final class StatusStaleness {
     shownUntil.put(completeNodes, until);
   }
 
-  /// The worst case in seconds.
+  /// The longest time, in seconds, that the status left a completed node uncounted.
   ///
   /// @param completions when each node completed, in ascending order
   double worst(List<Instant> completions) {
@@ -36,8 +36,8 @@ final class StatusStaleness {
         .reduce(0, Math::max);
   }
 
-  /// Reads the completion times from the Nodes' conditions. These timestamps are taken before the
-  /// write and rounded down, so staleness is overstated.
+  /// Reads the completion times from the Nodes' conditions. The operator takes each timestamp
+  /// before it writes the condition, and rounds it down, so the staleness is overstated.
   static List<Instant> completions(KubernetesClient client, String nodeWright) {
     List<Instant> times = new ArrayList<>();
     ListOptions options = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();

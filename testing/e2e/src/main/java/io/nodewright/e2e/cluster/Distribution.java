@@ -13,7 +13,7 @@ import java.util.List;
 /// @param chart Helm's arguments for the chart
 /// @param plugin the plugin, unpacked from its archive
 public record Distribution(List<String> chart, Plugin plugin) {
-  /// Whether the chart comes from the registry, in which case it already references its images.
+  /// Whether the chart comes from the registry. A published chart needs no image overrides.
   public boolean published() {
     return chart.getFirst().startsWith("oci://");
   }
@@ -22,7 +22,7 @@ public record Distribution(List<String> chart, Plugin plugin) {
   public static Distribution install(Path dist, Path target) throws IOException {
     Files.createDirectories(target);
     Path chart = Files.copy(find(dist, "*.tgz"), target.resolve("chart.tgz"));
-    // A JDK that cannot link a runtime produces only the second archive.
+    // Fall back to the `any` archive, the only one built if the JDK cannot link a runtime.
     Path archive = find(dist, "kubectl-nodewright-linux-*.tar.gz", "kubectl-nodewright-any.tar.gz");
     new ChildProcess(
             List.of(

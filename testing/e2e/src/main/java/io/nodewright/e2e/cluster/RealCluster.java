@@ -30,8 +30,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// A local cluster with a real control plane, real kubelets and a registry. Closing it stops them
-/// all.
+/// A local cluster with a real control plane, real kubelets and a registry. Close it to stop them.
 public final class RealCluster implements AutoCloseable {
   private static final Duration READY_WITHIN = Duration.ofMinutes(2);
   private static final Duration NODE_GRACE = Duration.ofSeconds(20);
@@ -72,8 +71,7 @@ public final class RealCluster implements AutoCloseable {
     }
   }
 
-  /// Returns the directory of the cluster's binaries. Builds any that are missing, which takes
-  /// minutes.
+  /// Returns the directory of the cluster's binaries. Building missing ones takes minutes.
   public static Path programs(boolean prometheus) throws IOException {
     List<KubeProgram> all = new ArrayList<>(KubeProgram.ALL);
     all.addAll(

@@ -28,7 +28,7 @@ public final class ReleasePublisher {
             + "/bin/cosign";
   }
 
-  /// Publishes and verifies the release. The result installs the chart from the registry.
+  /// Publishes and verifies the release, and returns it with the chart's registry address.
   public static Distribution publish(Path project, Path folder) throws IOException {
     return new ReleasePublisher(project, folder).publish();
   }

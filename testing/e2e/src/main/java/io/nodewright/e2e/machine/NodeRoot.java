@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// The read-only root file system that all nodes share below their own overlays. It is built from
-/// Debian packages, including containerd, and cached.
+/// The read-only root file system that all nodes share, each with its own writable overlay. It is
+/// built from Debian packages, including containerd, and cached.
 public final class NodeRoot {
   private static final List<String> PACKAGES =
       List.of(

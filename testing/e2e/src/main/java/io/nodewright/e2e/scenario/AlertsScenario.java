@@ -34,8 +34,8 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
 
   /// Resources that provoke the alerts: a failing package under a policy that stops at the first
   /// failure, a NodeWright whose only node is ignored, one with an unreadable state annotation, and
-  /// a step that hangs. The failing package selects all nodes, because the failure threshold no
-  /// longer applies once half of them are processed.
+  /// a step that hangs. The failing package selects all nodes, because by default failures no
+  /// longer stop a rollout once half of its nodes have completed or failed.
   private static final String SITUATIONS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -95,7 +95,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
       first.remove(DOWN);
       awaitFired(prometheus, first);
       queries = dashboard(prometheus);
-      // This alert also fired before the first scrape, so check its current state instead.
+      // The DOWN alert also fired before the first scrape, so check that it is firing now.
       scale(0);
       cluster.until(DOWN + " fires", TIMEOUT, () -> fires(prometheus));
       scale(targets.size());

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// One user's requests in the API server's audit log.
 ///
-/// @param used the permissions that allowed requests exercised
+/// @param used the RBAC permissions that the user's allowed requests needed
 /// @param refused the forbidden requests, as verb and URI
 public record AuditLog(SortedSet<RbacPermission> used, List<String> refused) {
   private static final JsonMapper JSON = new JsonMapper();

@@ -67,7 +67,7 @@ public record ManualChangesScenario(RealCluster cluster) {
         + " a certificate reissued";
   }
 
-  /// Creates the ConfigMap of the `idle` package as a restored backup: with old data and no owner.
+  /// Creates the `idle` package's ConfigMap as if restored from a backup: old data and no owner.
   private void restore() {
     maps()
         .resource(
@@ -93,8 +93,7 @@ public record ManualChangesScenario(RealCluster cluster) {
         && map.getData().equals(Map.of("kind", "none"));
   }
 
-  /// When a running Job disappears from its cache, the operator confirms that with a live read and
-  /// reruns the stage.
+  /// Deletes a running Job. The operator must confirm that with a live read and rerun the stage.
   private void deletedJob() {
     await("the slow package's Job runs", () -> !slowJobs().isEmpty());
     String uid = slowJobs().getFirst().getMetadata().getUid();

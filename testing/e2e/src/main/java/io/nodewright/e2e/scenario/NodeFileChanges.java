@@ -47,7 +47,8 @@ record NodeFileChanges(SortedMap<String, String> digests) {
     return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /// overlayfs records a deleted file as a character device, which yields "no file" here.
+  /// A file's digest or link target. Gives "no file" for the character device that marks a deleted
+  /// file in overlayfs.
   private static String content(Path file) throws IOException {
     if (Files.isSymbolicLink(file)) {
       return "link to " + Files.readSymbolicLink(file);

@@ -11,7 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Reboots every node at once, which leaves no schedulable node for the operator.
+/// Reboots every node at once, which leaves no schedulable node for the operator. The rollout then
+/// depends on the fallback replica, a DaemonSet pod that tolerates the cordon.
 public record RebootAllNodesScenario(RealCluster cluster, HelmRelease install) {
   private static final String FALLBACK = "nodewright.nvidia.com/operator-fallback";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
