@@ -22,7 +22,7 @@ class LayersTest {
   static final ArchRule ENGINE_HAS_NO_CYCLES =
       slices().matching("io.nodewright.(engine).(**)").should().beFreeOfCycles();
 
-  /// Each layer may use only those after it, and the model, which is every other package.
+  /// A layer may use only the layers listed after it, and engine packages that are not listed.
   @ArchTest
   static void engineLayersDependOneWay(JavaClasses all) {
     List<String> layers =
@@ -108,7 +108,7 @@ class LayersTest {
           .dependOnClassesThat()
           .haveFullyQualifiedName("io.nodewright.engine.Engine");
 
-  /// The aggregator only combines events that have a type.
+  /// Events are created through `EventType`. `EventAggregator` is exempt: it only combines them.
   @ArchTest
   static final ArchRule EVERY_EVENT_HAS_A_TYPE =
       noClasses()

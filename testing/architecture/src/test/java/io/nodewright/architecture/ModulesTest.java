@@ -38,7 +38,7 @@ class ModulesTest {
           .orShould()
           .haveNameMatching("io.nodewright.(cli|operator|simulation)\\..*(Service|Handler)");
 
-  /// The engine's internal records and the simulator's private state may hold one.
+  /// Only private fields of the engine's internals and of the simulator may be an `Optional`.
   @ArchTest
   static final ArchRule NO_OPTIONAL_FIELDS =
       fields()
@@ -147,7 +147,7 @@ class ModulesTest {
   static final ArchRule E2E =
       independent("e2e", "operator", "agent", "engine").because("it sees only what a user sees");
 
-  /// @param others modules, or the packages of libraries
+  /// @param others the modules or library packages that `module` must not depend on
   private static ArchRule independent(String module, String... others) {
     return noClasses()
         .that()

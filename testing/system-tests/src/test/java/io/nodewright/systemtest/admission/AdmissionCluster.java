@@ -113,8 +113,7 @@ final class AdmissionCluster implements AutoCloseable {
   /// Drains and stops a replica, as a rolling update does.
   void stop(Replica replica) {
     replica.webhooks().drain();
-    // Without the lock, a replica that has just become ready could be added back with a closed
-    // port.
+    // The lock keeps callWhenReady from adding this replica back after its port is closed.
     synchronized (replicas) {
       replicas.remove(replica);
       balancer.remove(replica.webhooks().port());

@@ -45,8 +45,7 @@ class ChartOnServerTest {
   void install() throws IOException {
     sandbox.createNamespace("nodewright");
     assertEquals("", apply(false).err());
-    // The pod template of a hook Job is immutable, so delete the Jobs before the chart is applied
-    // again.
+    // A hook Job's pod template is immutable, so delete the Jobs before reapplying the chart.
     assertEquals(0, kubectl("delete", "jobs", "--all", "-n", "nodewright").status());
   }
 

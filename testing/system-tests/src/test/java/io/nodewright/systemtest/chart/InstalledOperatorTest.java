@@ -262,7 +262,7 @@ class InstalledOperatorTest {
         : String.valueOf(stored.getStatus().status());
   }
 
-  /// The operator's events that regard the NodeWright or are related to it.
+  /// The operator's events whose `regarding` or `related` object is the NodeWright.
   private List<Event> events(String name) {
     return sandbox.client().events().v1().events().inNamespace("default").list().getItems().stream()
         .filter(event -> Keys.REPORTING_CONTROLLER.equals(event.getReportingController()))

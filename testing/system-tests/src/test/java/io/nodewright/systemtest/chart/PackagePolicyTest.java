@@ -59,7 +59,7 @@ class PackagePolicyTest {
       """
           .formatted(SHA);
 
-  /// These exist before the policy does.
+  /// Objects that are created before the policy is installed.
   private static final String OBJECTS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -251,7 +251,7 @@ class PackagePolicyTest {
             .formatted(version, kind, packages));
   }
 
-  /// A dry run as `user`. Returns the error, or an empty string.
+  /// Sends a dry-run request as `user`. Returns the error, or an empty string if it is accepted.
   private String send(String user, String method, String path, String type, String yaml) {
     HttpClient client = sandbox.client().getHttpClient();
     HttpRequest request =

@@ -25,8 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A rollout that PodDisruptionBudgets block halfway, so that another operator can take it over.
 ///
-/// Every step appends a line to a journal on its host, starting with its package and mode. Each
-/// rollout has a package called `base`.
+/// Every step appends a line to a journal file on its host, starting with the package name and the
+/// agent's mode, such as `apply-check`. Each rollout has a package called `base`.
 abstract class BlockedRollout {
   static final String NAME = "reboot";
   static final String JOURNAL = "/var/log/steps";
@@ -52,10 +52,10 @@ abstract class BlockedRollout {
   /// Creates the resources. Needs a running operator.
   abstract void start() throws IOException;
 
-  /// Waits until an eviction sent after `since` is blocked by the budgets. Needs the audit log.
+  /// Waits until the audit log shows a blocked eviction that was sent after `since`.
   abstract void awaitBlocked(Instant since) throws IOException;
 
-  /// Deletes the budgets, and checks that no step or reboot was lost or repeated.
+  /// Deletes the PodDisruptionBudgets, and checks that no step or reboot was lost or repeated.
   abstract void finish() throws IOException;
 
   /// The most nodes that may be cordoned at once.
@@ -100,7 +100,7 @@ abstract class BlockedRollout {
     client.policy().v1().podDisruptionBudget().inNamespace("default").delete();
   }
 
-  /// Checks that the pod ended once, within its grace period and not by a reboot.
+  /// Checks that the pod terminated once, and that no early kill or reboot cut its grace period.
   final void assertEvicted(String pod) {
     assertEquals(
         List.of(false),

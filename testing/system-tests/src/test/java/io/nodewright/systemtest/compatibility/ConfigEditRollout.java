@@ -60,7 +60,7 @@ final class ConfigEditRollout extends BlockedRollout {
     super(sandbox);
     addPackage("base", SCRIPT);
     startProtectedPod("training", "node-1", "");
-    // The drain skips a pod that tolerates the cordon, but its budget blocks the reboot.
+    // The drain skips this pod, which tolerates the cordon, but its PDB still blocks the reboot.
     startProtectedPod(
         "storage", "node-2", "{key: node.kubernetes.io/unschedulable, operator: Exists}");
   }
@@ -120,8 +120,8 @@ final class ConfigEditRollout extends BlockedRollout {
     assertEquals(interrupts, node.systemctlCalls(), name);
   }
 
-  /// A package does its once-per-cluster work on the node with order 0, so that number must not
-  /// pass to another node.
+  /// Checks that each node keeps its own `SKYHOOK_NODE_ORDER`. Packages do once-per-cluster work on
+  /// the node with order 0, so no second node may get that number.
   private void assertNodeOrder() {
     String journals = NODES.stream().map(node -> "\n" + node + steps(node)).toList().toString();
     for (String node : NODES) {

@@ -77,7 +77,7 @@ class UpgradeTest {
   }
 
   private Sandbox startSandbox(int nodes) throws IOException {
-    // The first release's CRD installs only on 1.34.
+    // The first release's CRD installs only on Kubernetes 1.34.
     return Sandbox.start(
         SandboxOptions.in(folder.path())
             .withKubernetes(KubernetesVersion.V1_34)
@@ -95,14 +95,14 @@ class UpgradeTest {
 
       assertEquals(rollout.maxUnavailable(), watch.maxCordoned(), "nodes cordoned at once");
       assertHonorsHostRecords();
-      // The API server has called the webhooks by now, so the stored certificate is also served.
+      // Webhook calls have succeeded by now, so an unchanged Secret is also the one being served.
       assertEquals(stored, webhookCertificate(), "the stored certificate is adopted");
       operator.kill();
     }
   }
 
-  /// Without its node state, node-0 starts over. The previous agent's records must then stop the
-  /// apply step from running again; its check always runs.
+  /// Removes node-0's state annotation, so that the node starts over. The records that the previous
+  /// agent left on the host must make the new agent skip `apply` and run only `apply-check`.
   private void assertHonorsHostRecords() {
     int before = rollout.journal("node-0").size();
     Edits.edit(

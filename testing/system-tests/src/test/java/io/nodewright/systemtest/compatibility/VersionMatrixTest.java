@@ -106,8 +106,7 @@ class VersionMatrixTest {
         List.of(),
         requests.stream()
             .filter(line -> line.contains("\"code\":403"))
-            // For up to 30 s after a CRD is created, the API server may reject owner references to
-            // it.
+            // For up to 30 s, the API server may reject owner references to a new CRD's kind.
             .filter(line -> !line.contains("cannot find RESTMapping"))
             .toList());
   }

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Keeps the webhook's private key out of the recordings.
 ///
-/// The recorded certificates are templates for new ones. This build's certificate code is not used,
-/// because a change to its format would then go unnoticed.
+/// On load, the certificates are reissued with new keys, using the recorded ones as templates. The
+/// operator's own certificate code is not used, or a change to its format would go unnoticed.
 final class WebhookSecret {
   private static final String CA = "ca.crt";
   private static final String CERTIFICATE = "tls.crt";

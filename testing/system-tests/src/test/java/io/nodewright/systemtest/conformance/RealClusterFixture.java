@@ -173,7 +173,7 @@ final class RealClusterFixture implements ClusterFixture {
     return Instant.now();
   }
 
-  /// Short enough to tell one step of the Job controller's back-off from the next.
+  /// The allowed controller delay. Short enough to tell the Job controller's back-off steps apart.
   @Override
   public Duration lag() {
     return Duration.ofSeconds(4);

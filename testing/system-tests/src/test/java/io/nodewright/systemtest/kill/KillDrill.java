@@ -46,7 +46,7 @@ final class KillDrill implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /// A step is finished once its expected state is reached and no write has arrived for this long.
-  /// Longer than both the status update interval and the delay of node label corrections.
+  /// Must exceed the operator's delays for status updates and for correcting node labels.
   private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -96,8 +96,8 @@ final class KillDrill implements AutoCloseable {
     return left;
   }
 
-  /// Runs a scenario, killing the operator at each write that has not yet caused both kinds of kill
-  /// since the last baseline run.
+  /// Runs a scenario, killing the operator before and after each write, except for kills already
+  /// made since the last [#runWithoutKills].
   ///
   /// @return the final state, as text
   String runWithKills(Scenario scenario) throws IOException, InterruptedException {

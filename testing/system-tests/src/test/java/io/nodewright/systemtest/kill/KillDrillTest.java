@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KillDrillTest {
 
-  /// The maximum number of runs with kills. A restarted operator may skip the rest of an action
-  /// sequence whose first write succeeded, so each further write in it needs two more runs.
+  /// The maximum number of runs with kills. After a kill, the operator may skip the remaining
+  /// writes of a sequence, so each later write in that sequence needs two more runs.
   private static final int ROUNDS = 8;
 
   private static final String BASE = "base: {version: 1.0.0, image: nodewright.local/base%s}";
@@ -96,7 +96,7 @@ class KillDrillTest {
         new Step(new Rerun("tool"), INSTALLED));
   }
 
-  /// The short form, which CI runs.
+  /// One scenario with one run of kills: short enough for CI.
   @Test
   void aRerunEndsTheSameAfterOneRound() throws IOException, InterruptedException {
     String wanted = drill.runWithoutKills(rerun());

@@ -49,7 +49,7 @@ final class KillSchedule implements WriteInterceptor {
     this.story = story;
   }
 
-  /// Starts recording the forwarded writes. Each is expected to cause kills in later runs.
+  /// Starts recording writes during the run without kills. Later runs should kill at each of them.
   synchronized void expect() {
     expecting = true;
   }
@@ -106,9 +106,9 @@ final class KillSchedule implements WriteInterceptor {
     return Duration.ofNanos(System.nanoTime() - lastWrite);
   }
 
-  /// The writes of the baseline run that have not caused both kinds of kill, each with the kinds
-  /// that it did cause. Excludes status updates, which depend on which node is faster, and writes
-  /// that the API server rejects.
+  /// The recorded writes that still lack a kill before or after them, each with the kills it has
+  /// had. Excludes status updates, which depend on which node is faster, and writes that the API
+  /// server rejects.
   synchronized List<String> survivors() {
     List<String> survivors = new ArrayList<>();
     for (String write : expected) {
@@ -120,8 +120,8 @@ final class KillSchedule implements WriteInterceptor {
     return survivors;
   }
 
-  /// How many writes may go without both kinds of kill: a tenth of those expected. A few are sent
-  /// only while one node is ahead of the other, which kills can change.
+  /// How many [#survivors] are acceptable: a tenth of the recorded writes. A few writes are sent
+  /// only while one node is ahead of the other, so a run with kills may never send them.
   synchronized int allowance() {
     return (int) expected.stream().filter(write -> !isStatusUpdate(write)).count() / 10;
   }
@@ -130,7 +130,6 @@ final class KillSchedule implements WriteInterceptor {
     return write.startsWith("PATCH /apis/") && write.contains("/status ");
   }
 
-  /// The number of kills so far.
   synchronized int count() {
     return kills;
   }

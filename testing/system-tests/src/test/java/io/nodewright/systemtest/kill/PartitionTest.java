@@ -34,7 +34,7 @@ class PartitionTest {
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
   private static final Duration REQUEST = Duration.ofSeconds(4);
 
-  /// The allowed delay between the operator's write fence check and the request reaching the proxy.
+  /// The allowed delay from the operator's check that it still leads to the write's arrival.
   private static final Duration IN_FLIGHT_TOLERANCE = Duration.ofMillis(500);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -83,8 +83,8 @@ class LoadTest {
     }
   }
 
-  /// The hollow nodes' heartbeats share the sandbox's client, and a connection allows only 100
-  /// concurrent requests.
+  /// A separate client, because hollow nodes' heartbeats compete for the 100 concurrent requests
+  /// that the connection of the sandbox's client allows.
   private static KubernetesClient ownClient(Sandbox sandbox) {
     return new KubernetesClientBuilder().withConfig(sandbox.client().getConfiguration()).build();
   }

@@ -28,7 +28,7 @@ class OperatorMetricsTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /// promtool's warning about gauges whose names end in `_count`, which upstream's metric names do.
+  /// promtool's warning about gauges named `*_count`. Those names come from NVIDIA NodeWright.
   private static final Pattern SUFFIX =
       Pattern.compile(
           "(nodewright|skyhook)_\\w+_count non-histogram and non-summary metrics should not have"

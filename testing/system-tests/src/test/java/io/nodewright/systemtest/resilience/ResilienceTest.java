@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Faults that raise no error by themselves, against a real API server.
+/// Tests silent faults, such as a half-open watch or a stalled leader, on a real API server.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ResilienceTest {

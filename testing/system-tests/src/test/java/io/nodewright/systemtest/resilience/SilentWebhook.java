@@ -42,7 +42,8 @@ final class SilentWebhook implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final List<Socket> calls = new ArrayList<>();
 
-  /// Returns once the API server has loaded the configuration, which its second entry reveals.
+  /// Installs the webhook, and returns once it is active. To detect that, the same configuration
+  /// has a second webhook, which rejects Secrets.
   SilentWebhook(Sandbox sandbox, String namespace) throws IOException {
     server.setSoTimeout((int) TIMEOUT.toMillis());
     sandbox.apply(

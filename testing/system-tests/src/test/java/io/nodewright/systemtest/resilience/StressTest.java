@@ -32,8 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Scrapes, probes, admission, edits and node churn at once, during a rollout, against the operator
-/// as the chart installs it.
+/// Puts the chart-installed operator under concurrent load during a rollout: metrics scrapes,
+/// health probes, admission requests, edits and node churn.
 @Tag("sandbox")
 class StressTest {
 
@@ -149,7 +149,7 @@ class StressTest {
     }
   }
 
-  /// A TokenReview may time out on a busy machine; a scrape that hangs throws.
+  /// Fails if a scrape hangs. Accepts a TokenReview error, which a busy machine can cause.
   private static void assertScrapeReturns(Scraper scraper, String token) {
     Scraper.Response answer = scraper.scrape(token);
     assertTrue(answer.status() == 200 || answer.body().contains("TokenReview"), answer::toString);

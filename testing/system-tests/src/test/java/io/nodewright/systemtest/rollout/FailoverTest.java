@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("sandbox")
 class FailoverTest {
 
-  /// The time allowed for a handover after SIGTERM. The standby tries to acquire the lease every 2
-  /// s.
+  /// The time allowed for a handover after SIGTERM. The standby polls the lease every 2 s.
   private static final Duration HAND_OVER = Duration.ofSeconds(3);
 
   /// The time allowed for a takeover after SIGKILL, when the lease must expire first.

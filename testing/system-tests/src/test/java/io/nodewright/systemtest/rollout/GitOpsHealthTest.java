@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Gives the objects of a real rollout to kstatus and to the Argo CD health check. Slow, because it
-/// compiles `tools/gitops-health`.
+/// Checks the health that kstatus and Argo CD's health check report during a real rollout. Slow,
+/// because it compiles `tools/gitops-health`.
 @Tag("sandbox")
 @Tag("slow")
 class GitOpsHealthTest {

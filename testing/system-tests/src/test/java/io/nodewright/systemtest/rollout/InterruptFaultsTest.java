@@ -32,7 +32,7 @@ class InterruptFaultsTest {
   /// How late a failure may be reported, to allow for reconciles, requests and a busy machine.
   private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
-  /// How long the operator lets a Job whose pod cannot terminate stay at `FailureTarget`.
+  /// How long the operator waits on a Job stuck at `FailureTarget` because its pod cannot end.
   private static final Duration FAILURE_TARGET = Duration.ofMinutes(2);
 
   private final RolloutCluster cluster;

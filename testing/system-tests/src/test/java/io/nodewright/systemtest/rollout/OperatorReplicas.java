@@ -97,7 +97,6 @@ final class OperatorReplicas implements AutoCloseable {
     }
   }
 
-  /// The logs of both replicas.
   String logs() {
     StringBuilder text = new StringBuilder();
     byName.forEach((name, each) -> text.append(name).append(":\n").append(log(each)).append('\n'));
