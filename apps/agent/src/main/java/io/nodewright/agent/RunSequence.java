@@ -4,7 +4,7 @@ import io.nodewright.agent.config.ConfigReader;
 import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
-import io.nodewright.agent.host.BoundedRead;
+import io.nodewright.agent.host.BoundedFileReader;
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.host.PackageDirectory;
 import io.nodewright.agent.host.ResolvConf;
@@ -26,7 +26,7 @@ import io.nodewright.agent.settings.ContainerEnvironment;
 import io.nodewright.agent.settings.ResourceId;
 import io.nodewright.agent.step.PackageRun;
 import io.nodewright.agent.step.StepContext;
-import io.nodewright.agent.step.StepJournal;
+import io.nodewright.agent.step.StepProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -96,7 +96,7 @@ record RunSequence(
       if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
         throw new IOException("is a directory");
       }
-      text = BoundedRead.of(file);
+      text = BoundedFileReader.of(file);
     } catch (IOException e) {
       throw FailurePhase.CONFIG.failure("cannot be read: " + IoErrorMessages.of(e));
     }
@@ -129,7 +129,7 @@ record RunSequence(
         config,
         stepContext(),
         settings.alwaysRun(),
-        new StepJournal(run.mode(), config, settings.resourceId(), state, history, agent.clock()),
+        new StepProgress(run.mode(), config, settings.resourceId(), state, history, agent.clock()),
         new FlagFiles(state),
         history,
         logs(config.name(), config.version()),

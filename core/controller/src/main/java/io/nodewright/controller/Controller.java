@@ -1,15 +1,15 @@
 package io.nodewright.controller;
 
 import io.nodewright.api.seen.WatchedPods;
-import io.nodewright.controller.action.ActionPerformer;
+import io.nodewright.controller.action.ActionDispatcher;
 import io.nodewright.controller.action.ActionRunner;
 import io.nodewright.controller.action.RejectedCreates;
 import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.cache.DeletionVerifier;
 import io.nodewright.controller.cache.InitialSync;
 import io.nodewright.controller.cache.JobReads;
-import io.nodewright.controller.cache.LiveReads;
+import io.nodewright.controller.cache.LiveReadQueue;
 import io.nodewright.controller.cache.MaintenancePolicyCache;
-import io.nodewright.controller.cache.MissingObjects;
 import io.nodewright.controller.cache.PodCaches;
 import io.nodewright.controller.cache.SnapshotReader;
 import io.nodewright.controller.labels.NodeLabelLoop;
@@ -22,7 +22,7 @@ import io.nodewright.controller.port.WriteFence;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.controller.publish.RejectedCreateEvents;
 import io.nodewright.controller.publish.StatusWriter;
-import io.nodewright.controller.reconcile.Backlog;
+import io.nodewright.controller.reconcile.BacklogLimit;
 import io.nodewright.controller.reconcile.Planner;
 import io.nodewright.controller.reconcile.ReconcileHooks;
 import io.nodewright.controller.reconcile.Reconciler;
@@ -75,8 +75,8 @@ public final class Controller {
     namespace = settings.jobs().namespace();
     watchdog = new Watchdog(scheduler::nanoTime, settings.stallTimeout());
     queue = new WorkQueue(scheduler, watchdog);
-    LiveReads liveReads = new LiveReads(scheduler, queue::enqueueAll);
-    caches = new Caches(queue, new MissingObjects(api, namespace, liveReads, this::caches));
+    LiveReadQueue liveReads = new LiveReadQueue(scheduler, queue::enqueueAll);
+    caches = new Caches(queue, new DeletionVerifier(api, namespace, liveReads, this::caches));
     initialSync =
         new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
     pods = new WatchedPods(new PodCaches(api, namespace), queue, scheduler);
@@ -84,8 +84,8 @@ public final class Controller {
     RejectedCreates refusals =
         new RejectedCreates(scheduler, new RejectedCreateEvents(events, caches));
     StatusWriter statuses = new StatusWriter(api, scheduler, caches, queue);
-    ActionPerformer performer =
-        new ActionPerformer(
+    ActionDispatcher performer =
+        new ActionDispatcher(
             api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
     runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
     policies = new MaintenancePolicyCache(api, scheduler, namespace, fence::term, this::enqueueAll);
@@ -113,7 +113,7 @@ public final class Controller {
     reconciler =
         new Reconciler(
             planner,
-            new Backlog(settings.maxBacklog()),
+            new BacklogLimit(settings.maxBacklog()),
             caches,
             reader,
             runner,

@@ -1,6 +1,4 @@
 package io.nodewright.engine;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -22,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rollout safeguards still hold after a status is erased, for example by a restore from backup.
 class LostStatusTest {
@@ -34,11 +34,15 @@ class LostStatusTest {
     return aNodeWright("nw").with(aPackage("p", "1.0.0").interrupt(Interrupt.Type.REBOOT));
   }
 
-  private static Fixtures.NodeWrightBuilder canary() { return aNodeWright("nw").policy("canary").with(aPackage("p", "1.0.0")); }
+  private static Fixtures.NodeWrightBuilder canary() {
+    return aNodeWright("nw").policy("canary").with(aPackage("p", "1.0.0"));
+  }
 
-private void stopAfter(int failedBatches, int batchSize) { stopAfter(failedBatches, batchSize, canary()); }
+  private void stopAfter(int failedBatches, int batchSize) {
+    stopAfter(failedBatches, batchSize, canary());
+  }
 
-private void stopAfter(int failedBatches, int batchSize, Fixtures.NodeWrightBuilder nodeWright) {
+  private void stopAfter(int failedBatches, int batchSize, Fixtures.NodeWrightBuilder nodeWright) {
     Strategy strategy =
         new Strategy.Fixed(batchSize, new Strategy.Thresholds(100, failedBatches, 100));
     fleet.policy(
@@ -80,17 +84,17 @@ private void stopAfter(int failedBatches, int batchSize, Fixtures.NodeWrightBuil
   @ValueSource(booleans = {false, true})
   void aCanaryThatIsFailingItsHealthCheckStillStopsTheRollout(boolean paused) {
     stopAfter(1, 1, rebooting().policy("canary").paused());
-    fleet.health("policy", new HealthFacts("", new TreeMap<>(Map.of("n1", "gpu: false"))))
+    fleet
+        .health("policy", new HealthFacts("", new TreeMap<>(Map.of("n1", "gpu: false"))))
         .maintenance(aPolicy("policy").maxUnavailable(2).healthTimeout(SOAK).build())
-        .edit("nw", rebooting().policy("canary")).runToCompletion();
+        .edit("nw", rebooting().policy("canary"))
+        .runToCompletion();
     var canary = rebooting().policy("canary");
     fleet.edit("nw", paused ? canary.paused() : canary).settle().loseStatus("nw").settle();
     fleet.edit("nw", rebooting().policy("canary")).settle().wait(SOAK).runToCompletion();
     assertEquals(Map.of(), fleet.entries("n2", "nw"));
     assertTrue(fleet.condition("nw", "RolloutStopped").isPresent());
   }
-
-
 
   @Test
   void earlierFailedBatchesStillCount() {

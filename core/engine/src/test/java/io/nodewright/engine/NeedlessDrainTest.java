@@ -1,20 +1,22 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.nodewright.engine.lifecycle.JobKey;
-import io.nodewright.engine.rollout.LabelSelector;
-import java.util.Map;
-import io.nodewright.engine.lifecycle.Stage;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.List;
-import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.engine.lifecycle.PackageRef;
-import org.junit.jupiter.api.BeforeEach;
-import io.nodewright.engine.snapshot.Refusal;
-import org.junit.jupiter.api.Test;
-import static io.nodewright.engine.drain.PodBuilder.aPod;
+
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.snapshot.Refusal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /// A node is not drained for a stage that could not start afterwards.
 class NeedlessDrainTest {
@@ -22,9 +24,13 @@ class NeedlessDrainTest {
   private final TestFleet fleet = new TestFleet().nodes("n1");
 
   @BeforeEach
-  void addWorkload() { fleet.pods().add(aPod("web")); }
+  void addWorkload() {
+    fleet.pods().add(aPod("web"));
+  }
 
-  private static Fixtures.PackageBuilder kernel() { return aPackage("kernel", "1.0.0").interrupt(Interrupt.Type.REBOOT); }
+  private static Fixtures.PackageBuilder kernel() {
+    return aPackage("kernel", "1.0.0").interrupt(Interrupt.Type.REBOOT);
+  }
 
   private void assertInService() {
     assertEquals(List.of(), fleet.settle().cordoned());
@@ -38,7 +44,10 @@ class NeedlessDrainTest {
 
   @Test
   void notBeforeItsDependencyIsComplete() {
-    fleet.nodeWright(aNodeWright("nw").with(aPackage("base", "1.0.0")).with(kernel().dependsOn("base", "1.0.0")));
+    fleet.nodeWright(
+        aNodeWright("nw")
+            .with(aPackage("base", "1.0.0"))
+            .with(kernel().dependsOn("base", "1.0.0")));
     assertInService();
     fleet.complete("n1", "base").settle().complete("n1", "base");
     assertDraining();
@@ -48,7 +57,9 @@ class NeedlessDrainTest {
   void notBeforeItsDependentIsUninstalled() {
     fleet.pods().gone("web");
     var top = aPackage("top", "1.0.0").dependsOn("kernel", "1.0.0").uninstall(true, false);
-    fleet.nodeWright(aNodeWright("nw").with(top).with(kernel().uninstall(true, false))).runToCompletion();
+    fleet
+        .nodeWright(aNodeWright("nw").with(top).with(kernel().uninstall(true, false)))
+        .runToCompletion();
     addWorkload();
     fleet.delete("nw");
     assertInService();
@@ -67,14 +78,21 @@ class NeedlessDrainTest {
 
   @Test
   void notWhileItsConfigMapIsRejected() {
-    fleet.refuse(new JobKey("nw", PackageRef.parse("kernel|1.0.0"), Stage.APPLY, ""), Refusal.Kind.REJECTED, "quota exceeded")
+    fleet
+        .refuse(
+            new JobKey("nw", PackageRef.parse("kernel|1.0.0"), Stage.APPLY, ""),
+            Refusal.Kind.REJECTED,
+            "quota exceeded")
         .nodeWright(aNodeWright("nw").with(kernel()));
     assertInService();
   }
 
   @Test
   void notBeforeTheProtectedPodsAreKnown() {
-    fleet.pods().watching(Optional.of(new LabelSelector(new TreeMap<>(Map.of("protected", "old")), List.of())));
+    fleet
+        .pods()
+        .watching(
+            Optional.of(new LabelSelector(new TreeMap<>(Map.of("protected", "old")), List.of())));
     fleet.nodeWright(aNodeWright("nw").with(kernel()).protecting("protected", "yes")).settle();
     assertEquals(List.of(), fleet.pods().calls());
     fleet.pods().watching(Optional.empty());
@@ -85,7 +103,9 @@ class NeedlessDrainTest {
   void notAfterItsLastStageHasFinished() {
     fleet.pods().gone("web");
     fleet.nodeWright(aNodeWright("nw").with(kernel()));
-    for (int stage = 0; stage < 3; stage++) { fleet.settle().complete("n1", "kernel"); }
+    for (int stage = 0; stage < 3; stage++) {
+      fleet.settle().complete("n1", "kernel");
+    }
     fleet.settle().complete("n1", "kernel");
     addWorkload();
     assertInService();

@@ -21,7 +21,7 @@ import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
-import io.nodewright.engine.internal.plan.job.NodeOrders;
+import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -145,12 +145,12 @@ class NodeClassTest {
             .step(),
         batches.step());
     ConfigDelivery gates = new ConfigDelivery(context, scope);
-    SharedPlanState alike = new SharedPlanState(gates, new NodeOrders(context));
+    SharedPlanState alike = new SharedPlanState(gates, new NodeOrderAssigner(context));
     NodePlans plans =
         planner.plan(
             batches,
             new StartLimit(Integer.MAX_VALUE),
-            new SharedPlanState(gates, new NodeOrders(context)),
+            new SharedPlanState(gates, new NodeOrderAssigner(context)),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {
       NodeContext node = alone.get(i);

@@ -1,30 +1,36 @@
 package io.nodewright.engine;
-import java.util.Set;
-import io.nodewright.engine.maintenance.Allocation;
+
+import static io.nodewright.engine.Fixtures.START;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static java.util.stream.Collectors.joining;
-import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.params.ParameterizedTest;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
-import org.junit.jupiter.params.provider.EnumSource;
+import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.maintenance.PolicyOverride;
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.Test;
 import java.time.temporal.ChronoUnit;
-import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
-import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
-import static io.nodewright.engine.Fixtures.START;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// A MaintenancePolicy's slot stays taken for as long as its node may be out of service.
 class SlotLifecycleTest extends MaintenancePolicyFixture {
 
   private void assertSlots(String expected) {
-    assertEquals(expected, fleet.slots("p").entrySet().stream().map(slot -> slot.getKey() + " " + slot.getValue().phase()).collect(joining(", ")));
+    assertEquals(
+        expected,
+        fleet.slots("p").entrySet().stream()
+            .map(slot -> slot.getKey() + " " + slot.getValue().phase())
+            .collect(joining(", ")));
   }
 
   /// One allocation without a reconcile, in which no NodeWright asks for a slot.
@@ -35,9 +41,22 @@ class SlotLifecycleTest extends MaintenancePolicyFixture {
   }
 
   private void storeSlot(Phase phase, boolean disrupted) {
-    var slot = new MaintenanceSlot("nw", phase, fleet.now().truncatedTo(ChronoUnit.SECONDS), disrupted, "");
-    fleet.maintenance(aPolicy("p").soak(HOUR).build().withStatus(
-        new MaintenanceStatus(new TreeMap<>(Map.of("n1", slot)), new TreeMap<>(), 4, 1, 1, Instant.MAX, List.of())));
+    var slot =
+        new MaintenanceSlot(
+            "nw", phase, fleet.now().truncatedTo(ChronoUnit.SECONDS), disrupted, "");
+    fleet.maintenance(
+        aPolicy("p")
+            .soak(HOUR)
+            .build()
+            .withStatus(
+                new MaintenanceStatus(
+                    new TreeMap<>(Map.of("n1", slot)),
+                    new TreeMap<>(),
+                    4,
+                    1,
+                    1,
+                    Instant.MAX,
+                    List.of())));
   }
 
   @Test
@@ -88,7 +107,8 @@ class SlotLifecycleTest extends MaintenancePolicyFixture {
   void anOverrideEndsTheSoak() {
     start(aPolicy("p").soak(HOUR)).runToCompletion();
     var override = new PolicyOverride(fleet.now().plus(HOUR), "", false);
-fleet.maintenance(aPolicy("p").soak(HOUR).overridden(override).build().withStatus(fleet.policyStatus("p")));
+    fleet.maintenance(
+        aPolicy("p").soak(HOUR).overridden(override).build().withStatus(fleet.policyStatus("p")));
     assertCordoned("n2");
   }
 
@@ -102,8 +122,12 @@ fleet.maintenance(aPolicy("p").soak(HOUR).overridden(override).build().withStatu
 
   @Test
   void aNodeIsReadLiveBeforeItIsExemptedFromTheBudget() {
-    fleet.cordon("n2", true).maintenance(aPolicy("p").maxUnavailable(2).build()).nodeWright(rebooting("nw"));
-    Allocation allocation = Engine.allocate(fleet.snapshot(), Map.of("nw", List.of("n1", "n2")), Map.of(), fleet.now());
+    fleet
+        .cordon("n2", true)
+        .maintenance(aPolicy("p").maxUnavailable(2).build())
+        .nodeWright(rebooting("nw"));
+    Allocation allocation =
+        Engine.allocate(fleet.snapshot(), Map.of("nw", List.of("n1", "n2")), Map.of(), fleet.now());
     assertEquals(Set.of("n1", "n2"), allocation.updates().getFirst().status().slots().keySet());
     assertEquals(List.of("n2"), allocation.confirm());
   }
@@ -129,7 +153,11 @@ fleet.maintenance(aPolicy("p").soak(HOUR).overridden(override).build().withStatu
   @Test
   void theSoakCountsFromTheUncordon() {
     var policy = aPolicy("p").soak(HOUR).uncordonAfterHealthy();
-    start(policy, oneByOne()).runToCompletion().edit("nw", oneByOne().paused()).reboot("n1").settle();
+    start(policy, oneByOne())
+        .runToCompletion()
+        .edit("nw", oneByOne().paused())
+        .reboot("n1")
+        .settle();
     fleet.wait(Duration.ofMinutes(50)).edit("nw", oneByOne());
     assertCordoned();
     fleet.wait(Duration.ofMinutes(59));

@@ -1,11 +1,10 @@
 package io.nodewright.engine;
-import java.util.Optional;
-import io.nodewright.engine.rollout.LabelSelector;
 
 import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
+import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -64,7 +64,10 @@ public final class TestPods {
   }
 
   /// Makes the watch of protected pods lag behind the spec; empty lets it catch up.
-  public TestPods watching(Optional<LabelSelector> selector) { watchedSelector = selector; return this; }
+  public TestPods watching(Optional<LabelSelector> selector) {
+    watchedSelector = selector;
+    return this;
+  }
 
   /// Simulates an operator restart, which forgets the denied evictions.
   public TestPods forgetRefusals() {
@@ -120,7 +123,8 @@ public final class TestPods {
       }
     }
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
-    for (NodeWrightView nodeWright : nodeWrights) { var selector = watchedSelector.orElse(nodeWright.spec().protectedPods());
+    for (NodeWrightView nodeWright : nodeWrights) {
+      var selector = watchedSelector.orElse(nodeWright.spec().protectedPods());
       SortedMap<String, List<PodView>> byNode = new TreeMap<>();
       if (!selector.empty()) {
         pods.values().stream()

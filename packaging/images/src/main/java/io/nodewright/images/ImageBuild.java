@@ -30,7 +30,7 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
     Path root = Files.createDirectories(work.resolve("root"));
     ImageContents files = new ImageContents(program, root);
     List<DebianPackage> packages = runtimeSource.install(files);
-    UserFiles.write(root);
+    PasswdFiles.write(root);
     Path target = settings.project().resolve("apps").resolve(program.name()).resolve("target");
     Path libraries = target.resolve("image-lib");
     files.copyJars(ownJar(target), libraries);

@@ -10,7 +10,7 @@ import io.nodewright.e2e.scenario.AlertsScenario;
 import io.nodewright.e2e.scenario.HelmRelease;
 import io.nodewright.e2e.scenario.ManualChangesScenario;
 import io.nodewright.e2e.scenario.MetricsScenario;
-import io.nodewright.e2e.scenario.OperatorFootprint;
+import io.nodewright.e2e.scenario.OperatorResourceUsage;
 import io.nodewright.e2e.scenario.OperatorUpgradeScenario;
 import io.nodewright.e2e.scenario.PackageAuthorScenario;
 import io.nodewright.e2e.scenario.RbacAudit;
@@ -256,7 +256,7 @@ public final class E2eMain implements Callable<Integer> {
             phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
         case ALERTS -> {
           // Measure first, because the alert test scales the operator to zero.
-          for (String line : new OperatorFootprint(cluster, install).operators()) {
+          for (String line : new OperatorResourceUsage(cluster, install).operators()) {
             System.out.println("  " + line);
           }
           MetricsScenario scrape = new MetricsScenario(cluster, install);

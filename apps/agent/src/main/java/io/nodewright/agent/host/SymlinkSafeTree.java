@@ -50,7 +50,7 @@ public final class SymlinkSafeTree implements StateTree {
   }
 
   /// The file's content; empty if it does not exist. Oversized files are truncated by
-  /// [BoundedRead].
+  /// [BoundedFileReader].
   ///
   /// @throws IOException if the path contains a symlink or is not a regular file
   @Override
@@ -60,7 +60,7 @@ public final class SymlinkSafeTree implements StateTree {
       return Optional.empty();
     }
     try {
-      return Optional.of(BoundedRead.of(file));
+      return Optional.of(BoundedFileReader.of(file));
     } catch (NoSuchFileException e) {
       return Optional.empty(); // another agent just removed it
     }

@@ -6,7 +6,7 @@ import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.LogField;
-import io.nodewright.agent.step.ProgramRun;
+import io.nodewright.agent.step.ProgramRunner;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
 import io.nodewright.agent.step.StepRoot;
@@ -39,7 +39,7 @@ record HostCommandRunner(String type, StepContext context, AgentLog messages) {
             programPath(found.get(), place),
             command.arguments(),
             context.stepEnvironment());
-    return new ProgramRun(context, messages)
+    return new ProgramRunner(context, messages)
         .run(program, found.get().file(), place, LogField.of("command", command.line()), log);
   }
 

@@ -23,7 +23,7 @@ public record PackageRun(
     PackageConfig config,
     StepContext context,
     boolean alwaysRun,
-    StepJournal journal,
+    StepProgress journal,
     FlagFiles flags,
     VersionHistory history,
     StepLogs logs,

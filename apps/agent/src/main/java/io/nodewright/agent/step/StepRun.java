@@ -54,7 +54,7 @@ record StepRun(StepContext context, StepVersions versions, AgentLog messages) {
   }
 
   StepOutcome run(Step step, Prepared.Ready ready, StepLog log) {
-    return new ProgramRun(context, messages)
+    return new ProgramRunner(context, messages)
         .run(
             ready.command(),
             ready.file().file(),

@@ -7,7 +7,7 @@ import io.nodewright.agent.config.FindingCode;
 import io.nodewright.agent.config.ReferencedFiles.FileReference;
 import io.nodewright.agent.config.RelativePaths;
 import io.nodewright.agent.config.StepFiles;
-import io.nodewright.agent.host.BoundedRead;
+import io.nodewright.agent.host.BoundedFileReader;
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
@@ -50,7 +50,7 @@ public final class PackageValidation {
   private void validate(Path config) {
     byte[] text;
     try {
-      text = BoundedRead.of(config.toRealPath());
+      text = BoundedFileReader.of(config.toRealPath());
     } catch (IOException e) {
       error(
           FindingCode.CONFIG_UNREADABLE,

@@ -1,12 +1,12 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.ApiGroupCheck;
 import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.OperatorVersionCheck;
-import io.nodewright.cli.cluster.Preflight;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.ExitException;
@@ -84,7 +84,7 @@ public final class Session implements AutoCloseable {
   ApiClient api() {
     ApiClient connected = apiWithoutPreflight(DEFAULT_TIMEOUT);
     if (!checked) {
-      Preflight.check(connected);
+      ApiGroupCheck.check(connected);
       checked = true;
     }
     return connected;

@@ -17,7 +17,11 @@ import java.util.stream.Stream;
 /// @param cause the first node's cause
 /// @param example the first node's name if the nodes' messages differ, otherwise empty
 record AttentionItem(
-    String nodeWright, Verdict.Severity rank, Cause cause, String example, List<Link> nodes) {
+    String nodeWright,
+    Verdict.Severity rank,
+    WaitReasonDisplay cause,
+    String example,
+    List<Link> nodes) {
 
   private static final int MAX_LISTED_NODES = 3;
 
@@ -61,7 +65,7 @@ record AttentionItem(
     return new AttentionItem(
         rollout.name(),
         first.reason().severity(),
-        Cause.of(rollout, first, now),
+        WaitReasonDisplay.of(rollout, first, now),
         alike ? "" : first.node(),
         links);
   }

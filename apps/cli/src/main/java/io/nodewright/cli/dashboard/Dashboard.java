@@ -28,7 +28,7 @@ public final class Dashboard implements AutoCloseable {
   private final ReentrantLock refreshing = new ReentrantLock();
   private volatile @Nullable CachedFleet cached;
 
-  private record CachedFleet(Fleet fleet, long revision, Instant keepUntil) {}
+  private record CachedFleet(DashboardSnapshot fleet, long revision, Instant keepUntil) {}
 
   public Dashboard(ApiClient api, OperatorDiscovery operators) {
     this.api = api;
@@ -43,7 +43,7 @@ public final class Dashboard implements AutoCloseable {
   }
 
   String activity(ViewQuery query) {
-    Fleet fleet = fleet();
+    DashboardSnapshot fleet = fleet();
     if (!fleet.snapshot().nodes().containsKey(query.node())) {
       return "";
     }
@@ -54,7 +54,7 @@ public final class Dashboard implements AutoCloseable {
   }
 
   /// The cached view of all rollouts. While one request refreshes it, others get the old one.
-  Fleet fleet() {
+  DashboardSnapshot fleet() {
     CachedFleet previous = cached;
     if (previous != null && refreshing.isLocked()) {
       return previous.fleet();
@@ -81,7 +81,8 @@ public final class Dashboard implements AutoCloseable {
   private CachedFleet refresh() {
     long revision = cluster.revision();
     try (WatchCache.CachedLister read = cluster.read()) {
-      Fleet fleet = Fleet.of(Explanation.read(read, namespace, operator), read, Instant.now());
+      DashboardSnapshot fleet =
+          DashboardSnapshot.of(Explanation.read(read, namespace, operator), read, Instant.now());
       return new CachedFleet(fleet, revision, Instant.now().plus(MIN_AGE));
     }
   }

@@ -136,7 +136,7 @@ public final class DashboardServer implements AutoCloseable {
   }
 
   private Response overview(HttpExchange exchange, ViewQuery query) {
-    Fleet fleet = dashboard.fleet();
+    DashboardSnapshot fleet = dashboard.fleet();
     String tag = "\"" + fleet.time() + "\"";
     exchange.getResponseHeaders().set("ETag", tag);
     return tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))

@@ -35,7 +35,11 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
       String time, String age, boolean warning, String reason, int repeats, String message) {}
 
   static NodeActivity read(
-      ApiClient api, String namespace, WatchCache.CachedLister read, Fleet fleet, String node) {
+      ApiClient api,
+      String namespace,
+      WatchCache.CachedLister read,
+      DashboardSnapshot fleet,
+      String node) {
     List<Log> logs = new ArrayList<>();
     List<PackageSpec> packages = new ArrayList<>();
     for (Rollout rollout : fleet.rollouts()) {

@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 record NodeDetail(
     String name, String close, boolean exists, List<String> facts, List<Section> sections) {
 
-  record Section(String nodeWright, StatusStyle status, List<Cause> causes, List<Row> packages) {}
+  record Section(
+      String nodeWright, StatusStyle status, List<WaitReasonDisplay> causes, List<Row> packages) {}
 
   record Row(String name, String version, String stage, String state, int restarts) {}
 
-  static NodeDetail of(Fleet fleet, ViewQuery query) {
+  static NodeDetail of(DashboardSnapshot fleet, ViewQuery query) {
     String close = query.with("node", "").href();
     NodeView node = fleet.snapshot().nodes().get(query.node());
     if (node == null) {
@@ -50,7 +51,8 @@ record NodeDetail(
   }
 
   /// Omits a package's wait reason if it only repeats the node's.
-  private static List<Cause> causes(Rollout rollout, Rollout.Member member, Instant now) {
+  private static List<WaitReasonDisplay> causes(
+      Rollout rollout, Rollout.Member member, Instant now) {
     List<String> ofNode =
         member.reasons().stream()
             .filter(each -> each.packageName().isEmpty())
@@ -58,7 +60,7 @@ record NodeDetail(
             .toList();
     return Stream.concat(member.reasons().stream(), rollout.reasons().stream())
         .filter(each -> each.packageName().isEmpty() || !ofNode.contains(each.message()))
-        .map(each -> Cause.of(rollout, each, now))
+        .map(each -> WaitReasonDisplay.of(rollout, each, now))
         .distinct()
         .toList();
   }

@@ -39,7 +39,7 @@ record Overview(
   /// One status's part of a progress bar. `start` and `width` are percentages.
   record Segment(StatusStyle status, int count, double start, double width) {}
 
-  static Overview of(Fleet fleet, ViewQuery query) {
+  static Overview of(DashboardSnapshot fleet, ViewQuery query) {
     List<Rollout> selected =
         fleet.rollouts().stream().filter(each -> query.allows("nodewright", each.name())).toList();
     List<Banner> banners = banners(fleet.failures());

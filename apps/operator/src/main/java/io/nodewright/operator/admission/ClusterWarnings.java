@@ -14,7 +14,8 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /// Admission warnings that depend on the cluster's nodes. A warning is omitted if its lookup fails.
-record ClusterWarnings(AdmissionContext context, LiveLookups lookUps, BestEffort bestEffort) {
+record ClusterWarnings(
+    AdmissionContext context, LiveLookups lookUps, BestEffortLookups bestEffort) {
 
   List<String> ofNodeWright(NodeWright nodeWright) {
     ControlPlaneWarning rule =

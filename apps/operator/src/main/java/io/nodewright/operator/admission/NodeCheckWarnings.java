@@ -1,7 +1,7 @@
 package io.nodewright.operator.admission;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.controller.maintenance.TrialNodes;
+import io.nodewright.controller.maintenance.PreflightNodes;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.snapshot.NodeView;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 ///
 /// @param liveNode reads a full Node, because the cache keeps too few fields for a check
 record NodeCheckWarnings(
-    Function<String, Optional<Node>> liveNode, HealthProbe probe, BestEffort lookups) {
+    Function<String, Optional<Node>> liveNode, HealthProbe probe, BestEffortLookups lookups) {
   private static final int SAMPLE_SIZE = 5;
 
   /// @param failures by check name
@@ -57,7 +57,7 @@ record NodeCheckWarnings(
       return List.of();
     }
     List<Callable<Optional<NodeResult>>> reads =
-        TrialNodes.sample(spec, nodes, SAMPLE_SIZE).stream()
+        PreflightNodes.sample(spec, nodes, SAMPLE_SIZE).stream()
             .<Callable<Optional<NodeResult>>>map(
                 name -> () -> liveNode.apply(name).map(node -> evaluate(spec, node)))
             .toList();
@@ -70,9 +70,9 @@ record NodeCheckWarnings(
         .forEach(
             (check, expression) ->
                 probe
-                    .evaluate(expression, TrialNodes.asChecked(spec, node))
+                    .evaluate(expression, PreflightNodes.asChecked(spec, node))
                     .ifPresent(why -> failures.put(check, why)));
-    return new NodeResult(TrialNodes.shown(spec, node.getMetadata().getName()), failures);
+    return new NodeResult(PreflightNodes.shown(spec, node.getMetadata().getName()), failures);
   }
 
   private static String message(String check, List<NodeResult> results) {

@@ -3,7 +3,7 @@ package io.nodewright.operator.admission;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.admission.PolicyDefaults;
 import io.nodewright.operator.certificates.CertificateIdentity;
-import io.nodewright.operator.certificates.CertificateKeeper;
+import io.nodewright.operator.certificates.CertificateReconciler;
 import io.nodewright.operator.certificates.CertificateSource;
 import io.nodewright.operator.certificates.CertificateTimes;
 import io.nodewright.operator.certificates.ReloadableCertificate;
@@ -22,7 +22,7 @@ public final class Webhooks implements AutoCloseable {
   private static final String PATH = "/%s-nodewright-nvidia-com-v1alpha1-%s";
 
   private final ReloadableCertificate served = new ReloadableCertificate();
-  private final CertificateKeeper keeper;
+  private final CertificateReconciler keeper;
   private final AdmissionServer server;
 
   /// Starts the server. TLS handshakes fail until the first certificate is loaded.
@@ -38,7 +38,8 @@ public final class Webhooks implements AutoCloseable {
       AdmissionContext context)
       throws IOException {
     LiveLookups lookUps = new LiveLookups(client);
-    ClusterWarnings warnings = new ClusterWarnings(context, lookUps, BestEffort.IN_ADMISSION);
+    ClusterWarnings warnings =
+        new ClusterWarnings(context, lookUps, BestEffortLookups.IN_ADMISSION);
     Map<String, AdmissionWebhook> routes = new TreeMap<>(LegacyValidation.routes(lookUps));
     routes.putAll(
         Map.<String, AdmissionWebhook>of(
@@ -56,7 +57,7 @@ public final class Webhooks implements AutoCloseable {
             PATH.formatted("validate", "maintenancepolicy"),
             new MaintenanceValidation(warnings, Clock.systemUTC())));
     server = new AdmissionServer(at, served.context(), routes);
-    keeper = new CertificateKeeper(client, identity, times, source, served, Clock.systemUTC());
+    keeper = new CertificateReconciler(client, identity, times, source, served, Clock.systemUTC());
     keeper.start();
   }
 

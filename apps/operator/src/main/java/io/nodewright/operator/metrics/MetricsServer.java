@@ -40,7 +40,7 @@ public final class MetricsServer implements AutoCloseable {
     this(
         at,
         metrics,
-        new CachedAccessReviews(new ClusterReviews(client, PATH), Clock.systemUTC()),
+        new CachedAccessReviews(new ApiServerAccessReviews(client, PATH), Clock.systemUTC()),
         ReloadableCertificate.selfSigned(NAME, Clock.systemUTC().instant(), CERTIFICATE_LIFETIME)
             .context());
   }

@@ -19,7 +19,7 @@ class BestEffortTest {
               throw new IllegalStateException("refused");
             },
             () -> "answered");
-    assertEquals(List.of("answered"), new BestEffort(Duration.ofSeconds(2)).results(tasks));
+    assertEquals(List.of("answered"), new BestEffortLookups(Duration.ofSeconds(2)).results(tasks));
     uninterruptible.complete("late");
   }
 }

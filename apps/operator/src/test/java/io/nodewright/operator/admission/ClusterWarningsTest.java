@@ -49,7 +49,7 @@ class ClusterWarningsTest {
               EngineSettings.standard("agent", "v0.0.0"),
               new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))),
           new LiveLookups(server.client()),
-          new BestEffort(Duration.ofMinutes(1)));
+          new BestEffortLookups(Duration.ofMinutes(1)));
   private final AdmissionWebhook policies = new MaintenanceValidation(warnings, Clock.systemUTC());
   private final AdmissionWebhook nodeWrights =
       new NodeWrightValidation(

@@ -115,9 +115,9 @@ class RotationStepTest {
   @Test
   @DisplayName("no certificate is issued while the webhooks call only another Service")
   void mayIssue() {
-    assertFalse(new WebhookTrust.CaBundles(List.of(), true).mayIssue());
-    assertTrue(new WebhookTrust.CaBundles(List.of(), false).mayIssue());
-    assertTrue(new WebhookTrust.CaBundles(List.of(""), true).mayIssue());
+    assertFalse(new CaBundleInjector.CaBundles(List.of(), true).mayIssue());
+    assertTrue(new CaBundleInjector.CaBundles(List.of(), false).mayIssue());
+    assertTrue(new CaBundleInjector.CaBundles(List.of(""), true).mayIssue());
   }
 
   @Test
@@ -125,12 +125,13 @@ class RotationStepTest {
   void trust() {
     String bundle = Pem.of(with(fresh, older, fresh).authorities());
 
-    assertTrue(new WebhookTrust.CaBundles(List.of(bundle), false).accepts(fresh, NOW));
-    assertFalse(new WebhookTrust.CaBundles(List.of(bundle, ""), false).accepts(fresh, NOW));
+    assertTrue(new CaBundleInjector.CaBundles(List.of(bundle), false).accepts(fresh, NOW));
+    assertFalse(new CaBundleInjector.CaBundles(List.of(bundle, ""), false).accepts(fresh, NOW));
     assertFalse(
-        new WebhookTrust.CaBundles(List.of(Pem.of(older.authorities())), false)
+        new CaBundleInjector.CaBundles(List.of(Pem.of(older.authorities())), false)
             .accepts(fresh, NOW));
-    assertFalse(new WebhookTrust.CaBundles(List.of("no certificate"), false).accepts(fresh, NOW));
+    assertFalse(
+        new CaBundleInjector.CaBundles(List.of("no certificate"), false).accepts(fresh, NOW));
   }
 
   @Test

@@ -54,7 +54,7 @@ final class UnverifiedAnnotation {
             reboot.path("bootID").stringValue(""),
             time(reboot.path("started")),
             reboot.path("completed").booleanValue(false)),
-        new Verification.Terms(
+        new Verification.PolicySettings(
             json.path("keepCordon").booleanValue(false),
             json.path("holdBatch").booleanValue(false)));
   }

@@ -27,7 +27,7 @@ class UnverifiedAnnotationTest {
                         time,
                         "gpus: \"0\"",
                         new Verification.Reboot("boot", time, true),
-                        new Verification.Terms(true, true)),
+                        new Verification.PolicySettings(true, true)),
                 "all",
                     new Verification(
                         List.of("a"),
@@ -35,7 +35,7 @@ class UnverifiedAnnotationTest {
                         time,
                         "",
                         Verification.Reboot.NONE,
-                        new Verification.Terms(false, false))));
+                        new Verification.PolicySettings(false, false))));
     assertEquals(all, UnverifiedAnnotation.read(UnverifiedAnnotation.write(all)).value());
   }
 

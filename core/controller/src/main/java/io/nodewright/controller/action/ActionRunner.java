@@ -33,7 +33,7 @@ public final class ActionRunner {
 
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
 
-  private final Performer performer;
+  private final ActionExecutor performer;
   private final RequestLimiter limiter;
   private final Scheduler scheduler;
   private final Enqueuer queue;
@@ -48,7 +48,7 @@ public final class ActionRunner {
 
   /// @param internalErrors receives unexpected exceptions, after they are logged
   public ActionRunner(
-      Performer performer,
+      ActionExecutor performer,
       Scheduler scheduler,
       Enqueuer queue,
       Consumer<RuntimeException> internalErrors) {

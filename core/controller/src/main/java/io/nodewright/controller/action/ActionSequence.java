@@ -15,7 +15,7 @@ final class ActionSequence {
   /// How often a request that gets 429 or 5xx is sent. With back-off, this takes about 9 s.
   private static final int MAX_ATTEMPTS = 8;
 
-  private final Performer performer;
+  private final ActionExecutor performer;
   private final RequestLimiter limiter;
   private final Scheduler scheduler;
   private final BooleanSupplier stopping;
@@ -23,7 +23,7 @@ final class ActionSequence {
   private final List<Action> actions;
 
   ActionSequence(
-      Performer performer,
+      ActionExecutor performer,
       RequestLimiter limiter,
       Scheduler scheduler,
       BooleanSupplier stopping,

@@ -39,7 +39,7 @@ final class JobWrites {
   private final StageJobs stageJobs;
   private final InterruptJobs interruptJobs;
   private final String namespace;
-  private final DroppedFields dropped = new DroppedFields();
+  private final DroppedJobFieldsWarning dropped = new DroppedJobFieldsWarning();
 
   JobWrites(KubeApi api, Caches caches, RejectedCreates refusals, JobSettings settings) {
     this.api = api;

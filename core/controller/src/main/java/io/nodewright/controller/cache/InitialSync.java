@@ -8,11 +8,11 @@ import java.util.function.LongSupplier;
 public final class InitialSync {
 
   private final JobReads jobs;
-  private final LiveReads liveReads;
+  private final LiveReadQueue liveReads;
   private final LongSupplier term;
   private final AtomicLong syncedTerm = new AtomicLong(-1);
 
-  public InitialSync(JobReads jobs, LiveReads liveReads, LongSupplier term) {
+  public InitialSync(JobReads jobs, LiveReadQueue liveReads, LongSupplier term) {
     this.jobs = jobs;
     this.liveReads = liveReads;
     this.term = term;

@@ -38,13 +38,13 @@ public final class MaintenancePolicyCache {
 
   private final KubeApi api;
   private final Scheduler scheduler;
-  private final LiveReads liveReads;
+  private final LiveReadQueue liveReads;
   private final LongSupplier term;
   private final Runnable changed;
   private final TrimmedCache<MaintenancePolicy, MaintenancePolicyView> cache;
   private final AtomicLong listedInTerm = new AtomicLong(-1);
   private final AtomicBoolean watching = new AtomicBoolean();
-  private final RememberedPolicies markers;
+  private final PolicyMarkerStore markers;
 
   /// Placeholders for the known policies while listing them is forbidden. Unless empty, they
   /// replace the cached views.
@@ -54,12 +54,12 @@ public final class MaintenancePolicyCache {
   /// @param changed called after any change, including our own writes
   public MaintenancePolicyCache(
       KubeApi api, Scheduler scheduler, String namespace, LongSupplier term, Runnable changed) {
-    markers = new RememberedPolicies(api, namespace);
+    markers = new PolicyMarkerStore(api, namespace);
     this.api = api;
     this.scheduler = scheduler;
     this.term = term;
     this.changed = changed;
-    liveReads = new LiveReads(scheduler, () -> {});
+    liveReads = new LiveReadQueue(scheduler, () -> {});
     cache = new TrimmedCache<>(new PolicyMapper(), new ChangeListener());
   }
 

@@ -49,7 +49,7 @@ public final class HealthMonitor {
   /// Failure messages by node name, then by policy name.
   private final Map<String, Map<String, String>> nodeFailures = new ConcurrentSkipListMap<>();
 
-  private final NodeCheckTrials trials;
+  private final NodeCheckPreflight trials;
   private long lastPoll;
 
   /// @param queue reconciles all NodeWrights when a read or patch here changes a cached node
@@ -60,7 +60,7 @@ public final class HealthMonitor {
     this.scheduler = scheduler;
     this.caches = caches;
     this.probe = probe;
-    this.trials = new NodeCheckTrials(api, scheduler, probe);
+    this.trials = new NodeCheckPreflight(api, scheduler, probe);
     lastPoll = scheduler.nanoTime();
   }
 

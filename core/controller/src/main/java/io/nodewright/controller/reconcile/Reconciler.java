@@ -36,7 +36,7 @@ public final class Reconciler {
 
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final Planner planner;
-  private final Backlog backlog;
+  private final BacklogLimit backlog;
   private DecisionCache decisionCache = new DecisionCache();
   private final Caches caches;
   private final SnapshotReader reader;
@@ -62,7 +62,7 @@ public final class Reconciler {
   /// @param mayDecide whether this replica leads and its caches have synced
   public Reconciler(
       Planner planner,
-      Backlog backlog,
+      BacklogLimit backlog,
       Caches caches,
       SnapshotReader reader,
       ActionRunner runner,
@@ -164,7 +164,7 @@ public final class Reconciler {
 
   /// How many nodes may start. A slow status write lowers this, as node requests would delay it.
   private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
-    Backlog allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
+    BacklogLimit allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
     return allowed.capacity(
         snapshot.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }

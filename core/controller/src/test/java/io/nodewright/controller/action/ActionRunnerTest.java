@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class ActionRunnerTest {
 
-  private final FakePerformer cluster = new FakePerformer();
+  private final FakeActionExecutor cluster = new FakeActionExecutor();
   private final BlockingQueue<String> enqueued = new LinkedBlockingQueue<>();
   private final List<Duration> sleeps = Collections.synchronizedList(new ArrayList<>());
   private final BlockingQueue<RuntimeException> errors = new LinkedBlockingQueue<>();
@@ -115,7 +115,7 @@ class ActionRunnerTest {
 
   @Test
   void aSuccessEndsTheBackOff() throws InterruptedException {
-    FakePerformer.ScriptedOutcome fails =
+    FakeActionExecutor.ScriptedOutcome fails =
         () -> {
           throw new KubernetesClientException("the test failed", 409, null);
         };

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /// How one action sequence handles retries, failures and shutdown.
 class ActionSequenceTest {
 
-  private final FakePerformer cluster = new FakePerformer();
+  private final FakeActionExecutor cluster = new FakeActionExecutor();
   private final List<Duration> sleeps = new ArrayList<>();
   private final AtomicBoolean stopping = new AtomicBoolean();
 
@@ -150,20 +150,20 @@ class ActionSequenceTest {
     return assertInstanceOf(ActionSequence.Result.Failed.class, result).failure();
   }
 
-  private static FakePerformer.ScriptedOutcome failing(int code, String message) {
+  private static FakeActionExecutor.ScriptedOutcome failing(int code, String message) {
     return () -> {
       throw new KubernetesClientException(
           message, code, new StatusBuilder().withCode(code).withMessage(message).build());
     };
   }
 
-  private static FakePerformer.ScriptedOutcome unanswered() {
+  private static FakeActionExecutor.ScriptedOutcome unanswered() {
     return () -> {
       throw new KubernetesClientException("timed out", new IOException("timed out"));
     };
   }
 
-  private static FakePerformer.ScriptedOutcome retryAfter(int seconds) {
+  private static FakeActionExecutor.ScriptedOutcome retryAfter(int seconds) {
     return () -> {
       throw new KubernetesClientException(
           "slow down",

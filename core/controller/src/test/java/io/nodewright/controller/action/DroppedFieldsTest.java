@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 class DroppedFieldsTest {
 
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-  private final Logger logger = (Logger) LoggerFactory.getLogger(DroppedFields.class);
-  private final DroppedFields fields = new DroppedFields();
+  private final Logger logger = (Logger) LoggerFactory.getLogger(DroppedJobFieldsWarning.class);
+  private final DroppedJobFieldsWarning fields = new DroppedJobFieldsWarning();
 
   @BeforeEach
   void listen() {

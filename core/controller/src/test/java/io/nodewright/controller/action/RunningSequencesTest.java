@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Which reconciles and nodes have to wait for an action sequence that is in flight.
 class RunningSequencesTest {
 
-  private final FakePerformer cluster = new FakePerformer();
+  private final FakeActionExecutor cluster = new FakeActionExecutor();
   private final List<Runnable> tasks = new ArrayList<>();
   private final Scheduler scheduler = TestSchedulers.manual((_, task) -> tasks.add(task), () -> 0);
   private final ActionRunner runner =

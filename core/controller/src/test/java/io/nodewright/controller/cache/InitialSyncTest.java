@@ -26,7 +26,7 @@ class InitialSyncTest {
   private final InitialSync sync =
       new InitialSync(
           new JobReads(server, "nodewright", () -> caches),
-          new LiveReads(TestSchedulers.manual((_, task) -> later.add(task), () -> 0), () -> {}),
+          new LiveReadQueue(TestSchedulers.manual((_, task) -> later.add(task), () -> 0), () -> {}),
           term::get);
 
   @Test

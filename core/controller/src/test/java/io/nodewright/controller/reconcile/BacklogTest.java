@@ -18,7 +18,7 @@ class BacklogTest {
 
   private static final Instant START = Instant.parse("2026-03-04T10:00:00Z");
 
-  private final Backlog backlog = new Backlog(2);
+  private final BacklogLimit backlog = new BacklogLimit(2);
 
   @ParameterizedTest(name = "a {0} pod after {1} s leaves room to start {2} nodes")
   @CsvSource({

@@ -19,9 +19,9 @@ import io.nodewright.engine.internal.plan.RequeueAfter;
 import io.nodewright.engine.internal.plan.cleanup.NodeCleanup;
 import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
-import io.nodewright.engine.internal.plan.job.NodeOrders;
+import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
-import io.nodewright.engine.internal.plan.node.TaintWork;
+import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
 import io.nodewright.engine.internal.report.UnsupportedNodes;
@@ -47,7 +47,7 @@ public final class Reconcile {
   private final Scope scope;
   private final StartLimit startLimit;
   private final NodeCleanup cleanup;
-  private final NodeOrders orders;
+  private final NodeOrderAssigner orders;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
   private final List<String> slotsWanted = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class Reconcile {
     this.planner = cache.planner(context);
     this.scope = planner.scope();
     this.cleanup = new NodeCleanup(scope);
-    this.orders = new NodeOrders(context);
+    this.orders = new NodeOrderAssigner(context);
     this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
   }
 
@@ -101,7 +101,7 @@ public final class Reconcile {
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
-    nodeActions.addAll(TaintWork.newNodes(context, verdicts));
+    nodeActions.addAll(RuntimeTaintPlanner.newNodes(context, verdicts));
     nodeActions.addAll(cleanup.outOfScope(scope.outside()));
     if (!view.deletingDependents()) {
       own.addAll(new OwnedConfigMaps(context, scope).actions());

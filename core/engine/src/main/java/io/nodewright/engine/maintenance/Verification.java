@@ -18,7 +18,7 @@ public record Verification(
     Instant since,
     String failure,
     Reboot reboot,
-    Terms terms) {
+    PolicySettings terms) {
 
   public Verification {
     nodeWrights = List.copyOf(new TreeSet<>(nodeWrights));
@@ -61,9 +61,9 @@ public record Verification(
   /// @param keepCordon whether the node stays cordoned until it has passed
   /// @param holdBatch whether the node stays in its batch through the soak, so that a late failure
   ///   counts against the batch
-  public record Terms(boolean keepCordon, boolean holdBatch) {
-    public static Terms of(Guardrails policy) {
-      return new Terms(policy.uncordonAfterHealthy(), policy.healthTimeout().isPositive());
+  public record PolicySettings(boolean keepCordon, boolean holdBatch) {
+    public static PolicySettings of(Guardrails policy) {
+      return new PolicySettings(policy.uncordonAfterHealthy(), policy.healthTimeout().isPositive());
     }
   }
 

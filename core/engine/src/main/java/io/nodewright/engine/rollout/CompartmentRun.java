@@ -16,8 +16,8 @@ final class CompartmentRun {
   private final CompartmentSpec spec;
   private final ByName<RolloutNode> scope;
   private final BitSet population;
-  private final Members members;
-  private final Slots slots;
+  private final MutableMembership members;
+  private final CompartmentBudget slots;
   private final Tally tally;
   private final SortedSet<String> running = new TreeSet<>();
   private final SortedSet<String> picked = new TreeSet<>();
@@ -39,8 +39,8 @@ final class CompartmentRun {
       CompartmentSpec spec,
       ByName<RolloutNode> scope,
       BitSet population,
-      Members members,
-      Slots slots) {
+      MutableMembership members,
+      CompartmentBudget slots) {
     this.spec = spec;
     this.scope = scope;
     this.population = population;

@@ -23,7 +23,7 @@ public final class Rollout {
   private final boolean ignoreStops;
   private final BiPredicate<String, BatchState> admits;
 
-  private final Members members;
+  private final MutableMembership members;
   private final SortedMap<String, BatchState> batches = new TreeMap<>();
   private final SortedSet<String> running = new TreeSet<>();
   private final SortedSet<String> admitted = new TreeSet<>();
@@ -47,7 +47,7 @@ public final class Rollout {
     this.scope = scope;
     this.selection = selection;
     this.ignoreStops = ignoreStops;
-    this.members = new Members(membership, scope, maxMemberBytes, now);
+    this.members = new MutableMembership(membership, scope, maxMemberBytes, now);
   }
 
   /// Runs the algorithm once.
@@ -164,7 +164,7 @@ public final class Rollout {
             : BatchState.FIRST;
     boolean thresholdDecides =
         !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
-    Slots slots = new Slots(scope, population, departed, thresholdDecides);
+    CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
     CompartmentRun.Result result =
         new CompartmentRun(spec, scope, population, members, slots)
             .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch));

@@ -1,17 +1,37 @@
 package io.nodewright.engine.lifecycle;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import java.util.List;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The order of versions decides whether a node runs `upgrade` or `apply`.
 class VersionTest {
 
-  private static final List<String> ASCENDING = List.of("0.9.9", "1.0.0-0", "1.0.0-2", "1.0.0-10", "1.0.0-A", "1.0.0-Z",
-      "1.0.0-a", "1.0.0-rc", "1.0.0-rc.9", "1.0.0-rc.10", "1.0.0-rc.x", "1.0.0-z-9", "1.0.0", "1.0.9", "1.0.10", "1.9", "1.10", "v2");
+  private static final List<String> ASCENDING =
+      List.of(
+          "0.9.9",
+          "1.0.0-0",
+          "1.0.0-2",
+          "1.0.0-10",
+          "1.0.0-A",
+          "1.0.0-Z",
+          "1.0.0-a",
+          "1.0.0-rc",
+          "1.0.0-rc.9",
+          "1.0.0-rc.10",
+          "1.0.0-rc.x",
+          "1.0.0-z-9",
+          "1.0.0",
+          "1.0.9",
+          "1.0.10",
+          "1.9",
+          "1.10",
+          "v2");
 
   @Test
   void ordersEveryPair() {
@@ -20,7 +40,8 @@ class VersionTest {
         String left = ASCENDING.get(i);
         String right = ASCENDING.get(k);
         assertEquals(i < k, Version.lower(left, right), left + " < " + right);
-        assertEquals(i == k, Version.parse(left).equals(Version.parse(right)), left + " = " + right);
+        assertEquals(
+            i == k, Version.parse(left).equals(Version.parse(right)), left + " = " + right);
       }
     }
   }
@@ -33,7 +54,21 @@ class VersionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "latest", "1.x", "01.0.0", "1.0.0.0", "1.0-rc", "1+b", "1.0.0-", "1.0.0-01", "1.0.0-a_b", "1.0.0+", "1.0.0+a..b"})
+  @ValueSource(
+      strings = {
+        "",
+        "latest",
+        "1.x",
+        "01.0.0",
+        "1.0.0.0",
+        "1.0-rc",
+        "1+b",
+        "1.0.0-",
+        "1.0.0-01",
+        "1.0.0-a_b",
+        "1.0.0+",
+        "1.0.0+a..b"
+      })
   void anInvalidVersionIsNeitherLowerNorHigher(String text) {
     assertEquals(Optional.empty(), Version.parse(text));
     assertFalse(Version.lower(text, "9.0.0"));

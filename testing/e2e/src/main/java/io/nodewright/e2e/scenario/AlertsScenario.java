@@ -101,8 +101,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
       scale(targets.size());
     }
     cleanUp();
-    return "%d alerts fired; %d dashboard queries returned data"
-        .formatted(alerts.size(), queries);
+    return "%d alerts fired; %d dashboard queries returned data".formatted(alerts.size(), queries);
   }
 
   private void provokeAlerts() {

@@ -30,8 +30,8 @@ final class Environment {
 
   /// Returns the variables of `container`.
   ///
-  /// @throws ConfigurationMissing if a required ConfigMap, Secret or key does not exist
-  Map<String, String> of(Container container) throws ConfigurationMissing {
+  /// @throws MissingReferenceException if a required ConfigMap, Secret or key does not exist
+  Map<String, String> of(Container container) throws MissingReferenceException {
     Map<String, String> environment = new LinkedHashMap<>();
     for (EnvFromSource source : container.getEnvFrom()) {
       addAll(source, environment);
@@ -56,7 +56,7 @@ final class Environment {
   }
 
   private Optional<String> value(Container container, EnvVar variable, Map<String, String> before)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     EnvVarSource source = variable.getValueFrom();
     if (source == null) {
       String value = variable.getValue();
@@ -67,7 +67,7 @@ final class Environment {
       return Optional.of(
           values
               .field(path)
-              .orElseThrow(() -> new ConfigurationMissing("unsupported fieldPath: " + path)));
+              .orElseThrow(() -> new MissingReferenceException("unsupported fieldPath: " + path)));
     }
     if (source.getResourceFieldRef() != null) {
       var reference = source.getResourceFieldRef();
@@ -80,7 +80,7 @@ final class Environment {
     return secretKey(source.getSecretKeyRef());
   }
 
-  private Optional<String> configMapKey(ConfigMapKeySelector key) throws ConfigurationMissing {
+  private Optional<String> configMapKey(ConfigMapKeySelector key) throws MissingReferenceException {
     return pick(
         "configmap",
         "ConfigMap",
@@ -90,7 +90,7 @@ final class Environment {
         Boolean.TRUE.equals(key.getOptional()));
   }
 
-  private Optional<String> secretKey(SecretKeySelector key) throws ConfigurationMissing {
+  private Optional<String> secretKey(SecretKeySelector key) throws MissingReferenceException {
     return pick(
         "secret",
         "Secret",
@@ -107,20 +107,20 @@ final class Environment {
       Optional<Map<String, byte[]>> data,
       String key,
       boolean optional)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     Optional<String> value =
         data.filter(all -> all.containsKey(key)).map(all -> text(all.getOrDefault(key, NOTHING)));
     if (value.isPresent() || optional) {
       return value;
     }
-    throw new ConfigurationMissing(
+    throw new MissingReferenceException(
         data.isEmpty()
             ? "%s \"%s\" not found".formatted(plural, name)
             : "couldn't find key %s in %s %s/%s".formatted(key, kind, namespace(), name));
   }
 
   private void addAll(EnvFromSource source, Map<String, String> environment)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     String prefix = source.getPrefix() == null ? "" : source.getPrefix();
     if (source.getConfigMapRef() != null) {
       var reference = source.getConfigMapRef();
@@ -148,9 +148,9 @@ final class Environment {
       Optional<Map<String, byte[]>> data,
       boolean optional,
       Map<String, String> environment)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     if (data.isEmpty() && !optional) {
-      throw new ConfigurationMissing(missing);
+      throw new MissingReferenceException(missing);
     }
     data.orElse(Map.of()).forEach((key, value) -> environment.put(prefix + key, text(value)));
   }

@@ -47,7 +47,7 @@ final class LocalPod implements PodSandbox {
 
   /// Sets up the pod's volumes.
   ///
-  /// @throws ConfigurationMissing if a volume's source does not exist
+  /// @throws MissingReferenceException if a volume's source does not exist
   static LocalPod open(
       DownwardApiValues values,
       NodeFolder node,
@@ -55,7 +55,7 @@ final class LocalPod implements PodSandbox {
       ImageStore images,
       ClusterData cluster,
       Path logs)
-      throws ConfigurationMissing, IOException {
+      throws MissingReferenceException, IOException {
     PodFolders folders = PodFolders.of(values.pod(), node, logs);
     Volumes volumes =
         Volumes.layOut(
@@ -70,7 +70,7 @@ final class LocalPod implements PodSandbox {
       return image.isPresent()
           ? new StartOutcome.Started(run(container, image.get(), attempt))
           : missing(container);
-    } catch (ConfigurationMissing e) {
+    } catch (MissingReferenceException e) {
       return new StartOutcome.NotCreated(
           "CreateContainerConfigError", String.valueOf(e.getMessage()));
     } catch (KubernetesClientException e) {
@@ -103,7 +103,7 @@ final class LocalPod implements PodSandbox {
   }
 
   private LocalContainer run(Container container, Image image, int attempt)
-      throws ConfigurationMissing, IOException {
+      throws MissingReferenceException, IOException {
     Map<String, String> environment = new Environment(values, cluster).of(container);
     ContainerPlanner planning = new ContainerPlanner(values, image, container, environment);
     Path own = folders.container(container.getName(), attempt);

@@ -54,7 +54,7 @@ public final class NamespaceRuntime implements ContainerRuntime {
               images,
               cluster,
               logs));
-    } catch (ConfigurationMissing e) {
+    } catch (MissingReferenceException e) {
       return new PodSandboxResult.Waiting(String.valueOf(e.getMessage()));
     } catch (KubernetesClientException e) {
       return new PodSandboxResult.Waiting("API request failed: " + e.getMessage());

@@ -26,9 +26,9 @@ final class VolumeContent {
 
   /// Returns the files of `volume`.
   ///
-  /// @throws ConfigurationMissing if a required source does not exist, or the volume type is not
-  ///   supported
-  AtomicVolumeFiles of(Volume volume) throws ConfigurationMissing {
+  /// @throws MissingReferenceException if a required source does not exist, or the volume type is
+  ///   not supported
+  AtomicVolumeFiles of(Volume volume) throws MissingReferenceException {
     if (volume.getConfigMap() != null) {
       var source = volume.getConfigMap();
       return new AtomicVolumeFiles(
@@ -53,11 +53,12 @@ final class VolumeContent {
       }
       return new AtomicVolumeFiles(files, mode(volume.getProjected().getDefaultMode()));
     }
-    throw new ConfigurationMissing(
+    throw new MissingReferenceException(
         "volume \"%s\": the sandbox does not support this volume type".formatted(volume.getName()));
   }
 
-  private Map<String, byte[]> projected(VolumeProjection projection) throws ConfigurationMissing {
+  private Map<String, byte[]> projected(VolumeProjection projection)
+      throws MissingReferenceException {
     if (projection.getConfigMap() != null) {
       var source = projection.getConfigMap();
       return configMap(source.getName(), source.getItems(), source.getOptional());
@@ -76,7 +77,7 @@ final class VolumeContent {
               .serviceAccountToken(namespace(), account)
               .orElseThrow(
                   () ->
-                      new ConfigurationMissing(
+                      new MissingReferenceException(
                           "serviceaccount \"%s\" not found".formatted(account)));
       return Map.of(projection.getServiceAccountToken().getPath(), token);
     }
@@ -85,14 +86,14 @@ final class VolumeContent {
 
   private Map<String, byte[]> configMap(
       String name, @Nullable List<KeyToPath> items, @Nullable Boolean optional)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     return picked(
         "configmap \"%s\"".formatted(name), cluster.configMap(namespace(), name), items, optional);
   }
 
   private Map<String, byte[]> secret(
       String name, @Nullable List<KeyToPath> items, @Nullable Boolean optional)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     return picked(
         "secret \"%s\"".formatted(name), cluster.secret(namespace(), name), items, optional);
   }
@@ -102,9 +103,9 @@ final class VolumeContent {
       Optional<Map<String, byte[]>> data,
       @Nullable List<KeyToPath> items,
       @Nullable Boolean optional)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     if (data.isEmpty() && !Boolean.TRUE.equals(optional)) {
-      throw new ConfigurationMissing(what + " not found");
+      throw new MissingReferenceException(what + " not found");
     }
     Map<String, byte[]> all = data.orElse(Map.of());
     if (items == null || items.isEmpty()) {
@@ -116,7 +117,7 @@ final class VolumeContent {
       if (value != null) {
         picked.put(item.getPath(), value);
       } else if (!Boolean.TRUE.equals(optional)) {
-        throw new ConfigurationMissing(
+        throw new MissingReferenceException(
             "%s references non-existent key: %s".formatted(what, item.getKey()));
       }
     }

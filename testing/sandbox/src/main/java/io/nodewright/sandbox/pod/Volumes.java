@@ -25,9 +25,9 @@ final class Volumes {
   ///
   /// @param here the pod's directory, as a path on the local machine
   /// @param inNode the same directory, as a path on the node
-  /// @throws ConfigurationMissing if a required volume source does not exist
+  /// @throws MissingReferenceException if a required volume source does not exist
   static Volumes layOut(Pod pod, Path here, String inNode, VolumeContent content)
-      throws ConfigurationMissing, IOException {
+      throws MissingReferenceException, IOException {
     Volumes volumes = new Volumes();
     for (Volume volume : pod.getSpec().getVolumes()) {
       String below = "volumes/" + volume.getName();
@@ -40,14 +40,14 @@ final class Volumes {
   /// The mounts of `container`, in spec order.
   ///
   /// @param environment used to expand `subPathExpr`
-  /// @throws ConfigurationMissing if a mount names a volume that the pod does not have
+  /// @throws MissingReferenceException if a mount names a volume that the pod does not have
   List<PlannedMount> mountsOf(Container container, Map<String, String> environment)
-      throws ConfigurationMissing {
+      throws MissingReferenceException {
     List<PlannedMount> mounts = new ArrayList<>();
     for (VolumeMount mount : container.getVolumeMounts()) {
       PlannedMount volume = byName.get(mount.getName());
       if (volume == null) {
-        throw new ConfigurationMissing("volume \"%s\" not found".formatted(mount.getName()));
+        throw new MissingReferenceException("volume \"%s\" not found".formatted(mount.getName()));
       }
       mounts.add(mounted(volume, mount, environment));
     }
@@ -70,7 +70,7 @@ final class Volumes {
   }
 
   private static PlannedMount layOut(Volume volume, Path here, String inNode, VolumeContent content)
-      throws ConfigurationMissing, IOException {
+      throws MissingReferenceException, IOException {
     if (volume.getHostPath() != null) {
       String type = Objects.requireNonNullElse(volume.getHostPath().getType(), "");
       return new PlannedMount(hostKind(type), volume.getHostPath().getPath(), "", false);

@@ -28,7 +28,7 @@ class EnvironmentTest {
           .build();
 
   @Test
-  void laterEntriesWinAndMayReferToEarlierOnes() throws ConfigurationMissing {
+  void laterEntriesWinAndMayReferToEarlierOnes() throws MissingReferenceException {
     Container container =
         new ContainerBuilder()
             .addNewEnv()
@@ -48,7 +48,7 @@ class EnvironmentTest {
   }
 
   @Test
-  void fieldsOfThePodAndItsNode() throws ConfigurationMissing {
+  void fieldsOfThePodAndItsNode() throws MissingReferenceException {
     Container container =
         new ContainerBuilder()
             .addNewEnv()
@@ -75,7 +75,7 @@ class EnvironmentTest {
   }
 
   @Test
-  void limitsInUnitsRoundedUp() throws ConfigurationMissing {
+  void limitsInUnitsRoundedUp() throws MissingReferenceException {
     Container container =
         new ContainerBuilder()
             .withNewResources()
@@ -104,7 +104,7 @@ class EnvironmentTest {
   }
 
   @Test
-  void keysOfConfigMapsAndSecrets() throws ConfigurationMissing {
+  void keysOfConfigMapsAndSecrets() throws MissingReferenceException {
     Container container =
         new ContainerBuilder()
             .addNewEnvFrom()
@@ -138,12 +138,13 @@ class EnvironmentTest {
             .endValueFrom()
             .endEnv()
             .build();
-    ConfigurationMissing missing =
-        assertThrows(ConfigurationMissing.class, () -> resolved(container));
+    MissingReferenceException missing =
+        assertThrows(MissingReferenceException.class, () -> resolved(container));
     assertEquals("couldn't find key other in ConfigMap nodewright/profile", missing.getMessage());
   }
 
-  private static Map<String, String> resolved(Container container) throws ConfigurationMissing {
+  private static Map<String, String> resolved(Container container)
+      throws MissingReferenceException {
     return new Environment(new DownwardApiValues(POD, "198.18.0.2"), new FakeClusterData())
         .of(container);
   }

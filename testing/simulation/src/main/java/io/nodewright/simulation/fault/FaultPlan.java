@@ -10,29 +10,29 @@ import java.time.Duration;
 /// instead.
 public interface FaultPlan {
 
-  default RequestOutcome request(RequestFacts request) {
+  default RequestOutcome request(RequestInfo request) {
     return RequestOutcome.QUICK;
   }
 
   /// How a watch event is delivered to one subscriber.
-  default WatchDelivery watch(WatchFacts change) {
+  default WatchDelivery watch(WatchEventInfo change) {
     return WatchDelivery.AT_ONCE;
   }
 
   /// Whether and when the kubelet admits a new Pod.
-  default PodAdmission pod(PodFacts pod) {
+  default PodAdmission pod(PodInfo pod) {
     return PodAdmission.ACCEPTED;
   }
 
   /// Whether an image pull succeeds.
   ///
   /// @param pull the number of earlier attempts by this container
-  default boolean imageAvailable(PodFacts pod, String image, int pull) {
+  default boolean imageAvailable(PodInfo pod, String image, int pull) {
     return true;
   }
 
   /// The outcome of one run of an init container.
-  default StepOutcome step(StepFacts step) {
+  default StepOutcome step(StepInfo step) {
     return StepOutcome.SUCCEEDS;
   }
 
@@ -43,18 +43,18 @@ public interface FaultPlan {
 
   /// Whether the Pod stays in Terminating until it is force-deleted, as with an unkillable process.
   /// Called when its deletion begins.
-  default boolean stuckTerminating(PodFacts pod) {
+  default boolean stuckTerminating(PodInfo pod) {
     return false;
   }
 
   /// Whether the container runtime has lost the Pod's containers after a power loss. They are then
   /// reported as `ContainerStatusUnknown` instead of with exit code 255.
-  default boolean containersForgotten(PodFacts pod) {
+  default boolean containersForgotten(PodInfo pod) {
     return false;
   }
 
   /// How long the Pod takes to exit after SIGTERM. It is killed if this exceeds its grace period.
-  default Duration shutdownTime(PodFacts pod) {
+  default Duration shutdownTime(PodInfo pod) {
     return Duration.ofMillis(200);
   }
 

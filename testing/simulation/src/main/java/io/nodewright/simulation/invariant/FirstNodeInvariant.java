@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 /// later under faults. It may be missing only if a user changes a Node or NodeWright meanwhile.
 final class FirstNodeInvariant implements Invariant {
 
-  private final WriteDelays delays;
+  private final JobCreationDelays delays;
   private final SortedMap<Installation, PackageRollouts> packages = new TreeMap<>();
   private Instant lastUserChange = Instant.MIN;
 
-  FirstNodeInvariant(WriteDelays delays) {
+  FirstNodeInvariant(JobCreationDelays delays) {
     this.delays = delays;
   }
 
@@ -82,7 +82,7 @@ final class FirstNodeInvariant implements Invariant {
     }
     if (preventable(context, first.get())) {
       rollouts.excuseZero();
-    } else if (context.at().isAfter(first.get().at().plus(WriteDelays.USUAL))
+    } else if (context.at().isAfter(first.get().at().plus(JobCreationDelays.USUAL))
         && !delays.possible(first.get().at(), context.at())) {
       missing(context, of, first.get(), findings);
       rollouts.excuseZero();

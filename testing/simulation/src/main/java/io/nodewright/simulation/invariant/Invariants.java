@@ -43,7 +43,7 @@ public final class Invariants {
     this.state = new ClusterState(server);
     this.findings = findings;
     this.audit = new HostAudit(state, hosts, scenario.settings().reapplyOnReboot());
-    WriteDelays delays = new WriteDelays(scenario);
+    JobCreationDelays delays = new JobCreationDelays(scenario);
     WindowSchedule windows = new WindowSchedule(scenario);
     this.all =
         List.of(

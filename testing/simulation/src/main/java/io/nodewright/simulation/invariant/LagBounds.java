@@ -79,7 +79,7 @@ final class LagBounds {
   private static Duration of(UserAction action) {
     return switch (action) {
       case UserAction.BreakWatches broken -> MINIMUM.plus(broken.until().multipliedBy(3));
-      case UserAction.TakeOver over -> MINIMUM.plus(over.overlap()).plus(over.standstill());
+      case UserAction.LeaderTakeover over -> MINIMUM.plus(over.overlap()).plus(over.standstill());
       default -> MINIMUM;
     };
   }

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 final class NodeOrderInvariant implements Invariant {
 
   /// One order number in one rollout of a package.
-  private record Place(Installation installation, NodeOrder order) {}
+  private record OrderNumber(Installation installation, NodeOrder order) {}
 
   /// The write that assigned an order number to a node.
   private record Assignment(String node, String process, Instant at) {}
 
-  private final Map<Place, Assignment> holders = new HashMap<>();
+  private final Map<OrderNumber, Assignment> holders = new HashMap<>();
 
   @Override
   public String id() {
@@ -48,7 +48,8 @@ final class NodeOrderInvariant implements Invariant {
         .forEach(
             (name, order) -> {
               if (!order.equals(old.get(name))) {
-                Place place = new Place(new Installation(nodeWright.get(), name), order);
+                OrderNumber place =
+                    new OrderNumber(new Installation(nodeWright.get(), name), order);
                 Assignment holder =
                     new Assignment(change.name(), ClientNames.process(change.who()), context.at());
                 checkAssignment(context, place, holder, old.get(name), findings);
@@ -58,7 +59,7 @@ final class NodeOrderInvariant implements Invariant {
 
   private void checkAssignment(
       CheckContext context,
-      Place place,
+      OrderNumber place,
       Assignment holder,
       @Nullable NodeOrder old,
       Findings findings) {

@@ -98,7 +98,8 @@ final class ReadYourWritesInvariant implements Invariant {
 
   private static boolean changesProcess(Disturbance disturbance) {
     return disturbance instanceof Disturbance.TimedAction(int _, var _, UserAction action)
-        && (action instanceof UserAction.KillOperator || action instanceof UserAction.TakeOver);
+        && (action instanceof UserAction.KillOperator
+            || action instanceof UserAction.LeaderTakeover);
   }
 
   private record Write(String uid, long version, String who, List<Node> laterVersions) {}

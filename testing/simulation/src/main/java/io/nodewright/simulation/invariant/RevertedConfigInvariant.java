@@ -31,10 +31,10 @@ final class RevertedConfigInvariant implements Invariant {
     }
   }
 
-  private final WriteDelays delays;
+  private final JobCreationDelays delays;
   private final Map<Installation, List<Edit>> edits = new HashMap<>();
 
-  RevertedConfigInvariant(WriteDelays delays) {
+  RevertedConfigInvariant(JobCreationDelays delays) {
     this.delays = delays;
   }
 
@@ -70,7 +70,7 @@ final class RevertedConfigInvariant implements Invariant {
   }
 
   private void created(CheckContext context, JobKey job) {
-    Instant started = context.decidedAt().minus(context.lag()).minus(WriteDelays.USUAL);
+    Instant started = context.decidedAt().minus(context.lag()).minus(JobCreationDelays.USUAL);
     for (Edit edit : edits.getOrDefault(installation(job), List.of())) {
       edit.begun |= !edit.withdrawn.isBefore(started);
     }
@@ -103,7 +103,7 @@ final class RevertedConfigInvariant implements Invariant {
   private boolean neverBegun(Edit edit) {
     return !edit.begun
         && !edit.withdrawn.equals(Instant.MAX)
-        && !delays.possible(edit.made, edit.withdrawn.plus(WriteDelays.USUAL));
+        && !delays.possible(edit.made, edit.withdrawn.plus(JobCreationDelays.USUAL));
   }
 
   private static Installation installation(JobKey job) {

@@ -39,14 +39,14 @@ final class Mutations {
       FleetSnapshot all, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
     FleetSnapshot seen = records.seen(rollouts.seen(drains.seen(all), nodeWright), nodeWright);
     if (!safeguards.on(Safeguard.SLOT_KEPT)) {
-      seen = GuaranteeMutations.freeingSlots(seen);
+      seen = BudgetAndReadyMutations.freeingSlots(seen);
     }
     Decision decision = drains.decision(engine.decide(seen, nodeWright, now, memory, maxStarts));
     if (!safeguards.on(Safeguard.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
     }
     if (!safeguards.on(Safeguard.READY_AFTER_CONFIG)) {
-      decision = GuaranteeMutations.readyByRecords(decision);
+      decision = BudgetAndReadyMutations.readyByRecords(decision);
     }
     if (!safeguards.on(Safeguard.CONFIG_GATE)) {
       decision = withConfigAtOnce(seen, decision);

@@ -8,14 +8,14 @@ import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.ResourceId;
 import io.nodewright.agent.step.StepDecision;
-import io.nodewright.agent.step.StepJournal;
+import io.nodewright.agent.step.StepProgress;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The work and check containers of one Pod. The agent's [StepJournal] decides which steps run.
+/// The work and check containers of one Pod. The agent's [StepProgress] decides which steps run.
 final class AgentStage {
 
   private final Kubelet kubelet;
@@ -33,7 +33,7 @@ final class AgentStage {
 
   /// Runs up to the middle of a step, so that a failure or a kill leaves that step half done.
   void start(Host.StageRun run) throws AgentFailure {
-    StepJournal journal = journal(mode);
+    StepProgress journal = journal(mode);
     if (!kubelet.faults().keepsStaleMarkers()) {
       journal.begin();
     }
@@ -46,7 +46,7 @@ final class AgentStage {
   }
 
   void finish(Host.StageRun run) throws AgentFailure {
-    StepJournal journal = journal(mode);
+    StepProgress journal = journal(mode);
     while (!remaining.isEmpty()) {
       finishOne(journal, run);
     }
@@ -56,14 +56,14 @@ final class AgentStage {
     journal(mode.check().orElseThrow()).checksPassed();
   }
 
-  private void finishOne(StepJournal journal, Host.StageRun run) throws AgentFailure {
+  private void finishOne(StepProgress journal, Host.StageRun run) throws AgentFailure {
     PackageStep script = remaining.removeFirst();
     kubelet.host().stepFinished(script, run);
     journal.succeeded(script.step());
     startNext(journal, run);
   }
 
-  private void startNext(StepJournal journal, Host.StageRun run) throws AgentFailure {
+  private void startNext(StepProgress journal, Host.StageRun run) throws AgentFailure {
     while (!remaining.isEmpty()) {
       if (journal.decide(remaining.getFirst().step(), false) != StepDecision.SKIP) {
         kubelet.host().stepStarted(remaining.getFirst(), run);
@@ -76,7 +76,7 @@ final class AgentStage {
 
   /// Opens the step journal. The package is named after its image, so two packages with the same
   /// image share their step markers.
-  private StepJournal journal(Mode of) throws AgentFailure {
+  private StepProgress journal(Mode of) throws AgentFailure {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();
     PackageConfig manifest =
@@ -84,7 +84,7 @@ final class AgentStage {
             image.substring(image.lastIndexOf('/') + 1), identity.packaged().ref().version());
     StateTree state = kubelet.host().agentState(identity.packaged().nodeWright(), clock);
     AgentLog discarded = new AgentLog(OutputStream.nullOutputStream(), clock, Path.of(""));
-    return new StepJournal(
+    return new StepProgress(
         of,
         manifest,
         ResourceId.parse(identity.resourceId()),

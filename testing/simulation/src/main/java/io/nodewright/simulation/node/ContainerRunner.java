@@ -2,7 +2,7 @@ package io.nodewright.simulation.node;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.simulation.fault.StepFacts;
+import io.nodewright.simulation.fault.StepInfo;
 import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
@@ -114,8 +114,8 @@ final class ContainerRunner {
     report.writeCurrent();
   }
 
-  private void run(int index, StepFacts step) {
-    if (step.step() == StepFacts.Step.INTERRUPT) {
+  private void run(int index, StepInfo step) {
+    if (step.step() == StepInfo.Step.INTERRUPT) {
       interrupt(index, step, steps.interrupt(index));
     } else {
       work(index, step);
@@ -123,7 +123,7 @@ final class ContainerRunner {
   }
 
   /// The agent runs an interrupt only once for each `SKYHOOK_RESOURCE_ID`.
-  private void interrupt(int index, StepFacts step, AgentInterrupt interrupt) {
+  private void interrupt(int index, StepInfo step, AgentInterrupt interrupt) {
     if (!AgentCall.get(interrupt::start)) {
       timer = kubelet.after(MAIN_TAKES, ENDS, () -> interrupted(index, step));
       return;
@@ -181,12 +181,12 @@ final class ContainerRunner {
     }
   }
 
-  private void interrupted(int index, StepFacts step) {
+  private void interrupted(int index, StepInfo step) {
     steps.succeeded(step, files.config());
     ended(index, 0, "Completed");
   }
 
-  private void work(int index, StepFacts step) {
+  private void work(int index, StepInfo step) {
     switch (kubelet.faults().step(step)) {
       case StepOutcome.Exits(Duration takes, int code) when code == 0 ->
           timer =

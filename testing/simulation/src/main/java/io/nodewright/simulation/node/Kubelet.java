@@ -10,7 +10,7 @@ import io.nodewright.simulation.controller.NodeLeases;
 import io.nodewright.simulation.controller.Taints;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
-import io.nodewright.simulation.fault.PodFacts;
+import io.nodewright.simulation.fault.PodInfo;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
@@ -233,7 +233,7 @@ public final class Kubelet {
   }
 
   /// Pulls the container's image if necessary, and returns whether it is available.
-  boolean pull(PodFacts pod, Container container, int misses) {
+  boolean pull(PodInfo pod, Container container, int misses) {
     String image = NullDefaults.text(container.getImage());
     if (images.contains(image) && "IfNotPresent".equals(container.getImagePullPolicy())) {
       return true;

@@ -4,9 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.value.NullDefaults;
-import io.nodewright.simulation.fault.PodFacts;
-import io.nodewright.simulation.fault.StepFacts;
-import io.nodewright.simulation.fault.StepFacts.Step;
+import io.nodewright.simulation.fault.PodInfo;
+import io.nodewright.simulation.fault.StepInfo;
+import io.nodewright.simulation.fault.StepInfo.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,8 +41,8 @@ final class PodSteps {
             .map(each -> new AgentStage(kubelet, each));
   }
 
-  PodFacts facts() {
-    return new PodFacts(
+  PodInfo facts() {
+    return new PodInfo(
         kubelet.node(),
         pod.getMetadata().getName(),
         pod.getMetadata().getUid(),
@@ -52,7 +52,7 @@ final class PodSteps {
   }
 
   /// Records that the init container at this index has started.
-  StepFacts begin(int index, SortedMap<String, String> config) {
+  StepInfo begin(int index, SortedMap<String, String> config) {
     Step step = step(index);
     String stage = identity.map(each -> each.packaged().stage().word()).orElse("");
     String nodeWright = identity.map(each -> each.packaged().nodeWright()).orElse("");
@@ -74,11 +74,11 @@ final class PodSteps {
       identity.ifPresent(each -> kubelet.host().began(run(each, config)));
       agent.ifPresent(each -> AgentCall.run(() -> each.start(run(identity.orElseThrow(), config))));
     }
-    return new StepFacts(facts(), nodeWright, name, version, stage, step, earlier, kubelet.now());
+    return new StepInfo(facts(), nodeWright, name, version, stage, step, earlier, kubelet.now());
   }
 
   /// Applies the effects of a successful step to the host.
-  void succeeded(StepFacts step, SortedMap<String, String> config) {
+  void succeeded(StepInfo step, SortedMap<String, String> config) {
     if (identity.isEmpty()) {
       return;
     }

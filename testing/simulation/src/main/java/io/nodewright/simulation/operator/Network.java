@@ -1,7 +1,7 @@
 package io.nodewright.simulation.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.simulation.fault.RequestFacts;
+import io.nodewright.simulation.fault.RequestInfo;
 import io.nodewright.simulation.fault.RequestOutcome;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.server.ApiClient;
@@ -44,8 +44,8 @@ final class Network {
 
   /// Sends a request and blocks the calling task until it is answered or times out.
   <T> T send(String verb, Kind<?> kind, String name, Function<ApiClient, T> call) {
-    RequestFacts request =
-        new RequestFacts(instance, verb, kind.name(), name, requests++, environment.queue().now());
+    RequestInfo request =
+        new RequestInfo(instance, verb, kind.name(), name, requests++, environment.queue().now());
     Exchange<T> exchange = new Exchange<>(request, call);
     WriteFaultPlan.WriteOutcome planned =
         request.writes() ? plan.next() : WriteFaultPlan.WriteOutcome.GOES_ON;
@@ -91,7 +91,7 @@ final class Network {
   }
 
   private final class Exchange<T> {
-    private final RequestFacts request;
+    private final RequestInfo request;
     private final Function<ApiClient, T> call;
     private final String what;
     private final SimulatedScheduler.ReconcileOrigin cause = scheduler.cause();
@@ -101,7 +101,7 @@ final class Network {
     private @Nullable T result;
     private @Nullable ApiFailure failure;
 
-    Exchange(RequestFacts request, Function<ApiClient, T> call) {
+    Exchange(RequestInfo request, Function<ApiClient, T> call) {
       this.request = request;
       this.call = call;
       this.what = request.verb() + " " + request.kind();

@@ -52,7 +52,6 @@ public final class CoverageReport {
           "V-drained",
           "V-exclusive",
           "V-health",
-          
           "V-ready",
           "V-record-first",
           "V-result-first",
@@ -93,7 +92,7 @@ public final class CoverageReport {
           "action RevertConfig",
           "action WipePolicyStatus",
           "action WipeStatus",
-          "action AddGatedNode",
+          "action AddTaintedNode",
           "action AddNode",
           "action AddPackage",
           "action SetUninstall",
@@ -115,8 +114,8 @@ public final class CoverageReport {
           "action EditConfigMap",
           "action EvictPod",
           "action FollowPolicy",
-          "action Gate",
-          "action SetGate",
+          "action AddRuntimeRequiredTaint",
+          "action SetRuntimeRequired",
           "action SetOrder",
           "action SetPolicy",
           "action ReleaseJobNames",
@@ -128,7 +127,7 @@ public final class CoverageReport {
           "action Reboot",
           "action RecreateNode",
           "action Relabel",
-          "action RemoveMarker",
+          "action RemoveStateRecorded",
           "action RemoveNode",
           "action RemovePackage",
           "action RepairRecord",
@@ -140,7 +139,7 @@ public final class CoverageReport {
           "action CorruptRecord",
           "action SuspendJob",
           "action TakeJobName",
-          "action TakeOver",
+          "action LeaderTakeover",
           "action Taint");
 
   private final FaultCounts faults = new FaultCounts();

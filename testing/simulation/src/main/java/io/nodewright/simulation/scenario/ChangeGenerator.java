@@ -59,7 +59,7 @@ final class ChangeGenerator {
           new Disturbance.TimedAction(
               Disturbance.nextId(disturbances),
               random.between(Duration.ZERO, Duration.ofSeconds(30), "joins"),
-              new UserAction.AddGatedNode("j0", "east", false)));
+              new UserAction.AddTaintedNode("j0", "east", false)));
     }
     int grace = random.pick(List.of(5, 15, 30), "grace");
     return new Scenario(

@@ -37,7 +37,8 @@ final class MaintenanceGenerator {
     for (UserAction action :
         List.of(
             new UserAction.KillOperator(Duration.ofSeconds(2)),
-            new UserAction.TakeOver(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ZERO))) {
+            new UserAction.LeaderTakeover(
+                Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ZERO))) {
       id++;
       disturbances.add(
           new Disturbance.TimedAction(

@@ -42,7 +42,7 @@ record PolicyDisturbances(
     if (autoTaint) {
       at(
           SETUP,
-          new UserAction.SetGate(
+          new UserAction.SetRuntimeRequired(
               base.nodeWrights().getFirst().getMetadata().getName(), true, true, false));
     }
   }

@@ -54,7 +54,7 @@ final class RaceGenerator {
     }
     act(
         1,
-        new UserAction.TakeOver(
+        new UserAction.LeaderTakeover(
             Duration.ofSeconds(1),
             Duration.ofMillis(random.roll(8_000, "overlap")),
             Duration.ofMillis(500 + random.roll(20_000, "standstill"))));

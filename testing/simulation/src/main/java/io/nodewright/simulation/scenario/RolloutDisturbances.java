@@ -91,7 +91,7 @@ final class RolloutDisturbances {
       case 7 ->
           act(
               at,
-              new UserAction.SetGate(
+              new UserAction.SetRuntimeRequired(
                   nodeWright,
                   random.roll(3, "required", number) > 0,
                   random.roll(2, "taints", number) == 0,
@@ -99,13 +99,13 @@ final class RolloutDisturbances {
       case 8, 9 ->
           act(
               at,
-              new UserAction.AddGatedNode(
+              new UserAction.AddTaintedNode(
                   "j" + number,
                   random.roll(2, "joins", number) == 0 ? "east" : "west",
                   random.roll(2, "legacy", number) == 0));
       case 10 -> act(at, new UserAction.AddNode("j" + number));
       case 11 -> act(at, new UserAction.RecreateNode(node, Duration.ofSeconds(5)));
-      case 12 -> act(at, new UserAction.Gate(node));
+      case 12 -> act(at, new UserAction.AddRuntimeRequiredTaint(node));
       default -> act(at, new UserAction.Reboot(node, Duration.ofSeconds(20)));
     }
   }

@@ -3,13 +3,13 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodAdmission;
-import io.nodewright.simulation.fault.PodFacts;
-import io.nodewright.simulation.fault.RequestFacts;
+import io.nodewright.simulation.fault.PodInfo;
+import io.nodewright.simulation.fault.RequestInfo;
 import io.nodewright.simulation.fault.RequestOutcome;
-import io.nodewright.simulation.fault.StepFacts;
+import io.nodewright.simulation.fault.StepInfo;
 import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.fault.WatchDelivery;
-import io.nodewright.simulation.fault.WatchFacts;
+import io.nodewright.simulation.fault.WatchEventInfo;
 import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
@@ -46,7 +46,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public RequestOutcome request(RequestFacts request) {
+  public RequestOutcome request(RequestInfo request) {
     Duration there =
         Duration.ofMillis(2 + random.roll(8, "there", request.who(), request.number()));
     Duration back = Duration.ofMillis(1 + random.roll(4, "back", request.who(), request.number()));
@@ -94,7 +94,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public WatchDelivery watch(WatchFacts change) {
+  public WatchDelivery watch(WatchEventInfo change) {
     for (Disturbance.FaultWindow window : windows) {
       if (!on(window, change.at())) {
         continue;
@@ -124,7 +124,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public PodAdmission pod(PodFacts pod) {
+  public PodAdmission pod(PodInfo pod) {
     for (Disturbance.FaultWindow window : windows) {
       if (!on(window, pod.at())) {
         continue;
@@ -147,7 +147,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public boolean imageAvailable(PodFacts pod, String image, int pull) {
+  public boolean imageAvailable(PodInfo pod, String image, int pull) {
     return windows.stream()
         .noneMatch(
             window ->
@@ -157,7 +157,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public StepOutcome step(StepFacts step) {
+  public StepOutcome step(StepInfo step) {
     Duration takes =
         random.between(
             Duration.ofMillis(100),
@@ -186,7 +186,7 @@ public class ScenarioFaults implements FaultPlan {
           }
         }
         case Fault.NodesFail(String nodeWright, String version, double share)
-            when step.step() == StepFacts.Step.WORK
+            when step.step() == StepInfo.Step.WORK
                 && nodeWright.equals(step.nodeWright())
                 && isFor(version, step.version())
                 && random.happens(share, "node fails", window.id(), step.node()) -> {
@@ -200,7 +200,7 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public boolean stuckTerminating(PodFacts pod) {
+  public boolean stuckTerminating(PodInfo pod) {
     return windows.stream()
         .anyMatch(
             window ->
@@ -210,14 +210,14 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
-  public Duration shutdownTime(PodFacts pod) {
+  public Duration shutdownTime(PodInfo pod) {
     Fault slow = new Fault.SlowShutdown(pod.job());
     return windows.stream().anyMatch(window -> on(window, pod.at()) && window.fault().equals(slow))
         ? Duration.ofHours(1)
         : FaultPlan.super.shutdownTime(pod);
   }
 
-  private static boolean isFor(Fault.FailingSteps wrong, StepFacts step) {
+  private static boolean isFor(Fault.FailingSteps wrong, StepInfo step) {
     return step.earlier() < wrong.times()
         && wrong.nodeWright().equals(step.nodeWright())
         && wrong.name().equals(step.packageName())
@@ -226,22 +226,22 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   private static Optional<StepOutcome> outcome(
-      Fault.StepFailure how, StepFacts.Step step, Duration takes) {
+      Fault.StepFailure how, StepInfo.Step step, Duration takes) {
     return switch (how) {
-      case WORK_FAILS -> only(step, StepFacts.Step.WORK, new StepOutcome.Exits(takes, 1));
-      case INTERRUPT_FAILS -> only(step, StepFacts.Step.INTERRUPT, new StepOutcome.Exits(takes, 1));
-      case INTERRUPT_HANGS -> only(step, StepFacts.Step.INTERRUPT, new StepOutcome.Hangs());
-      case CHECK_FAILS -> only(step, StepFacts.Step.CHECK, new StepOutcome.Exits(takes, 1));
-      case COPY_FAILS -> only(step, StepFacts.Step.COPY, new StepOutcome.Exits(takes, 1));
-      case HANGS -> only(step, StepFacts.Step.WORK, new StepOutcome.Hangs());
-      case OUT_OF_MEMORY -> only(step, StepFacts.Step.WORK, new StepOutcome.OutOfMemory(takes));
+      case WORK_FAILS -> only(step, StepInfo.Step.WORK, new StepOutcome.Exits(takes, 1));
+      case INTERRUPT_FAILS -> only(step, StepInfo.Step.INTERRUPT, new StepOutcome.Exits(takes, 1));
+      case INTERRUPT_HANGS -> only(step, StepInfo.Step.INTERRUPT, new StepOutcome.Hangs());
+      case CHECK_FAILS -> only(step, StepInfo.Step.CHECK, new StepOutcome.Exits(takes, 1));
+      case COPY_FAILS -> only(step, StepInfo.Step.COPY, new StepOutcome.Exits(takes, 1));
+      case HANGS -> only(step, StepInfo.Step.WORK, new StepOutcome.Hangs());
+      case OUT_OF_MEMORY -> only(step, StepInfo.Step.WORK, new StepOutcome.OutOfMemory(takes));
       case KILLED_AFTER_WORK ->
-          only(step, StepFacts.Step.WORK, new StepOutcome.KilledAfterWork(takes));
+          only(step, StepInfo.Step.WORK, new StepOutcome.KilledAfterWork(takes));
     };
   }
 
   private static Optional<StepOutcome> only(
-      StepFacts.Step step, StepFacts.Step wanted, StepOutcome result) {
+      StepInfo.Step step, StepInfo.Step wanted, StepOutcome result) {
     return step == wanted ? Optional.of(result) : Optional.empty();
   }
 

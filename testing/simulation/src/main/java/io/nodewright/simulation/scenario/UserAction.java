@@ -70,7 +70,8 @@ public sealed interface UserAction {
   record SetOrder(String nodeWright, int priority, String sequencing) implements UserAction {}
 
   /// Sets `runtimeRequired`, `autoTaintNewNodes` and `runtimeRequiredCordonAfter`.
-  record SetGate(String nodeWright, boolean required, boolean autoTaint, boolean cordonAfter)
+  record SetRuntimeRequired(
+      String nodeWright, boolean required, boolean autoTaint, boolean cordonAfter)
       implements UserAction {}
 
   /// Edits all MaintenancePolicies so that no window is open, or restores their windows.
@@ -102,10 +103,10 @@ public sealed interface UserAction {
   /// Adds a machine whose kubelet registers with the runtime-required taint.
   ///
   /// @param legacy whether to use the taint key of older operators
-  record AddGatedNode(String node, String zone, boolean legacy) implements UserAction {}
+  record AddTaintedNode(String node, String zone, boolean legacy) implements UserAction {}
 
   /// Adds the runtime-required taint to a node by hand.
-  record Gate(String node) implements UserAction {}
+  record AddRuntimeRequiredTaint(String node) implements UserAction {}
 
   /// Removes a machine permanently, unless it is the last one.
   record RemoveNode(String node) implements UserAction {}
@@ -157,7 +158,7 @@ public sealed interface UserAction {
   record SuspendJob(String node, String nodeWright) implements UserAction {}
 
   /// Removes the `state-recorded` annotation from the NodeWright's Jobs on the node.
-  record RemoveMarker(String node, String nodeWright) implements UserAction {}
+  record RemoveStateRecorded(String node, String nodeWright) implements UserAction {}
 
   /// Deletes one of the NodeWright's Pods on the node.
   record DeletePod(String node, String nodeWright) implements UserAction {}
@@ -186,7 +187,8 @@ public sealed interface UserAction {
   /// @param warmUp how long the standby fills its caches first
   /// @param overlap how long both processes may write
   /// @param standstill how long the old leader is frozen
-  record TakeOver(Duration warmUp, Duration overlap, Duration standstill) implements UserAction {}
+  record LeaderTakeover(Duration warmUp, Duration overlap, Duration standstill)
+      implements UserAction {}
 
   /// Skews the operator's clock. Zero corrects it.
   record ShiftClock(Duration by) implements UserAction {}

@@ -169,7 +169,7 @@ final class UserActionGenerator {
     return switch (random.roll(9, "object", number)) {
       case 0, 1 -> one(at, new UserAction.DeleteJob(node, nodeWright));
       case 2 -> one(at, new UserAction.SuspendJob(node, nodeWright));
-      case 3 -> one(at, new UserAction.RemoveMarker(node, nodeWright));
+      case 3 -> one(at, new UserAction.RemoveStateRecorded(node, nodeWright));
       case 4 -> one(at, new UserAction.DeletePod(node, nodeWright));
       case 5 -> one(at, new UserAction.EvictPod(node, nodeWright));
       case 6 -> one(at, new UserAction.DeleteConfigMap(nodeWright, name(number, nodeWright)));
@@ -193,7 +193,7 @@ final class UserActionGenerator {
       case 3 ->
           one(
               at,
-              new UserAction.TakeOver(
+              new UserAction.LeaderTakeover(
                   seconds(number, 10),
                   Duration.ofMillis(random.roll(8_000, "overlap", number)),
                   random.roll(2, "stands still", number) == 0

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.WatchDelivery;
-import io.nodewright.simulation.fault.WatchFacts;
+import io.nodewright.simulation.fault.WatchEventInfo;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,7 +122,8 @@ public final class WatchStream<T extends HasMetadata> {
     }
     WatchDelivery delivery =
         faults.watch(
-            new WatchFacts(subscriber, kind.name(), change.name(), change.number(), queue.now()));
+            new WatchEventInfo(
+                subscriber, kind.name(), change.name(), change.number(), queue.now()));
     if (delivery instanceof WatchDelivery.Disconnected(Duration until, boolean emptyFirst)) {
       counts.fired(emptyFirst ? "watch broken, empty list" : "watch broken");
       disconnectAndRelist(until, emptyFirst);

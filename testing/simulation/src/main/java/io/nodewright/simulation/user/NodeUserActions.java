@@ -49,7 +49,7 @@ final class NodeUserActions {
     }
   }
 
-  void addTainted(UserAction.AddGatedNode add) {
+  void addTainted(UserAction.AddTaintedNode add) {
     if (!cluster.machines().containsKey(add.node())) {
       machines.add(
           add.node(),

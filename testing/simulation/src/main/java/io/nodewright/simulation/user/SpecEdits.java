@@ -185,7 +185,7 @@ final class SpecEdits {
         from -> NodeWrightSpecs.withOrder(from, edit.priority(), edit.sequencing()));
   }
 
-  void setRuntimeRequired(UserAction.SetGate edit) {
+  void setRuntimeRequired(UserAction.SetRuntimeRequired edit) {
     spec(
         edit.nodeWright(),
         from ->

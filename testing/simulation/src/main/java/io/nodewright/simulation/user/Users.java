@@ -108,7 +108,7 @@ public final class Users {
       case UserAction.SetPolicy edit -> specs.setPolicy(edit);
       case UserAction.FollowPolicy edit -> specs.followPolicy(edit);
       case UserAction.SetOrder edit -> specs.setOrder(edit);
-      case UserAction.SetGate edit -> specs.setRuntimeRequired(edit);
+      case UserAction.SetRuntimeRequired edit -> specs.setRuntimeRequired(edit);
       case UserAction.CloseWindows(boolean on) when on -> maintenance.closeWindows();
       case UserAction.CloseWindows _ -> maintenance.restoreWindows();
       case UserAction.WipeStatus(String name) -> commands.wipeStatus(Kind.NODEWRIGHT, name);
@@ -125,8 +125,8 @@ public final class Users {
       }
       case UserAction.ResetBatches(String name) -> commands.resetBatches(name);
       case UserAction.AddNode(String node) -> nodes.add(node);
-      case UserAction.AddGatedNode add -> nodes.addTainted(add);
-      case UserAction.Gate(String node) -> nodes.addRuntimeRequiredTaint(node);
+      case UserAction.AddTaintedNode add -> nodes.addTainted(add);
+      case UserAction.AddRuntimeRequiredTaint(String node) -> nodes.addRuntimeRequiredTaint(node);
       case UserAction.RemoveNode(String node) -> nodes.remove(node);
       case UserAction.RecreateNode(String node, Duration after) -> nodes.recreate(node, after);
       case UserAction.Relabel(String node, String key, String value) ->
@@ -147,7 +147,8 @@ public final class Users {
       case UserAction.RepairRecord(String node, String name) -> nodes.repairRecord(node, name);
       case UserAction.DeleteJob(String node, String name) -> objects.deleteJob(node, name);
       case UserAction.SuspendJob(String node, String name) -> objects.suspendJob(node, name);
-      case UserAction.RemoveMarker(String node, String name) -> objects.removeMarker(node, name);
+      case UserAction.RemoveStateRecorded(String node, String name) ->
+          objects.removeMarker(node, name);
       case UserAction.DeletePod(String node, String name) -> objects.deletePod(node, name);
       case UserAction.EvictPod(String node, String name) -> objects.evictPod(node, name);
       case UserAction.DeleteConfigMap(String name, String of) -> objects.deleteConfigMap(name, of);
@@ -155,7 +156,7 @@ public final class Users {
       case UserAction.TakeJobName take -> objects.takeJobName(take);
       case UserAction.ReleaseJobNames() -> objects.deleteConflictingJobs();
       case UserAction.KillOperator(Duration down) -> operators.killLeader(down);
-      case UserAction.TakeOver(Duration warmUp, Duration overlap, Duration standstill) ->
+      case UserAction.LeaderTakeover(Duration warmUp, Duration overlap, Duration standstill) ->
           operators.takeOver(warmUp, overlap, standstill);
       case UserAction.ShiftClock(Duration by) -> operators.shiftClocks(by);
       case UserAction.BreakWatches(Duration until, boolean empty) ->

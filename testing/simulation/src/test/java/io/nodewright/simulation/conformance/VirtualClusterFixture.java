@@ -8,8 +8,8 @@ import io.nodewright.simulation.controller.Disruptions;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodAdmission;
-import io.nodewright.simulation.fault.PodFacts;
-import io.nodewright.simulation.fault.StepFacts;
+import io.nodewright.simulation.fault.PodInfo;
+import io.nodewright.simulation.fault.StepInfo;
 import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiClient;
@@ -168,7 +168,7 @@ final class VirtualClusterFixture implements ClusterFixture {
   private final class Scripts implements FaultPlan {
 
     @Override
-    public PodAdmission pod(PodFacts pod) {
+    public PodAdmission pod(PodInfo pod) {
       String reason = refusals.get(pod.job());
       return reason == null
           ? PodAdmission.ACCEPTED
@@ -176,7 +176,7 @@ final class VirtualClusterFixture implements ClusterFixture {
     }
 
     @Override
-    public StepOutcome step(StepFacts step) {
+    public StepOutcome step(StepInfo step) {
       List<ScriptedRun> script =
           scripts.getOrDefault(step.pod().job(), List.of(ScriptedRun.succeeds()));
       int earlier = runs.merge(step.pod().job(), 1, Integer::sum) - 1;

@@ -13,8 +13,8 @@ import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodAdmission;
-import io.nodewright.simulation.fault.PodFacts;
-import io.nodewright.simulation.fault.StepFacts;
+import io.nodewright.simulation.fault.PodInfo;
+import io.nodewright.simulation.fault.StepInfo;
 import io.nodewright.simulation.fault.StepOutcome;
 import io.nodewright.simulation.server.Admission;
 import io.nodewright.simulation.server.ApiClient;
@@ -39,7 +39,7 @@ final class TestCluster implements FaultPlan {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
-  Function<StepFacts, StepOutcome> step = _ -> StepOutcome.SUCCEEDS;
+  Function<StepInfo, StepOutcome> step = _ -> StepOutcome.SUCCEEDS;
   IntPredicate image = _ -> true;
   PodAdmission admission = PodAdmission.ACCEPTED;
   Duration shutdownTime = Duration.ofMillis(200);
@@ -59,32 +59,32 @@ final class TestCluster implements FaultPlan {
   }
 
   @Override
-  public StepOutcome step(StepFacts facts) {
+  public StepOutcome step(StepInfo facts) {
     return step.apply(facts);
   }
 
   @Override
-  public boolean imageAvailable(PodFacts pod, String name, int pull) {
+  public boolean imageAvailable(PodInfo pod, String name, int pull) {
     return image.test(pull);
   }
 
   @Override
-  public PodAdmission pod(PodFacts pod) {
+  public PodAdmission pod(PodInfo pod) {
     return admission;
   }
 
   @Override
-  public boolean containersForgotten(PodFacts pod) {
+  public boolean containersForgotten(PodInfo pod) {
     return forgotten;
   }
 
   @Override
-  public boolean stuckTerminating(PodFacts pod) {
+  public boolean stuckTerminating(PodInfo pod) {
     return stuck;
   }
 
   @Override
-  public Duration shutdownTime(PodFacts pod) {
+  public Duration shutdownTime(PodInfo pod) {
     return shutdownTime;
   }
 

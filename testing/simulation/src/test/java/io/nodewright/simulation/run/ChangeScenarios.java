@@ -108,8 +108,8 @@ final class ChangeScenarios {
         .interrupt("reboot")
         .runtimeRequired()
         .policy(0)
-        .at(0, new UserAction.AddGatedNode("n0", "east", false))
-        .at(0, new UserAction.AddGatedNode("n1", "east", false))
+        .at(0, new UserAction.AddTaintedNode("n0", "east", false))
+        .at(0, new UserAction.AddTaintedNode("n1", "east", false))
         .at(80, CLOSE)
         .at(90, new UserAction.Reset("alpha", ""));
   }

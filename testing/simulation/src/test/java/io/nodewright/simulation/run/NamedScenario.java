@@ -16,18 +16,18 @@ enum NamedScenario {
   TWO_LEADERS_WANT_THE_LAST_SLOT(
       nodes(4)
           .sharing(1, 2, MaintenanceCalendar.ORDINARY)
-          .at(0, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+          .at(0, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .from(0, new Fault.SlowApi(ofSeconds(2)))
           .from(0, new Fault.LateWatches("", ofSeconds(10)))),
   CLOCKS_GO_FORWARD(
       nodes(6)
           .sharing(2, 1, MaintenanceCalendar.SPRING_FORWARD)
           .at(10, new UserAction.KillOperator(ofSeconds(2)))
-          .at(60, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))),
+          .at(60, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(30), ofSeconds(0)))),
   CLOCKS_GO_BACK(
       nodes(6)
           .sharing(2, 1, MaintenanceCalendar.FALL_BACK)
-          .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+          .at(5, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .at(69, new UserAction.KillOperator(ofSeconds(2)))),
   SLOW_API_SERVER(nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)))),
   LATE_NODE_WATCH(
@@ -58,26 +58,28 @@ enum NamedScenario {
   TWO_LEADERS_OVERLAP(
       nodes(3)
           .budget(1)
-          .at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
+          .at(1, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .from(1, new Fault.LateWatches("Job", ofSeconds(1)))),
   OLD_LEADER_KEEPS_RUNNING(
-      nodes(3).budget(1).at(1, new UserAction.TakeOver(ofSeconds(1), ofSeconds(1), ofSeconds(0)))),
+      nodes(3)
+          .budget(1)
+          .at(1, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(1), ofSeconds(0)))),
   FROZEN_LEADER_DELETES_A_JOB_LATE(
       nodes(3)
           .from(0, new Fault.SlowSteps("", ofSeconds(30)))
           .from(4, new Fault.SlowApi(ofSeconds(3)))
           .at(5, new UserAction.ChangeEnv("alpha", "aide", "second"))
-          .at(5, new UserAction.TakeOver(ofSeconds(1), ofSeconds(2), ofSeconds(25)))),
+          .at(5, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(2), ofSeconds(25)))),
   NEW_LEADER_HAS_A_STALE_JOB_CACHE(
       nodes(1)
-          .at(20, new UserAction.TakeOver(ofSeconds(11), ofSeconds(0), ofSeconds(0)))
+          .at(20, new UserAction.LeaderTakeover(ofSeconds(11), ofSeconds(0), ofSeconds(0)))
           .from(29, new Fault.LateWatches("Job", ofSeconds(30)))
           .at(30, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
           .at(31, new UserAction.Reset("alpha", "n0"))),
   NEW_LEADER_HAS_A_STALE_NODE_CACHE(
       nodes(4)
           .at(0, new UserAction.KillOperator(ofSeconds(40)))
-          .at(41, new UserAction.TakeOver(ofSeconds(7), ofSeconds(0), ofSeconds(0)))
+          .at(41, new UserAction.LeaderTakeover(ofSeconds(7), ofSeconds(0), ofSeconds(0)))
           .from(42, new Fault.LateWatches("Node", ofSeconds(30)))
           .from(48, new Fault.SlowApi(ofSeconds(3)))),
   JOB_DELETED_WHILE_ITS_POD_IS_STUCK(

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.WatchDelivery;
-import io.nodewright.simulation.fault.WatchFacts;
+import io.nodewright.simulation.fault.WatchEventInfo;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ class WatchStreamTest implements FaultPlan {
   private int changes;
 
   @Override
-  public WatchDelivery watch(WatchFacts change) {
+  public WatchDelivery watch(WatchEventInfo change) {
     return deliveries.getOrDefault(changes++, new WatchDelivery.Delivered(LAG));
   }
 

@@ -71,7 +71,7 @@ final class EndState {
   }
 
   private void host(String name) throws IOException {
-    Path traces = sandbox.node(name).file(DrillPackages.TRACES);
+    Path traces = sandbox.node(name).file(TracingPackages.TRACES);
     if (!Files.isDirectory(traces)) {
       return;
     }

@@ -73,7 +73,7 @@ final class KillDrill implements AutoCloseable {
 
     NODES.forEach(
         node -> Edits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
-    DrillPackages packages = new DrillPackages(sandbox, folder);
+    TracingPackages packages = new TracingPackages(sandbox, folder);
     for (String version : List.of("1.0.0", "2.0.0")) {
       packages.add("base", version).add("tool", version).add("slow", version);
     }
@@ -198,7 +198,7 @@ final class KillDrill implements AutoCloseable {
                     .getItems()
                     .isEmpty());
     for (String node : NODES) {
-      for (String trace : DrillPackages.HOST_DIRECTORIES) {
+      for (String trace : TracingPackages.HOST_DIRECTORIES) {
         FolderRemoval.of(sandbox.node(node).file(trace));
       }
       Edits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata);
@@ -207,7 +207,7 @@ final class KillDrill implements AutoCloseable {
 
   /// Lets the uninstall of the package `slow` finish on `node`.
   private void unblockUninstall(String node) throws IOException {
-    Path go = sandbox.node(node).file(DrillPackages.UNBLOCK_FILE);
+    Path go = sandbox.node(node).file(TracingPackages.UNBLOCK_FILE);
     Files.createDirectories(go.getParent());
     Files.writeString(go, "");
   }

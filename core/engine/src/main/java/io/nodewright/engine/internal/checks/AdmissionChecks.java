@@ -126,12 +126,22 @@ public final class AdmissionChecks {
   }
 
   private static Admission taintsTolerated(NodeContext node) {
-    if (node.untolerated().isEmpty()) { return Admission.OPEN; }
-    boolean onlyNotReady = node.context().tolerance().untolerated(node.untolerated(), true).isEmpty();
+    if (node.untolerated().isEmpty()) {
+      return Admission.OPEN;
+    }
+    boolean onlyNotReady =
+        node.context().tolerance().untolerated(node.untolerated(), true).isEmpty();
     // An earlier NodeWright may be rebooting the node, which is no reason for a warning.
-    if (onlyNotReady && predecessorsComplete(node) instanceof Held) { return Admission.OPEN; }
-    return new Held(Effect.BLOCK, Reason.TAINTED, "taint " + node.untolerated().getFirst().shown() + " is not tolerated",
-        onlyNotReady ? "wait until the node is Ready, or repair it" : "remove the taint, or add it to additionalTolerations");
+    if (onlyNotReady && predecessorsComplete(node) instanceof Held) {
+      return Admission.OPEN;
+    }
+    return new Held(
+        Effect.BLOCK,
+        Reason.TAINTED,
+        "taint " + node.untolerated().getFirst().shown() + " is not tolerated",
+        onlyNotReady
+            ? "wait until the node is Ready, or repair it"
+            : "remove the taint, or add it to additionalTolerations");
   }
 
   private static Admission namesAvailable(NodeContext node) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /// this instead of the annotations, so they never see the records of superseded versions.
 ///
 /// @param entries the current record of each package, which may differ from the stored one
-/// @param cleared by name, the [ManagedRecords] copies for packages whose record was deleted
+/// @param cleared by name, the [PackageRecordBackup] copies for packages whose record was deleted
 /// @param specs by name, the desired state, with the ConfigMap's data and, for an uninstall, the
 ///   installed version
 /// @param changedKeys by name, the changed config keys of a cleared package that still need an
@@ -51,7 +51,7 @@ public record NodePackages(
     SortedMap<PackageRef, PackageRecord> entries =
         new TreeMap<>(
             CurrentRecords.of(
-                ManagedRecords.repair(
+                PackageRecordBackup.repair(
                     InheritedRecords.order(stored, record, targets.wanted()), managed),
                 targets.wanted()));
     SortedMap<String, PackageRecord> cleared = new TreeMap<>();

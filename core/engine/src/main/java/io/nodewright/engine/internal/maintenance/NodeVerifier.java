@@ -34,7 +34,9 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         failure,
         stored.reboot(),
         // Keep the stored terms if the policy is invalid, because some fields may not have parsed.
-        policy.problems().isEmpty() ? Verification.Terms.of(policy.spec()) : stored.terms());
+        policy.problems().isEmpty()
+            ? Verification.PolicySettings.of(policy.spec())
+            : stored.terms());
   }
 
   /// Whether the node has passed its checks and its soak.
@@ -58,7 +60,7 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         slot.since(),
         "",
         Verification.Reboot.NONE,
-        Verification.Terms.of(policy.spec()));
+        Verification.PolicySettings.of(policy.spec()));
   }
 
   private String failure(NodeView node, Verification stored) {

@@ -9,21 +9,21 @@ import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
+import io.nodewright.engine.internal.plan.drain.DrainPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
-import io.nodewright.engine.internal.plan.drain.DrainWork;
-import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
+import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
-import io.nodewright.engine.internal.plan.job.PauseWork;
+import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
-import io.nodewright.engine.internal.plan.node.HealthWork;
+import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
 import io.nodewright.engine.internal.plan.node.NodeStatuses;
 import io.nodewright.engine.internal.plan.node.RebootReset;
 import io.nodewright.engine.internal.plan.node.RolloutRecordUpdate;
-import io.nodewright.engine.internal.plan.node.TaintWork;
-import io.nodewright.engine.internal.plan.stage.JobReview;
+import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
+import io.nodewright.engine.internal.plan.stage.JobResultRecorder;
 import io.nodewright.engine.internal.plan.stage.StageStarter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -46,12 +46,12 @@ public final class NodePlanner {
 
   private final NodeContext node;
   private final NodeAdmission admission;
-  private final NodeWork work;
+  private final NodePlanBuilder work;
 
   private NodePlanner(NodeContext node, NodeAdmission admission) {
     this.node = node;
     this.admission = admission;
-    this.work = new NodeWork(node);
+    this.work = new NodePlanBuilder(node);
   }
 
   /// The node's progress once this reconcile's patch is stored.
@@ -77,7 +77,7 @@ public final class NodePlanner {
       release(progress.settled());
       NodeStatuses.conditions(node, work, progress.complete(), work.entries(), admission);
     }
-    HealthWork.run(node, work);
+    HealthCheckPlanner.run(node, work);
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
     // Don't write a newly admitted node's status: the next reconcile patches that node anyway.
     if (!admission.admittedNow() && !reset) {
@@ -107,9 +107,9 @@ public final class NodePlanner {
       return List.of();
     }
     node.packages().values().forEach(spec -> ConfigReset.run(spec, node, work));
-    PauseWork.run(node, work);
-    JobReview.run(node, work, !node.context().view().paused());
-    DrainWork.run(node, work, !admission.holds().isOpen());
+    JobSuspender.run(node, work);
+    JobResultRecorder.run(node, work, !node.context().view().paused());
+    DrainPlanner.run(node, work, !admission.holds().isOpen());
     List<StageJob> started = StageStarter.run(node, work, shared, hold());
     if (node.context().metadataStale(node.name())) {
       work.metadata();
@@ -141,7 +141,7 @@ public final class NodePlanner {
         recordsUnchanged()
             ? node.facts().packages().complete()
             : settled && satisfies(node.context().packages());
-    boolean complete = delivered && !HealthWork.pending(node, work);
+    boolean complete = delivered && !HealthCheckPlanner.pending(node, work);
     return new Progress(
         settled, delivered, complete, NodeStatuses.of(node, admission, work.entries(), complete));
   }
@@ -167,8 +167,8 @@ public final class NodePlanner {
     if (settled) {
       RebootReset.forgetReboot(node, work);
     }
-    ScaleDownWork.run(node, work);
-    TaintWork.run(node, work);
+    ScaleDownProtection.run(node, work);
+    RuntimeTaintPlanner.run(node, work);
   }
 
   private boolean mayUncordon() {
@@ -187,7 +187,7 @@ public final class NodePlanner {
       work.report("", Reason.COMPLETE, "complete", new Since.Unknown(), "");
     }
     if (progress.settled() || node.stagesEnded()) {
-      HealthWork.report(node, work);
+      HealthCheckPlanner.report(node, work);
     }
     if (DrainWait.outlastsHold(node, admission.holds())) {
       work.report(DrainWait.forRecordedBlockers(node));

@@ -67,7 +67,7 @@ public final class Batches {
             ? RolloutStep.unchanged(storedMembership())
             : Rollout.step(
                 withoutDisplaced(
-                    FailedBatches.restore(storedMembership(), scope, compartments, nodes),
+                    BatchStateRecovery.restore(storedMembership(), scope, compartments, nodes),
                     scope,
                     nodes),
                 compartments,

@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 
 /// Rebuilds batch state from the Nodes after the status was lost, so that failures still count
 /// towards a `failureThreshold`. Batch sizes start over.
-final class FailedBatches {
+final class BatchStateRecovery {
 
   private final Scope scope;
   private final ByName<RolloutNode> nodes;
 
-  private FailedBatches(Scope scope, ByName<RolloutNode> nodes) {
+  private BatchStateRecovery(Scope scope, ByName<RolloutNode> nodes) {
     this.scope = scope;
     this.nodes = nodes;
   }
@@ -38,7 +38,7 @@ final class FailedBatches {
     if (!scope.context().view().status().compartments().isEmpty()) {
       return stored;
     }
-    FailedBatches failed = new FailedBatches(scope, nodes);
+    BatchStateRecovery failed = new BatchStateRecovery(scope, nodes);
     SortedMap<String, Instant> members = new TreeMap<>(stored.pickedAt());
     SortedMap<String, BatchState> states = new TreeMap<>(stored.batches());
     ByName<String> compartmentOf = compartments.assign(nodes, scope.selection(), new TreeMap<>());
@@ -82,7 +82,7 @@ final class FailedBatches {
         && (outcome(position) == Outcome.COMPLETE
             || outcome(position) == Outcome.ERRORING
             || nodes.value(position).disruption().job()
-|| node.record().statusText().equals(Status.IN_PROGRESS.word()));
+            || node.record().statusText().equals(Status.IN_PROGRESS.word()));
   }
 
   private Instant batch(int position) {

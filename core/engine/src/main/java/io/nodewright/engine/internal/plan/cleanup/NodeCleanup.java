@@ -8,15 +8,15 @@ import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
-import io.nodewright.engine.internal.plan.drain.ScaleDownWork;
+import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.job.JobResumption;
-import io.nodewright.engine.internal.plan.job.PauseWork;
-import io.nodewright.engine.internal.plan.node.HealthWork;
-import io.nodewright.engine.internal.plan.node.TaintWork;
-import io.nodewright.engine.internal.plan.stage.JobReview;
+import io.nodewright.engine.internal.plan.job.JobSuspender;
+import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
+import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
+import io.nodewright.engine.internal.plan.stage.JobResultRecorder;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -90,12 +90,12 @@ public final class NodeCleanup {
     if (node.busy()) {
       return Optional.empty();
     }
-    NodeWork work = new NodeWork(node);
+    NodePlanBuilder work = new NodePlanBuilder(node);
     if (node.unreadable().isEmpty()) {
       ConfigReset.letFinish(node, work);
-      PauseWork.run(node, work);
+      JobSuspender.run(node, work);
       deleteUnresumableJobs(node, work);
-      JobReview.run(node, work, false);
+      JobResultRecorder.run(node, work, false);
     }
     if (!node.unfinishedJob()) {
       release(node, work, false);
@@ -105,7 +105,7 @@ public final class NodeCleanup {
 
   /// Deletes suspended Jobs that need a drained node, because a deselected node is never drained.
   /// Their stages start again if the node is selected again.
-  private void deleteUnresumableJobs(NodeContext node, NodeWork work) {
+  private void deleteUnresumableJobs(NodeContext node, NodePlanBuilder work) {
     if (context.view().paused() || context.view().disabled()) {
       return;
     }
@@ -122,7 +122,7 @@ public final class NodeCleanup {
   /// Releases a node permanently: removes the NodeWright's unfinished Jobs, annotations, labels and
   /// conditions.
   public Optional<NodeActions> releaseNode(NodeContext node) {
-    NodeWork work = new NodeWork(node);
+    NodePlanBuilder work = new NodePlanBuilder(node);
     work.leaveRecords();
     node.ownJobs().stream()
         .filter(job -> job.unfinished() && !job.deleting())
@@ -133,7 +133,7 @@ public final class NodeCleanup {
     return node.busy() ? Optional.empty() : actions(node, work);
   }
 
-  private static Optional<NodeActions> actions(NodeContext node, NodeWork work) {
+  private static Optional<NodeActions> actions(NodeContext node, NodePlanBuilder work) {
     return Optional.of(work.actions())
         .filter(all -> !all.isEmpty())
         .map(all -> new NodeActions(node.name(), true, all));
@@ -169,15 +169,15 @@ public final class NodeCleanup {
             each -> !each.deleting() || Predecessors.mayUninstall(each, node.record(each.name())));
   }
 
-  private void release(NodeContext node, NodeWork work, boolean permanently) {
+  private void release(NodeContext node, NodePlanBuilder work, boolean permanently) {
     // Keep a cordon that waits for a health check: failed hardware can remove a label, and so be
     // the very reason that the node was deselected.
     if (permanently || !node.health().keepsCordon()) {
       Uncordon.run(node, work);
     }
-    ScaleDownWork.run(node, work);
+    ScaleDownProtection.run(node, work);
     if (taintAbandoned(node.node())) {
-      TaintWork.remove(node, work, List.of(context.taintRules().configured()));
+      RuntimeTaintPlanner.remove(node, work, List.of(context.taintRules().configured()));
     }
     SortedSet<NodeEdit.Key> keys = keysToRemove(node, permanently);
     if (!keys.isEmpty()) {
@@ -186,7 +186,7 @@ public final class NodeCleanup {
     if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
       work.put(work.rollout().withDisrupting(false).withDrain(DrainRecord.NONE));
     }
-    HealthWork.leave(node, work);
+    HealthCheckPlanner.leave(node, work);
     if (node.node().conditionsOf(context.name()).present()) {
       work.last(new Action.SetNodeConditions(node.node(), context.name(), NodeConditions.NONE));
     }

@@ -2,7 +2,7 @@ package io.nodewright.engine.internal.plan.config;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -17,7 +17,7 @@ public final class ConfigReset {
   private ConfigReset() {}
 
   /// Deletes the Jobs that used the old data, whatever their result, and restarts at `config`.
-  public static void run(PackageSpec spec, NodeContext node, NodeWork work) {
+  public static void run(PackageSpec spec, NodeContext node, NodePlanBuilder work) {
     if (!due(spec, node)) {
       return;
     }
@@ -32,7 +32,7 @@ public final class ConfigReset {
   }
 
   /// Lets a deselected node finish `config`, and records that it may have used the old or new data.
-  public static void letFinish(NodeContext node, NodeWork work) {
+  public static void letFinish(NodeContext node, NodePlanBuilder work) {
     for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = node.entries().get(spec.ref());
       if (entry != null && entry.openAt(Stage.CONFIG) && entry.configOutdated(spec)) {

@@ -7,7 +7,7 @@ import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.snapshot.DrainRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,11 @@ public final class DrainRecordUpdate {
   ///
   /// @param settled whether nothing is left to run after this reconcile
   public static DrainRecord next(
-      NodeContext node, NodeWork work, NodeAdmission admission, boolean settled, boolean begun) {
+      NodeContext node,
+      NodePlanBuilder work,
+      NodeAdmission admission,
+      boolean settled,
+      boolean begun) {
     if (settled) {
       return DrainRecord.NONE;
     }
@@ -54,7 +58,7 @@ public final class DrainRecordUpdate {
   /// Whether the node was in service before its drain. This must be stored, because a drained node
   /// looks as empty as a new one.
   private static boolean serving(
-      NodeContext node, NodeWork work, NodeAdmission admission, boolean begun) {
+      NodeContext node, NodePlanBuilder work, NodeAdmission admission, boolean begun) {
     boolean stored = node.rollout().drain().serving();
     if (node.context().snapshot().maintenancePolicies().isEmpty() || node.ignored()) {
       return stored;

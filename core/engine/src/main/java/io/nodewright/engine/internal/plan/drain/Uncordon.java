@@ -5,14 +5,14 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.drain.CordonRelease;
 import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 
 /// Releases the NodeWright's cordon.
 public final class Uncordon {
 
   private Uncordon() {}
 
-  public static void run(NodeContext node, NodeWork work) {
+  public static void run(NodeContext node, NodePlanBuilder work) {
     if (!node.record().cordons()) {
       return;
     }

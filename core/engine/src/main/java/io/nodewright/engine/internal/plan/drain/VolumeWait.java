@@ -2,7 +2,7 @@ package io.nodewright.engine.internal.plan.drain;
 
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeTeardown;
 import io.nodewright.engine.status.Since;
@@ -27,7 +27,7 @@ public final class VolumeWait {
   private VolumeWait() {}
 
   /// Why the reboot waits; empty if it may start.
-  public static Optional<Verdict> of(NodeContext node, NodeWork work) {
+  public static Optional<Verdict> of(NodeContext node, NodePlanBuilder work) {
     Duration timeout = node.context().view().spec().drain().volumeDetachTimeout();
     if (!timeout.isPositive() || volumes(node).isEmpty()) {
       return Optional.empty();
@@ -58,7 +58,7 @@ public final class VolumeWait {
   }
 
   /// Ends the wait when the reboot starts, and warns if volumes are still attached.
-  public static void end(NodeContext node, NodeWork work) {
+  public static void end(NodeContext node, NodePlanBuilder work) {
     if (!work.rollout().drain().volumesSince().equals(Instant.EPOCH) && outstanding(node)) {
       String note =
           "[%s] rebooting node %s although drainConfig.volumeDetachTimeout passed with volumes attached: %s"

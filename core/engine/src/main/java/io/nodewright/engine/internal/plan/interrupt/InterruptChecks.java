@@ -6,7 +6,7 @@ import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.status.Texts;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class InterruptChecks {
   private InterruptChecks() {}
 
-  static void run(NodeContext node, NodeWork work, Interrupt.Type type) {
+  static void run(NodeContext node, NodePlanBuilder work, Interrupt.Type type) {
     ReconcileContext context = node.context();
     List<PodView> pods = context.snapshot().pods().onNodes().getOrDefault(node.name(), List.of());
     work.first(

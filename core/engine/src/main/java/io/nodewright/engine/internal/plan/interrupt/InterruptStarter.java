@@ -9,12 +9,12 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.VolumeWait;
-import io.nodewright.engine.internal.plan.job.NodeOrders;
-import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
+import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.RebootReset;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.InterruptGroup;
 import io.nodewright.engine.interrupt.InterruptId;
 import io.nodewright.engine.interrupt.InterruptMembers;
@@ -45,20 +45,20 @@ import java.util.stream.Collectors;
 public final class InterruptStarter {
 
   private final NodeContext node;
-  private final NodeWork work;
+  private final NodePlanBuilder work;
   private final ConfigDelivery configDelivery;
-  private final PackageWaits waits;
+  private final PackageWaitReporter waits;
   private final Optional<Verdict> hold;
-  private final NodeOrders orders;
+  private final NodeOrderAssigner orders;
   private final SortedSet<PackageRef> reported = new TreeSet<>();
   private boolean nodeClaimed;
 
   /// @param hold why nothing may start on this node; empty if work may start
   public InterruptStarter(
       NodeContext node,
-      NodeWork work,
+      NodePlanBuilder work,
       SharedPlanState shared,
-      PackageWaits waits,
+      PackageWaitReporter waits,
       Optional<Verdict> hold) {
     this.node = node;
     this.work = work;
@@ -92,7 +92,7 @@ public final class InterruptStarter {
           report(
               ready,
               Reason.WAITS_FOR_INTERRUPT,
-              "ready for its interrupt, waiting for " + PackageWaits.shown(stragglers));
+              "ready for its interrupt, waiting for " + PackageWaitReporter.shown(stragglers));
       case InterruptGroup.Ready group -> consider(stage, group);
     }
   }

@@ -3,7 +3,7 @@ package io.nodewright.engine.internal.plan.job;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -24,17 +24,17 @@ public final class StuckPods {
   private static final String POD_REJECTED = "PodRejected";
 
   private final NodeContext node;
-  private final NodeWork work;
+  private final NodePlanBuilder work;
   private final JobFacts job;
 
-  private StuckPods(NodeContext node, NodeWork work, JobFacts job) {
+  private StuckPods(NodeContext node, NodePlanBuilder work, JobFacts job) {
     this.node = node;
     this.work = work;
     this.job = job;
   }
 
   /// Emits an event for each problem of an unfinished Job that has not been reported yet.
-  public static void emit(NodeContext node, NodeWork work, JobFacts job, Evidence evidence) {
+  public static void emit(NodeContext node, NodePlanBuilder work, JobFacts job, Evidence evidence) {
     StuckPods pods = new StuckPods(node, work, job);
     if (evidence.stuck()) {
       pods.cannotStart(evidence);
@@ -94,8 +94,7 @@ public final class StuckPods {
   private void addNote(String noteKey) {
     SortedSet<String> told = new TreeSet<>(job.notes());
     told.add(noteKey);
-    work.then(
-        new Action.NoteOnJob(job, told)); // after the event, so a crash cannot lose the event
+    work.then(new Action.NoteOnJob(job, told)); // after the event, so a crash cannot lose the event
   }
 
   private String note(String what) {

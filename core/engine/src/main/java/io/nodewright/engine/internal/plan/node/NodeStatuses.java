@@ -8,7 +8,7 @@ import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -58,7 +58,7 @@ public final class NodeStatuses {
   /// Sets the node's `NotReady` and `Erroring` conditions for the NodeWright, if either changed.
   public static void conditions(
       NodeContext node,
-      NodeWork work,
+      NodePlanBuilder work,
       boolean complete,
       Map<PackageRef, PackageRecord> entries,
       NodeAdmission admission) {
@@ -84,7 +84,7 @@ public final class NodeStatuses {
                 stored.present() && stored.erroring() == erroring ? stored.erroringSince() : now)));
   }
 
-  public static void events(NodeContext node, NodeWork work, Status status) {
+  public static void events(NodeContext node, NodePlanBuilder work, Status status) {
     if (status == Status.COMPLETE && newlyComplete(node)) {
       node.events(EventType.NODE_COMPLETE, "NodeWright [" + node.context().name() + "] complete.")
           .forEach(work::last);

@@ -5,7 +5,7 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.ResourceId;
@@ -24,8 +24,8 @@ public final class RebootReset {
   private RebootReset() {}
 
   /// Resets the node. Every Job is deleted, even a completed one whose result is not recorded yet.
-  public static void run(NodeContext node, NodeWork work) {
-    TaintWork.rebooted(node, work);
+  public static void run(NodeContext node, NodePlanBuilder work) {
+    RuntimeTaintPlanner.rebooted(node, work);
     if (node.reboot().waitsForTaint()) {
       return; // keep the records and Jobs until the taint is in place
     }
@@ -54,7 +54,7 @@ public final class RebootReset {
   }
 
   /// Removes the annotation `rebooted_<nw>`, so that a later rerun does not skip its reboot.
-  public static void forgetReboot(NodeContext node, NodeWork work) {
+  public static void forgetReboot(NodeContext node, NodePlanBuilder work) {
     if (!node.record().rebootedText().equals(NodeRecord.ABSENT)) {
       work.edit(new NodeEdit.Remove(new TreeSet<>(List.of(NodeEdit.Key.REBOOTED))));
     }

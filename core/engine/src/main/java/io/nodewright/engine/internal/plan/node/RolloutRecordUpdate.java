@@ -6,7 +6,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.RebootFacts;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.drain.DrainRecordUpdate;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import java.time.Instant;
 
 /// Updates the Node annotation `rollout_<nw>`, which holds what must survive a lost status: the
@@ -19,7 +19,7 @@ public final class RolloutRecordUpdate {
   ///
   /// @param settled whether nothing is left to run after this reconcile
   public static void run(
-      NodeContext node, NodeWork work, NodeAdmission admission, boolean settled) {
+      NodeContext node, NodePlanBuilder work, NodeAdmission admission, boolean settled) {
     boolean begun = work.disrupts() || DisruptiveWork.begun(node);
     work.put(
         work.rollout()

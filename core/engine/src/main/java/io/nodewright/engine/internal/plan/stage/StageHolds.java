@@ -5,9 +5,9 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RecordSize;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
-import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -29,9 +29,9 @@ import java.util.TreeSet;
 final class StageHolds {
 
   private final NodeContext node;
-  private final NodeWork work;
+  private final NodePlanBuilder work;
   private final ConfigDelivery configDelivery;
-  private final PackageWaits waits;
+  private final PackageWaitReporter waits;
   private final Optional<Verdict> hold;
   private final InterruptStarter interrupts;
   private final SortedSet<PackageRef> drainHeld = new TreeSet<>();
@@ -41,9 +41,9 @@ final class StageHolds {
   /// @param interrupts must have run already, because a ready interrupt takes precedence
   StageHolds(
       NodeContext node,
-      NodeWork work,
+      NodePlanBuilder work,
       ConfigDelivery configDelivery,
-      PackageWaits waits,
+      PackageWaitReporter waits,
       Optional<Verdict> hold,
       InterruptStarter interrupts) {
     this.node = node;
@@ -104,7 +104,7 @@ final class StageHolds {
           && waits.report(
               spec,
               Reason.WAITS_FOR_DEPENDENCY,
-              "waiting until " + PackageWaits.shown(dependents) + " is uninstalled");
+              "waiting until " + PackageWaitReporter.shown(dependents) + " is uninstalled");
     }
     if (context.view().deleting()) {
       return !PackageProgress.mustEnd(work.entries(), record, context.uninstalls(spec))
@@ -129,7 +129,7 @@ final class StageHolds {
         && waits.report(
             spec,
             Reason.WAITS_FOR_DEPENDENCY,
-            "waiting for " + PackageWaits.shown(waiting) + " on this node");
+            "waiting for " + PackageWaitReporter.shown(waiting) + " on this node");
   }
 
   /// A package does not start if its record would not fit in the node's annotations.

@@ -8,10 +8,10 @@ import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
-import io.nodewright.engine.internal.plan.job.NodeOrders;
-import io.nodewright.engine.internal.plan.job.PackageWaits;
+import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
+import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
-import io.nodewright.engine.internal.plan.work.NodeWork;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -33,18 +33,18 @@ import java.util.Optional;
 public final class StageStarter {
 
   private final NodeContext node;
-  private final NodeWork work;
-  private final PackageWaits waits;
+  private final NodePlanBuilder work;
+  private final PackageWaitReporter waits;
   private final InterruptStarter interrupts;
   private final StageHolds holds;
-  private final NodeOrders orders;
+  private final NodeOrderAssigner orders;
   private final List<StageJob> started = new ArrayList<>();
 
   private StageStarter(
-      NodeContext node, NodeWork work, SharedPlanState shared, Optional<Verdict> hold) {
+      NodeContext node, NodePlanBuilder work, SharedPlanState shared, Optional<Verdict> hold) {
     this.node = node;
     this.work = work;
-    this.waits = new PackageWaits(node, work, shared.configDelivery());
+    this.waits = new PackageWaitReporter(node, work, shared.configDelivery());
     this.interrupts = new InterruptStarter(node, work, shared, waits, hold);
     this.holds = new StageHolds(node, work, shared.configDelivery(), waits, hold, interrupts);
     this.orders = shared.orders();
@@ -55,7 +55,7 @@ public final class StageStarter {
   /// @param hold why no stage may start on this node; empty if stages may start
   /// @return the stage Jobs to create
   public static List<StageJob> run(
-      NodeContext node, NodeWork work, SharedPlanState shared, Optional<Verdict> hold) {
+      NodeContext node, NodePlanBuilder work, SharedPlanState shared, Optional<Verdict> hold) {
     StageStarter starts = new StageStarter(node, work, shared, hold);
     starts.interrupts.run();
     for (PackageSpec spec : starts.orderedPackages()) {

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.plan.work;
 
 import io.nodewright.engine.action.NodeEdit;
-import io.nodewright.engine.internal.facts.ManagedRecords;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.RecordSize;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -96,7 +96,7 @@ final class RecordEdits {
     NodeState.Known wanted =
         node.unreadable().isPresent()
             ? new NodeState.Known(node.record().managedEntries())
-            : ManagedRecords.of(current.values(), cleared(node));
+            : PackageRecordBackup.of(current.values(), cleared(node));
     if (wanted.equals(stored.value()) && (stored.present() || !create)) {
       return Optional.empty();
     }

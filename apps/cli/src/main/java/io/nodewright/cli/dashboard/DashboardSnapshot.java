@@ -1,0 +1,40 @@
+package io.nodewright.cli.dashboard;
+
+import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.WatchCache;
+import io.nodewright.cli.explain.Explanation;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Every rollout at one moment, shared by all views.
+///
+/// @param rollouts in priority order
+/// @param complete whether everything that the engine needs could be read
+record DashboardSnapshot(
+    FleetSnapshot snapshot,
+    List<Rollout> rollouts,
+    List<ApiFailure> failures,
+    boolean complete,
+    Instant time) {
+
+  static DashboardSnapshot of(Explanation explanation, WatchCache.CachedLister read, Instant now) {
+    FleetSnapshot snapshot = explanation.snapshot();
+    List<Rollout> rollouts = new ArrayList<>();
+    for (NodeWrightView view : snapshot.nodeWrights().values()) {
+      List<Verdict> reasons =
+          explanation.of(view.name(), now).stream().map(Explanation.Finding::verdict).toList();
+      // With incomplete data the engine's wait reasons would be wrong; use the published ones.
+      rollouts.add(
+          Rollout.of(
+              view, snapshot, read.complete() ? reasons : HeldNodes.of(view.status()).waits()));
+    }
+    rollouts.sort(Comparator.comparing(rollout -> rollout.view().place()));
+    return new DashboardSnapshot(snapshot, rollouts, read.failures(), read.complete(), now);
+  }
+}

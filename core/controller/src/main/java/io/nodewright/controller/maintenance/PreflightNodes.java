@@ -1,0 +1,54 @@
+package io.nodewright.controller.maintenance;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The nodes on which a policy's `node` checks are tried before any disruption.
+public final class PreflightNodes {
+
+  private static final String CORDON_TAINT = "node.kubernetes.io/unschedulable";
+
+  private PreflightNodes() {}
+
+  /// At most `size` selected Linux nodes. They are spread evenly over the sorted names, because the
+  /// nodes of one pool share a prefix.
+  public static List<String> sample(Guardrails policy, Collection<NodeView> nodes, int size) {
+    List<String> names =
+        nodes.stream()
+            .filter(node -> node.linux() && policy.nodeSelector().matches(node.labels()))
+            .map(NodeView::name)
+            .sorted()
+            .toList();
+    return names.size() <= size
+        ? names
+        : IntStream.range(0, size)
+            .mapToObj(i -> names.get(i * (names.size() - 1) / Math.max(1, size - 1)))
+            .toList();
+  }
+
+  /// The node as the policy will check it: with `uncordon: AfterHealthy`, still cordoned.
+  public static Node asChecked(Guardrails policy, Node node) {
+    if (!policy.uncordonAfterHealthy()
+        || (node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable()))) {
+      return node;
+    }
+    return node.edit()
+        .editOrNewSpec()
+        .withUnschedulable(true)
+        .addNewTaint()
+        .withKey(CORDON_TAINT)
+        .withEffect("NoSchedule")
+        .endTaint()
+        .endSpec()
+        .build();
+  }
+
+  /// The node's name for a failure message, noting if it was checked as if cordoned.
+  public static String shown(Guardrails policy, String name) {
+    return policy.uncordonAfterHealthy() ? name + ", as if cordoned" : name;
+  }
+}

@@ -1,0 +1,63 @@
+package io.nodewright.controller.reconcile;
+
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Limits how many of a NodeWright's nodes wait for the API server or the Job controller. A pod
+/// that is pulling or running does not count, so slow stages run on all admitted nodes at once.
+///
+/// @param limit the count at which no further node starts
+public record BacklogLimit(int limit) {
+
+  /// A Job that waits longer is stuck for its own reasons, and must not hold back other nodes.
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
+
+  /// The limit for an overloaded API server. It is never zero, so a rollout always advances.
+  BacklogLimit reduced() {
+    return new BacklogLimit(Math.ceilDiv(limit, 4));
+  }
+
+  /// How many more nodes may start.
+  ///
+  /// @param writing the nodes with requests queued or in flight
+  int capacity(
+      Collection<List<JobFacts>> jobsByNode, String nodeWright, Set<String> writing, Instant now) {
+    Set<String> waiting = new HashSet<>(writing);
+    for (List<JobFacts> jobs : jobsByNode) {
+      for (JobFacts job : jobs) {
+        if (!job.processed()
+            && job.key().nodeWright().equals(nodeWright)
+            && waitsForController(job, now)) {
+          waiting.add(job.key().node());
+        }
+      }
+    }
+    return Math.max(0, limit - waiting.size());
+  }
+
+  /// Whether the Job's pod has yet to be created, or has succeeded without the result being
+  /// recorded.
+  private static boolean waitsForController(JobFacts job, Instant now) {
+    if (job.attempts().isEmpty()) {
+      return recent(job.created(), now);
+    }
+    Attempt pod = job.attempts().getLast();
+    return pod.phase() == Attempt.Phase.SUCCEEDED
+        && pod.containers().stream()
+            .anyMatch(
+                container ->
+                    container.state() instanceof Attempt.ContainerState.Terminated end
+                        && recent(end.at(), now));
+  }
+
+  /// Whether `time` is close to `now`. It comes from another clock, so it may be in the future.
+  private static boolean recent(Instant time, Instant now) {
+    return Duration.between(time, now).abs().compareTo(STUCK_AFTER) < 0;
+  }
+}

@@ -1,0 +1,75 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PendingWork;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The Node annotation `managed_<nw>`, a backup of the package records. A reset or rerun deletes
+/// records without changing the host. The backup preserves which versions are installed and which
+/// interrupts are pending.
+public final class PackageRecordBackup {
+
+  private PackageRecordBackup() {}
+
+  /// The annotation's content: a copy of each `current` record, plus the `cleared` copies.
+  ///
+  /// @param cleared the saved copies for packages whose record was deleted
+  public static NodeState.Known of(
+      Collection<PackageRecord> current, Collection<PackageRecord> cleared) {
+    SortedMap<PackageRef, PackageRecord> all = new TreeMap<>();
+    cleared.forEach(each -> all.put(each.ref(), each));
+    for (PackageRecord entry : current) {
+      all.keySet().removeIf(ref -> ref.name().equals(entry.ref().name()));
+      // Keep no copy during an uninstall, so that users can abandon it by deleting its record.
+      if (!entry.inUninstallCycle()) {
+        all.put(entry.ref(), copy(entry));
+      }
+    }
+    return new NodeState.Known(all);
+  }
+
+  /// Copies a record without its stage and restart count, so that the annotation changes rarely.
+  static PackageRecord copy(PackageRecord entry) {
+    return new PackageRecord(
+        entry.ref(),
+        entry.image(),
+        entry.containerSha(),
+        Stage.APPLY,
+        entry.installing() ? StageState.IN_PROGRESS : StageState.COMPLETE,
+        0,
+        false,
+        entry.sequence(),
+        Collections.emptySortedMap(),
+        entry.configDigest(),
+        entry.pending().withInterruptId(""));
+  }
+
+  /// Restores from the `managed` copies any fields that another tool dropped from `stored`.
+  static SortedMap<PackageRef, PackageRecord> repair(
+      SortedMap<PackageRef, PackageRecord> stored, SortedMap<PackageRef, PackageRecord> managed) {
+    SortedMap<PackageRef, PackageRecord> repaired = stored;
+    for (PackageRecord kept : managed.values()) {
+      PackageRecord entry = stored.get(kept.ref());
+      if (entry != null && entry.configDigest().isEmpty() && !kept.configDigest().isEmpty()) {
+        PendingWork pending =
+            entry.installing() ? kept.pending() : kept.pending().replacing(InstalledVersion.NONE);
+        repaired = new TreeMap<>(repaired);
+        repaired.put(
+            entry.ref(),
+            entry
+                .withConfigDigest(kept.configDigest())
+                .withPending(pending)
+                .inSequence(kept.sequence()));
+      }
+    }
+    return repaired;
+  }
+}

@@ -1,0 +1,194 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.CordonStep;
+import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.drain.DrainStep;
+import io.nodewright.engine.drain.DrainTexts;
+import io.nodewright.engine.drain.PodRef;
+import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.labels.OperatorFallback;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// Takes the next step towards a drained node: cordon, wait for protected pods, evict.
+public final class DrainPlanner {
+
+  private final NodeContext node;
+  private final NodePlanBuilder work;
+  private final ReconcileContext context;
+
+  private DrainPlanner(NodeContext node, NodePlanBuilder work) {
+    this.node = node;
+    this.work = work;
+    this.context = node.context();
+  }
+
+  /// Plans the next step.
+  ///
+  /// @param held whether the node is on hold. If so, nothing is evicted, the cordon stays, and the
+  ///   drain's timeout is reset.
+  public static void run(NodeContext node, NodePlanBuilder work, boolean held) {
+    DrainPlanner quiet = new DrainPlanner(node, work);
+    if (!node.drain().needed()) {
+      quiet.removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+    } else if (held) {
+      quiet.removeKeys(NodeEdit.Key.DRAIN_START);
+    } else {
+      quiet.step();
+    }
+  }
+
+  private void step() {
+    switch (node.drain().step()) {
+      case QuietStep.Cordons(CordonStep cordon) -> cordon(cordon);
+      case QuietStep.Unseen _ -> {}
+      case QuietStep.AwaitsFallback _ -> startFallback();
+      case QuietStep.Held(var by) -> {
+        removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+        emitHeld(by);
+      }
+      case QuietStep.Drains(DrainStep drain) -> drain(drain);
+      case QuietStep.Quiet quiet -> drained(quiet.foreign());
+    }
+  }
+
+  private void cordon(CordonStep step) {
+    work.edit(new NodeEdit.Cordon());
+    switch (step) {
+      case CordonStep.Cordon _ ->
+          work.emit(EventType.CORDONED, DrainTexts.cordoned(context.name()));
+      case CordonStep.Join _, CordonStep.Own _, CordonStep.Foreign _ -> {}
+    }
+  }
+
+  private void startFallback() {
+    work.edit(OperatorFallback.start(context.now()));
+    work.emit(
+        EventType.OPERATOR_FALLBACK,
+        "[%s] the operator runs on this node; starting a fallback replica before the drain"
+            .formatted(context.name()));
+  }
+
+  private void drain(DrainStep step) {
+    Instant since = step.began().orElseThrow();
+    if (DrainStart.read(node.record().drainStartText()).isEmpty()) {
+      work.edit(new NodeEdit.PutDrainStart(since));
+      emitForeign();
+    }
+    record(step.blockers());
+    switch (step) {
+      case DrainStep.Call call -> removePods(call);
+      case DrainStep.Checks checks ->
+          checks
+              .pods()
+              .forEach(
+                  pod -> work.last(new Action.CheckEviction(pod, node.node(), context.view())));
+      case DrainStep.TimedOut timedOut -> {
+        emitTimeout(since, timedOut.remaining());
+        node.drain().rechecks(timedOut).forEach(this::recheck);
+      }
+      case DrainStep.Awaits _, DrainStep.Held _, DrainStep.Pauses _, DrainStep.Drained _ -> {}
+    }
+  }
+
+  private void recheck(PodRef pod, Instant due) {
+    if (!due.isAfter(context.now())) {
+      work.last(new Action.CheckEviction(pod, node.node(), context.view()));
+    }
+  }
+
+  private void removePods(DrainStep.Call call) {
+    Duration grace = context.view().spec().drain().gracePeriod();
+    call.evict()
+        .forEach(pod -> work.then(new Action.EvictPod(pod, node.node(), context.view(), grace)));
+    call.delete()
+        .forEach(pod -> work.then(new Action.DeletePod(pod, node.node(), context.view(), grace)));
+  }
+
+  private void record(List<DrainBlocker> blockers) {
+    if (blockers.isEmpty()) {
+      removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
+    } else if (!blockers.equals(node.record().drainBlocked())) {
+      work.edit(new NodeEdit.PutDrainBlocked(blockers));
+    }
+  }
+
+  private void drained(boolean foreign) {
+    boolean operatorStays = !node.drain().operatorPods().isEmpty();
+    // While the operator's pod remains, keep the drain's start time, or the wait for it restarts.
+    if (operatorStays && !node.rollout().disrupting()) {
+      removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
+    } else {
+      end(operatorStays ? "; the operator's own pod stays" : "");
+    }
+    if (foreign) {
+      emitForeign();
+    }
+  }
+
+  private void end(String remark) {
+    String started = node.record().drainStartText();
+    DrainStart.read(started)
+        .ifPresent(
+            since ->
+                work.emit(
+                    EventType.DRAINED,
+                    DrainTexts.drained(context.name(), Duration.between(since, context.now()))
+                        + remark));
+    removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
+  }
+
+  /// Emits one event if the drain runs under a cordon that someone else set.
+  private void emitForeign() {
+    if (!node.record().cordons()) {
+      work.emitOnChange(
+          "foreign cordon", "", EventType.EXTERNAL_CORDON, DrainTexts.foreign(context.name()));
+    }
+  }
+
+  /// Emits an event when the wait for protected pods starts, and whenever those pods change.
+  private void emitHeld(List<PodRef> by) {
+    for (PackageSpec spec : node.drain().waitingPackages()) {
+      String note = DrainTexts.held(context.name(), spec.ref().key(), by);
+      work.emitOnChange("held " + spec.ref().key(), note, EventType.PROTECTED_PODS_RUNNING, note);
+    }
+  }
+
+  /// Emits one event per timed-out drain.
+  private void emitTimeout(Instant since, List<PodRef> remaining) {
+    String note =
+        DrainTexts.timedOut(
+            context.name(), context.view().spec().drain().timeout(), node.name(), remaining);
+    work.emitOnChange("drain timed out", since.toString(), EventType.DRAIN_TIMEOUT, note);
+  }
+
+  private void removeKeys(NodeEdit.Key... keys) {
+    SortedSet<NodeEdit.Key> present = new TreeSet<>();
+    for (NodeEdit.Key key : keys) {
+      if (!text(key).equals(NodeRecord.ABSENT)) {
+        present.add(key);
+      }
+    }
+    if (!present.isEmpty()) {
+      work.edit(new NodeEdit.Remove(present));
+    }
+  }
+
+  private String text(NodeEdit.Key key) {
+    return key == NodeEdit.Key.DRAIN_START
+        ? node.record().drainStartText()
+        : node.record().drainBlockedText();
+  }
+}

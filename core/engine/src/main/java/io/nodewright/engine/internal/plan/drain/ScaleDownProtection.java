@@ -1,0 +1,23 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+
+/// Protects a node from autoscalers while any NodeWright holds it cordoned: a drained node looks
+/// unused, and would be the first to be removed.
+public final class ScaleDownProtection {
+  private ScaleDownProtection() {}
+
+  /// Adds or removes the protection. Call after the cordon edits, so that one patch has both.
+  public static void run(NodeContext node, NodePlanBuilder work) {
+    boolean guarded = node.node().marks().scaleDown().ours();
+    if (work.holdsCordon()) {
+      if (!guarded && !node.ignored()) {
+        work.edit(new NodeEdit.PreventScaleDown());
+      }
+    } else if (guarded && node.node().cordon(node.context().name()).others().isEmpty()) {
+      work.edit(new NodeEdit.AllowScaleDown());
+    }
+  }
+}

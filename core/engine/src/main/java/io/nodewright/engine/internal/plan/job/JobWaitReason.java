@@ -1,0 +1,90 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.AttemptClass;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PodRejection;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Optional;
+
+/// Builds an unfinished Job's wait reason: it is running, or why its pod has not started.
+final class JobWaitReason {
+  private JobWaitReason() {}
+
+  /// @param what the stage or interrupt, such as `stage apply`
+  static Verdict of(JobFacts job, String what) {
+    BlockingJob wait = new BlockingJob(job);
+    if (job.suspended()) {
+      return wait.verdict("", Reason.PAUSED, what + " is suspended", "");
+    }
+    if (job.attempts().stream().anyMatch(JobWaitReason::started)) {
+      return wait.verdict("", Reason.RUNNING, what + " is running", "");
+    }
+    Optional<PodRejection> rejection = PodRejection.of(job.notes());
+    if (job.attempts().isEmpty() && rejection.isPresent()) {
+      String message = rejection.get().message();
+      return wait.verdict(
+          "",
+          Reason.POD_REJECTED,
+          what
+              + " has no pod: "
+              + (message.isEmpty() ? "see the events of Job " + job.name() : message),
+          "allow the pod in the operator's namespace (Pod Security, ResourceQuota, admission policies)");
+    }
+    Optional<Attempt> refused =
+        job.attempts().reversed().stream()
+            .filter(pod -> pod.phase() == Attempt.Phase.FAILED)
+            .findFirst()
+            .filter(pod -> AttemptClass.of(pod) == AttemptClass.REFUSED && !pod.reason().isEmpty());
+    // The kubelet reports container states only for a pod that it has admitted.
+    Optional<Attempt> admitted =
+        job.attempts().stream()
+            .filter(pod -> pod.phase() == Attempt.Phase.PENDING && !pod.containers().isEmpty())
+            .findFirst();
+    if (refused.isPresent() && admitted.isEmpty()) {
+      Attempt pod = refused.get();
+      return wait.verdict(
+          "",
+          Reason.POD_REJECTED,
+          "the kubelet rejected the pod of %s: %s: %s".formatted(what, pod.reason(), pod.message()),
+          pod.reason().startsWith("OutOf")
+              ? "free capacity on the node, or lower the package's resources"
+              : "fix the reported error on the node");
+    }
+    String pending =
+        job.attempts().isEmpty()
+            ? " is waiting for its pod to be created"
+            : " is waiting for its pod to start";
+    return wait.verdict(
+        "",
+        Reason.POD_PENDING,
+        what + pending + admitted.map(JobWaitReason::detail).orElse(""),
+        "");
+  }
+
+  /// Whether a container has run. Steps are init containers, so a working pod is still `Pending`.
+  private static boolean started(Attempt pod) {
+    return switch (pod.phase()) {
+      case RUNNING, SUCCEEDED, UNKNOWN -> true;
+      case FAILED -> false;
+      case PENDING ->
+          pod.containers().stream()
+              .anyMatch(
+                  each ->
+                      each.restarts() > 0
+                          || each.state() instanceof Attempt.ContainerState.Running);
+    };
+  }
+
+  private static String detail(Attempt pod) {
+    for (Attempt.Container container : pod.containers()) {
+      if (container.state() instanceof Attempt.ContainerState.Waiting(var reason, var message)) {
+        return " container %s: %s%s"
+            .formatted(container.name(), reason, message.isEmpty() ? "" : ": " + message);
+      }
+    }
+    return "";
+  }
+}

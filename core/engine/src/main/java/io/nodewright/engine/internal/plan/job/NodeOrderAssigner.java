@@ -1,0 +1,142 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Assigns `SKYHOOK_NODE_ORDER`, a node's position in a package's rollout, when the node's first
+/// Job for that version is created. Nodes that start together are numbered in name order.
+public final class NodeOrderAssigner {
+
+  /// Key prefix for passing the last assigned number to the next reconcile in
+  /// [Decision#emittedEvents][io.nodewright.engine.Decision]. No node's key starts with a space.
+  private static final String LAST_ASSIGNED = " order ";
+
+  private final ReconcileContext context;
+  private final SortedMap<String, PackageOrderAssigner> packages = new TreeMap<>();
+  private final SortedMap<String, String> lastAssigned = new TreeMap<>();
+
+  public NodeOrderAssigner(ReconcileContext context) {
+    this.context = context;
+    for (String name : context.packages().keySet()) {
+      String before = context.emittedBefore().get(LAST_ASSIGNED + name);
+      if (before != null) {
+        lastAssigned.put(LAST_ASSIGNED + name, before);
+      }
+    }
+  }
+
+  /// The node's order number for a Job that is about to start. This reconcile's patch stores it.
+  ///
+  /// @return empty if the Job has to wait, which is reported to `waits`
+  public OptionalInt assign(
+      NodeContext node,
+      NodePlanBuilder work,
+      PackageSpec spec,
+      Stage stage,
+      Consumer<Verdict> waits) {
+    Optional<ConfigMapView> configMap = context.configMap(spec.ref());
+    if (stage.isUninstall() || node.busy() || configMap.isEmpty()) {
+      // Assign no new number for an uninstall, or while writes in flight void the node's plan.
+      NodeOrder own = node.rollout().orders().get(spec.name());
+      return OptionalInt.of(
+          own != null && own.assigned()
+              ? own.number()
+              : context.view().status().nodeOrder().getOrDefault(node.name(), 0));
+    }
+    PackageOrderAssigner order =
+        packages.computeIfAbsent(
+            spec.name(),
+            _ -> new PackageOrderAssigner(context, spec, configMap.get(), lastAssigned(spec)));
+    switch (order.assign(node)) {
+      case PackageOrderAssigner.Result.Wait(String first, Instant until) -> {
+        work.waitUntil(until);
+        waits.accept(
+            new Verdict(
+                node.name(),
+                "",
+                Verdict.Reason.WAITS_FOR_WRITE,
+                "waiting until %s has started as the first node".formatted(first),
+                new Since.Unknown(),
+                ""));
+        return OptionalInt.empty();
+      }
+      case PackageOrderAssigner.Result.Assigned(NodeOrder assigned, List<Action> before) -> {
+        before.forEach(work::first);
+        if (!assigned.equals(node.rollout().orders().get(spec.name()))) {
+          lastAssigned.put(
+              LAST_ASSIGNED + spec.name(),
+              assigned.rollout() + " " + assigned.number() + " " + node.name());
+        }
+        work.put(work.rollout().withOrder(spec.name(), assigned));
+        return OptionalInt.of(assigned.number());
+      }
+    }
+  }
+
+  /// The last number assigned, if the cached Nodes may not show it; otherwise the number is -1.
+  private NodeOrder lastAssigned(PackageSpec spec) {
+    String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
+    boolean uncertain =
+        !context.snapshot().nodes().containsKey(parts[2])
+            || context.snapshot().busyNodes().containsValue(context.name());
+    return new NodeOrder(
+        "", Integer.parseInt(parts[0]), uncertain ? Integer.parseInt(parts[1]) : -1);
+  }
+
+  /// The last assigned numbers, so that the next reconcile does not reuse one that is in flight.
+  public SortedMap<String, String> carriedOver() {
+    return lastAssigned;
+  }
+
+  /// Records on each package's ConfigMap that the node that claimed number 0 has stored it, so that
+  /// no other node gets 0 if that Node is deleted.
+  public List<Action> confirmClaims(ConfigDelivery configDelivery) {
+    List<Action> actions = new ArrayList<>();
+    for (PackageSpec spec : context.packages().values()) {
+      context
+          .configMap(spec.ref())
+          .filter(map -> !configDelivery.aboutToChange(spec) && used(map.firstNode(), spec))
+          .ifPresent(
+              map -> {
+                FirstNode claim = map.firstNode();
+                actions.add(
+                    new Action.ClaimFirstNode(
+                        map,
+                        new FirstNode(
+                            claim.rollout(),
+                            claim.node(),
+                            claim.nodeUid(),
+                            claim.claimed(),
+                            true)));
+              });
+    }
+    return actions;
+  }
+
+  private boolean used(FirstNode claim, PackageSpec spec) {
+    NodeView node = context.snapshot().nodes().get(claim.node());
+    return !claim.started()
+        && node != null
+        && new NodeOrder(spec.ref().version(), claim.rollout(), 0)
+            .equals(node.record(context.name()).rollout().value().orders().get(spec.name()));
+  }
+}

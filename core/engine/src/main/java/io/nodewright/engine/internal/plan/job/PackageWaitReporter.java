@@ -1,0 +1,278 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.drain.DrainWait;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.interrupt.InterruptEvidence;
+import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.lifecycle.Evidence;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Records what each package on a node is doing or waiting for.
+public final class PackageWaitReporter {
+
+  /// The cause to report for a Job that is failing but cannot terminate.
+  public static final String UNREACHABLE_CAUSE =
+      "its deadline passed and its pod cannot terminate because the node is unreachable";
+
+  private final NodeContext node;
+  private final NodePlanBuilder work;
+  private final ConfigDelivery configDelivery;
+
+  public PackageWaitReporter(
+      NodeContext node, NodePlanBuilder work, ConfigDelivery configDelivery) {
+    this.node = node;
+    this.work = work;
+    this.configDelivery = configDelivery;
+  }
+
+  public void running(PackageSpec spec, PackageRecord record, JobFacts job) {
+    if (resumesLater(spec, job)) {
+      return;
+    }
+    Evidence evidence = Evidence.of(job, node.context().now());
+    Instant since = job.created();
+    if (record.state() == StageState.ERRORING) {
+      report(
+          spec,
+          Reason.RETRYING,
+          evidence.stuck() && record.restarts() == 0
+              ? "stage %s cannot start: %s".formatted(record.stage().word(), evidence.cause())
+              : "stage %s %s and is being retried%s"
+                  .formatted(
+                      record.stage().word(),
+                      record.restarts() == 0
+                          ? "could not start"
+                          : "failed %d time(s)".formatted(record.restarts()),
+                      evidence.cause().isEmpty() ? "" : "; last error: " + evidence.cause()),
+          new Since.At(since),
+          "");
+    } else {
+      report(spec, JobWaitReason.of(job, "stage " + record.stage().word()));
+    }
+  }
+
+  public void timedOut(PackageSpec spec, PackageRecord record, Optional<JobFacts> failed) {
+    String cause = failed.map(this::causeOf).orElse("");
+    report(
+        spec,
+        Reason.TIMED_OUT,
+        "stage %s failed permanently after %d attempt(s)%s"
+            .formatted(
+                record.stage().word(),
+                Math.max(1, record.restarts()),
+                cause.isEmpty() ? "" : "; last error: " + cause),
+        failed.map(job -> (Since) new Since.At(job.created())).orElse(new Since.Unknown()),
+        failed
+            .map(job -> remedyFor(job) + (unreachable(job) ? "" : " or change the package"))
+            .orElse("change the package"));
+  }
+
+  private boolean unreachable(JobFacts job) {
+    return InterruptResult.neverBack(job, node.context().now());
+  }
+
+  private String causeOf(JobFacts job) {
+    if (!job.key().stage().isInterrupt()) {
+      return Evidence.of(job, node.context().now()).cause();
+    }
+    if (unreachable(job)) {
+      return UNREACHABLE_CAUSE;
+    }
+    String reason = job.phase() instanceof JobPhase.Failed failed ? failed.reason() : "";
+    return job.run().cause().isEmpty() ? reason : job.run().cause();
+  }
+
+  public void done(PackageSpec spec) {
+    configDelivery
+        .held(spec)
+        .ifPresentOrElse(
+            why -> report(spec, Reason.CONFIG_CHANGE_HELD, "done; " + why),
+            () -> report(spec, Reason.COMPLETE, "done"));
+  }
+
+  /// Reports that the package waits for the node to be cordoned and drained.
+  public void notDrained(PackageSpec spec) {
+    work.report(DrainWait.of(node, spec.name()));
+  }
+
+  /// Reports the wait of a package at its interrupt stage, from the interrupt Job that includes it.
+  public void atInterrupt(PackageSpec spec, PackageRecord record) {
+    Optional<JobFacts> covering =
+        node.ownJobs().stream()
+            .filter(job -> job.key().stage() == record.stage())
+            .filter(job -> job.covers().contains(record.ref()))
+            .findFirst();
+    if (covering.filter(JobFacts::deleting).isPresent()) {
+      waitsForDeletion(spec, covering.get());
+    } else if (covering.isEmpty()) {
+      report(spec, Reason.WAITS_FOR_INTERRUPT, "waiting for its interrupt");
+    } else if (covering.get().key().ref().equals(record.ref())) {
+      interrupt(spec, record, covering.get());
+    } else {
+      sharesInterrupt(spec, covering.get());
+    }
+  }
+
+  /// Reports a package that shares another package's interrupt Job. If that Job failed permanently,
+  /// the package can neither continue nor be uninstalled until the Job is retried.
+  private void sharesInterrupt(PackageSpec spec, JobFacts job) {
+    String host = job.key().ref().shown();
+    boolean failed =
+        (job.phase() instanceof JobPhase.Failed && job.processed()) || unreachable(job);
+    String cause = failed ? causeOf(job) : "";
+    report(
+        spec,
+        Reason.WAITS_FOR_INTERRUPT,
+        "shares the interrupt of %s, Job %s%s%s"
+            .formatted(
+                host,
+                job.name(),
+                failed ? ", which failed permanently" : "",
+                cause.isEmpty() ? "" : "; last error: " + cause),
+        new Since.At(job.created()),
+        failed ? remedyFor(job) : "");
+  }
+
+  private String remedyFor(JobFacts job) {
+    return unreachable(job)
+        ? "recover the node, or delete the Node if it will not return"
+        : "fix the cause, then delete Job " + job.name();
+  }
+
+  private void interrupt(PackageSpec spec, PackageRecord record, JobFacts job) {
+    if (record.state() == StageState.ERRORING && unreachable(job)) {
+      timedOut(spec, record, Optional.of(job));
+      return;
+    }
+    if (resumesLater(spec, job)) {
+      return;
+    }
+    String word = interruptType(job);
+    if (record.state() == StageState.ERRORING && endedByItsReboot(record, job)) {
+      report(
+          spec,
+          Reason.RUNNING,
+          "interrupt reboot is waiting for the host to return",
+          new Since.At(job.created()),
+          "");
+    } else if (record.state() == StageState.ERRORING) {
+      report(spec, Reason.RETRYING, retried(word, record, job), new Since.At(job.created()), "");
+    } else {
+      report(spec, JobWaitReason.of(job, "interrupt " + word));
+    }
+  }
+
+  /// Whether the error may be just the reboot killing the Job's first attempt, which is normal.
+  private boolean endedByItsReboot(PackageRecord record, JobFacts job) {
+    return job.run().reboots()
+        && record.restarts() == 0
+        && !Evidence.of(job, node.context().now()).stuck();
+  }
+
+  /// The message for a failing interrupt. If the pod cannot start, that cause is shown instead of
+  /// the interrupt's last error, because another of the pod's containers may be at fault.
+  private String retried(String word, PackageRecord record, JobFacts job) {
+    Evidence pod = Evidence.of(job, node.context().now());
+    if (pod.stuck() && record.restarts() == 0) {
+      return "interrupt %s cannot start: %s".formatted(word, pod.cause());
+    }
+    String cause = pod.stuck() ? pod.cause() : InterruptEvidence.of(job).cause();
+    return "interrupt %s failed and was restarted %d time(s)%s"
+        .formatted(word, record.restarts(), cause.isEmpty() ? "" : "; last error: " + cause);
+  }
+
+  /// Reports a Job that is still suspended after a pause, because it waits for a drain or for
+  /// another Job. Returns whether it did.
+  private boolean resumesLater(PackageSpec spec, JobFacts job) {
+    NodeWrightView view = node.context().view();
+    if (!job.suspended() || view.paused() || view.disabled()) {
+      return false;
+    }
+    JobResumption resumption = new JobResumption(node);
+    if (resumption.waitsForDrain(job)) {
+      notDrained(spec);
+      return true;
+    }
+    Optional<JobFacts> other = resumption.conflictingJob(job);
+    if (other.isEmpty()) {
+      return false;
+    }
+    return report(
+        spec,
+        new BlockingJob(other.get())
+            .waitReason("", Reason.WAITS_FOR_INTERRUPT, "suspended; resumes once %s has ended"));
+  }
+
+  public boolean waitsForDeletion(PackageSpec spec, JobFacts job) {
+    return report(
+        spec,
+        new BlockingJob(job)
+            .waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s is gone"));
+  }
+
+  /// The wait reason for a Job that is being created. After a rejected create, the rejection
+  /// remains the reason until a create succeeds.
+  public Verdict starting(JobKey key, String what) {
+    Refusal refusal = node.context().snapshot().refusals().get(key);
+    return refusal != null
+        ? rejected(refusal)
+        : new Verdict(
+            node.name(), "", Reason.STARTING, what + " is starting", new Since.Unknown(), "");
+  }
+
+  public Verdict rejected(Refusal refusal) {
+    // Pass no start time, so that the one in the stored status is kept. The operator's own memory
+    // of a rejection is lost when it restarts.
+    return new Verdict(
+        node.name(),
+        "",
+        refusal.kind() == Refusal.Kind.NAME_TAKEN ? Reason.NAME_TAKEN : Reason.REFUSED,
+        refusal.object() + ": " + refusal.message(),
+        new Since.Unknown(),
+        "fix the reported error; the operator retries automatically");
+  }
+
+  public static String shown(List<PackageRef> refs) {
+    return String.join(", ", refs.stream().map(PackageRef::shown).toList());
+  }
+
+  /// Records the package's wait reason. Always returns true, for use in `waits && report(...)`.
+  public boolean report(
+      PackageSpec spec, Reason reason, String message, Since since, String remedy) {
+    work.report(spec.name(), reason, message, since, remedy);
+    return true;
+  }
+
+  public boolean report(PackageSpec spec, Reason reason, String message) {
+    return report(spec, reason, message, new Since.Unknown(), "");
+  }
+
+  public boolean report(PackageSpec spec, Verdict wait) {
+    return report(spec, wait.reason(), wait.message(), wait.since(), wait.remedy());
+  }
+
+  public static String interruptType(JobFacts job) {
+    return switch (job.run().interrupt()) {
+      case Interrupt.Of(var type, var _) -> type.word();
+      case Interrupt.None _ -> "interrupt";
+    };
+  }
+}

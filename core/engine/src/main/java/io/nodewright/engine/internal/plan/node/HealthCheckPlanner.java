@@ -1,0 +1,150 @@
+package io.nodewright.engine.internal.plan.node;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.Verification.State;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Maintains the Node's `unverified` annotation, which lists the health checks it has yet to pass.
+public final class HealthCheckPlanner {
+  private HealthCheckPlanner() {}
+
+  /// Whether the node will still have a health check to pass after this reconcile.
+  public static boolean pending(NodeContext node, NodePlanBuilder work) {
+    return governed(node, work) || node.health().pending();
+  }
+
+  private static boolean governed(NodeContext node, NodePlanBuilder work) {
+    return !node.ignored()
+        && !node.context().snapshot().maintenancePolicies().isEmpty()
+        && (work.disrupts() || (DisruptiveWork.begun(node) && !node.stagesEnded()))
+        && !PolicyExemption.applies(node)
+        && !PolicyExemption.policies(node).isEmpty();
+  }
+
+  /// Updates the annotation. Call after planning the stages and cordon, so one patch has them all.
+  public static void run(NodeContext node, NodePlanBuilder work) {
+    boolean governed = governed(node, work);
+    if (!governed && (node.ignored() || node.node().verifications().isEmpty())) {
+      return;
+    }
+    SortedMap<String, Verification> next = carriedOver(node, work);
+    for (String name : governed ? PolicyExemption.policies(node) : List.<String>of()) {
+      next.put(
+          name,
+          restarted(
+              node,
+              work,
+              Objects.requireNonNull(node.context().snapshot().maintenancePolicies().get(name))));
+    }
+    store(node, work, next);
+  }
+
+  /// Like [#run], for a node that was deselected or whose NodeWright is being deleted.
+  public static void leave(NodeContext node, NodePlanBuilder work) {
+    store(node, work, carriedOver(node, work));
+  }
+
+  private static void store(
+      NodeContext node, NodePlanBuilder work, SortedMap<String, Verification> next) {
+    next.replaceAll((_, each) -> each.withReboot(work.reboot(each.reboot())));
+    if (!next.equals(node.node().verifications())) {
+      work.edit(new NodeEdit.PutUnverified(next));
+    }
+  }
+
+  /// The stored verifications, minus those of deleted policies, which nothing else would remove. If
+  /// this reconcile uncordons a node that has passed its checks, its soak time starts over.
+  private static SortedMap<String, Verification> carriedOver(
+      NodeContext node, NodePlanBuilder work) {
+    SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
+    all.keySet().retainAll(node.context().snapshot().maintenancePolicies().keySet());
+    Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+    all.replaceAll(
+        (_, each) ->
+            work.releasesCordon()
+                    && each.state() == State.PASSED
+                    && each.nodeWrights().contains(node.context().name())
+                    && node.stagesEnded()
+                ? new Verification(
+                    each.nodeWrights(), State.PASSED, now, "", each.reboot(), each.terms())
+                : each);
+    return all;
+  }
+
+  private static Verification restarted(
+      NodeContext node, NodePlanBuilder work, MaintenancePolicyView policy) {
+    String name = node.context().name();
+    Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+    Verification stored = node.node().verifications().get(policy.name());
+    if (stored == null || stored.state() == State.PASSED) {
+      return new Verification(
+          List.of(name),
+          State.PENDING,
+          now,
+          "",
+          Verification.Reboot.NONE,
+          Verification.PolicySettings.of(policy.spec()));
+    }
+    // Each disruptive Job resets the state and timestamp. A patch in flight with an older health
+    // result then fails its precondition.
+    return stored.awaitedBy(name) && !work.disrupts()
+        ? stored
+        : new Verification(
+            Stream.concat(stored.nodeWrights().stream(), Stream.of(name)).toList(),
+            State.PENDING,
+            now,
+            stored.failure(),
+            stored.reboot(),
+            stored.terms());
+  }
+
+  /// Reports the worst health check result as the wait reason of a node whose stages have ended.
+  public static void report(NodeContext node, NodePlanBuilder work) {
+    node.health().awaited().entrySet().stream()
+        .max(Comparator.comparing(each -> each.getValue().state()))
+        .ifPresent(worst -> report(node, work, worst.getKey(), worst.getValue()));
+  }
+
+  private static void report(
+      NodeContext node, NodePlanBuilder work, String policy, Verification verification) {
+    String cordon =
+        work.holdsCordon() && node.node().unschedulable() ? "; the node stays cordoned" : "";
+    if (!verification.failing()) {
+      work.report(
+          "",
+          Reason.HEALTH_CHECK_PENDING,
+          "waiting for the health checks of MaintenancePolicy " + policy + cordon,
+          new Since.Unknown(),
+          "");
+      return;
+    }
+    boolean timedOut = verification.state() == State.TIMED_OUT;
+    work.report(
+        "",
+        timedOut ? Reason.HEALTH_CHECK_TIMED_OUT : Reason.HEALTH_CHECK_FAILING,
+        "the node %s a health check of MaintenancePolicy %s%s: %s%s"
+            .formatted(
+                timedOut ? "still fails" : "fails",
+                policy,
+                timedOut ? " after healthTimeout" : "",
+                verification.failure(),
+                cordon),
+        new Since.At(verification.since()),
+        "correct the spec or the check, or repair the node; it completes when the check passes");
+  }
+}

@@ -1,0 +1,344 @@
+package io.nodewright.engine.internal.plan.work;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.labels.NodeLabels;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/// A mutable draft of one node's plan: its record changes, ordered actions and wait reasons.
+public final class NodePlanBuilder {
+
+  private final NodeContext node;
+  private SortedMap<PackageRef, PackageRecord> entries;
+  private boolean entriesCopied;
+  private RolloutRecord rollout;
+  private Records records = Records.STORED;
+  private boolean disrupts;
+  private boolean held;
+  private UnaryOperator<Verification.Reboot> reboot = UnaryOperator.identity();
+  private Instant retryAt = Instant.MAX;
+  private final SortedSet<String> resultApplied = new TreeSet<>();
+  private final SortedSet<String> discarded = new TreeSet<>();
+  private boolean metadataWritten;
+  private final List<NodeEdit> otherEdits = new ArrayList<>();
+  private final List<Action> first = new ArrayList<>();
+  private final List<Action> afterPatch = new ArrayList<>();
+  private final List<Action> last = new ArrayList<>();
+  private final SortedMap<String, String> emittedEvents = new TreeMap<>();
+  private final List<Verdict> verdicts = new ArrayList<>();
+
+  /// What the node patch does with the package records in `nodeState_<nw>`.
+  private enum Records {
+    STORED,
+    /// The annotation is removed, and `managed_<nw>` keeps a copy of the records.
+    CLEARED,
+    /// Nothing is written, because the NodeWright is releasing the node or is not yet managing it.
+    UNTOUCHED
+  }
+
+  public NodePlanBuilder(NodeContext node) {
+    this.node = node;
+    this.rollout = node.rollout();
+    this.entries = node.entries();
+  }
+
+  /// The package records as they will be after this reconcile's patch.
+  public SortedMap<PackageRef, PackageRecord> entries() {
+    return entriesCopied ? Collections.unmodifiableSortedMap(entries) : entries;
+  }
+
+  /// The records for modification. The stored map is copied on the first call.
+  private SortedMap<PackageRef, PackageRecord> mutableEntries() {
+    if (!entriesCopied) {
+      entries = new TreeMap<>(entries);
+      entriesCopied = true;
+    }
+    return entries;
+  }
+
+  /// Sets the package's current record, replacing a record of any version.
+  public void put(PackageRecord record) {
+    if (!record.equals(entries.get(record.ref()))) {
+      mutableEntries().keySet().removeIf(ref -> ref.name().equals(record.ref().name()));
+      mutableEntries().put(record.ref(), record);
+    }
+  }
+
+  public void put(Map<PackageRef, PackageRecord> records) {
+    records.values().forEach(this::put);
+  }
+
+  public void remove(PackageRef ref) {
+    mutableEntries().remove(ref);
+  }
+
+  /// Removes `nodeState_<nw>`, as a reset does.
+  public void clearRecords() {
+    mutableEntries().clear();
+    records = Records.CLEARED;
+  }
+
+  /// Keeps the patch from writing the package records or their backup.
+  public void leaveRecords() {
+    records = Records.UNTOUCHED;
+  }
+
+  /// Marks the node as held, so that the patch starts no uninstall.
+  public void hold() {
+    held = true;
+  }
+
+  /// `rollout_<nw>` as it will be after this reconcile's patch.
+  public RolloutRecord rollout() {
+    return rollout;
+  }
+
+  public void put(RolloutRecord changed) {
+    rollout = changed;
+  }
+
+  /// Records that this reconcile starts a Job that needs a drained node.
+  public void disrupt() {
+    disrupts = true;
+  }
+
+  public boolean disrupts() {
+    return disrupts;
+  }
+
+  public void startReboot() {
+    reboot =
+        _ ->
+            new Verification.Reboot(
+                node.node().bootId(), node.context().now().truncatedTo(ChronoUnit.SECONDS), false);
+  }
+
+  /// Records that a reboot's Job has succeeded.
+  public void completeReboot() {
+    reboot =
+        last ->
+            last.equals(Verification.Reboot.NONE)
+                ? last
+                : new Verification.Reboot(last.bootId(), last.started(), true);
+  }
+
+  /// Returns `stored` with any [#startReboot] or [#completeReboot] of this reconcile applied.
+  public Verification.Reboot reboot(Verification.Reboot stored) {
+    return reboot.apply(stored);
+  }
+
+  /// Requests a requeue at this time, for a wait that can end without a watch event.
+  public void waitUntil(Instant time) {
+    retryAt = time.isBefore(retryAt) ? time : retryAt;
+  }
+
+  /// The earliest time given to [#waitUntil]; [Instant#MAX] if there is none.
+  public Instant retryAt() {
+    return retryAt;
+  }
+
+  /// Records that a Job's result was applied to the package in this reconcile. The package's next
+  /// stage waits until a later reconcile reads that result back from the Node.
+  public void resultApplied(PackageRef ref) {
+    resultApplied.add(ref.name());
+  }
+
+  public boolean hasUnstoredResult(PackageRef ref) {
+    return resultApplied.contains(ref.name());
+  }
+
+  /// Discards the result of a Job that this reconcile deletes.
+  public void discarded(JobFacts job) {
+    discarded.add(job.name());
+  }
+
+  /// Whether the Job's result is still relevant: it is neither discarded nor being deleted.
+  public boolean relevant(JobFacts job) {
+    return !job.deleting() && !discarded.contains(job.name());
+  }
+
+  public boolean releasesCordon() {
+    for (NodeEdit edit : otherEdits) {
+      if (edit instanceof NodeEdit.ReleaseCordon) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the NodeWright holds a cordon after this reconcile.
+  public boolean holdsCordon() {
+    return node.record().cordons() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
+  }
+
+  public void edit(NodeEdit edit) {
+    otherEdits.add(edit);
+  }
+
+  /// Adds an action that runs before the node patch.
+  public void first(Action action) {
+    first.add(action);
+  }
+
+  /// Adds an action that runs after the node patch, in the order of the calls.
+  public void then(Action action) {
+    afterPatch.add(action);
+  }
+
+  /// Writes the node-metadata ConfigMap after the patch, at most once per reconcile.
+  public void metadata() {
+    if (!metadataWritten) {
+      metadataWritten = true;
+      ReconcileContext context = node.context();
+      then(
+          new Action.WriteNodeMetadata(node.node(), context.view(), context.packagesFingerprint()));
+    }
+  }
+
+  /// Adds an action that runs after all others.
+  public void last(Action action) {
+    last.add(action);
+  }
+
+  /// Emits an event for an ongoing situation, when it begins and when `text` changes. The event
+  /// reports an observation, so it is emitted before the patch, whether or not that succeeds.
+  ///
+  /// @param topic identifies the situation on this node
+  public void emitOnChange(String topic, String text, EventType type, String note) {
+    String key = node.name() + " " + topic;
+    emittedEvents.put(key, text);
+    if (!text.equals(node.context().emittedBefore().get(key))) {
+      first.addAll(node.events(type, note));
+    }
+  }
+
+  /// Emits an event once the patch is stored.
+  public void emit(EventType type, String note) {
+    afterPatch.addAll(node.events(type, note));
+  }
+
+  /// Like [#emit(EventType, String)], with the stage in the event's `action` field.
+  public void emit(EventType type, Stage stage, String note) {
+    afterPatch.addAll(node.events(type, stage.word(), note));
+  }
+
+  /// The situations passed to [#emitOnChange], by node and topic.
+  public SortedMap<String, String> emittedEvents() {
+    return Collections.unmodifiableSortedMap(emittedEvents);
+  }
+
+  public void report(
+      String packageName, Verdict.Reason reason, String message, Since since, String remedy) {
+    report(new Verdict(node.name(), packageName, reason, message, since, remedy));
+  }
+
+  public void report(Verdict verdict) {
+    verdicts.add(verdict);
+  }
+
+  public List<Verdict> verdicts() {
+    return List.copyOf(verdicts);
+  }
+
+  /// Whether no rule has modified the package records.
+  public boolean recordsUnchanged() {
+    return !entriesCopied;
+  }
+
+  /// Whether there is any edit to the node so far.
+  public boolean patches() {
+    return !edits().isEmpty();
+  }
+
+  /// Updates the node's status annotation and labels if they differ, and stamps the operator's
+  /// version on any patch.
+  public void publish(Status status) {
+    String word = status.word();
+    if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
+      otherEdits.add(new NodeEdit.PutStatus(status));
+      ReconcileContext context = node.context();
+      NodeLabels.summary(
+              context.snapshot(), node.node(), Map.of(context.name(), status), context.now())
+          .ifPresent(otherEdits::add);
+    }
+    String version = node.context().settings().operatorVersion();
+    if (!node.record().versionText().equals(version) && patches()) {
+      otherEdits.add(new NodeEdit.PutVersion(version));
+    }
+  }
+
+  /// All actions, in order.
+  public List<Action> actions() {
+    List<NodeEdit> edits = edits();
+    List<Action> all = new ArrayList<>(first);
+    if (!edits.isEmpty()) {
+      all.add(new Action.PatchNode(node.node(), node.context().name(), edits));
+    }
+    all.addAll(afterPatch);
+    all.addAll(last);
+    confirmNode(all);
+    return all;
+  }
+
+  private List<NodeEdit> edits() {
+    List<NodeEdit> edits = new ArrayList<>();
+    SortedMap<PackageRef, PackageRecord> storing =
+        held ? RecordEdits.withoutUnstarted(node, entries) : entries;
+    if (records == Records.STORED) {
+      RecordEdits.state(node, storing).ifPresent(edits::add);
+    }
+    edits.addAll(otherEdits);
+    if (!rollout.equals(node.rollout())) {
+      edits.add(new NodeEdit.PutRollout(rollout));
+    }
+    if (records != Records.UNTOUCHED) {
+      boolean managing = !edits.isEmpty() || !node.record().statusText().equals(NodeRecord.ABSENT);
+      RecordEdits.managed(node, records == Records.CLEARED ? node.entries() : storing, managing)
+          .ifPresent(edits::add);
+    }
+    return edits;
+  }
+
+  /// Inserts a live read of the node before the first destructive action, because the cache may be
+  /// stale. No read is needed after a node patch, which fails if the annotations have changed.
+  private void confirmNode(List<Action> all) {
+    for (int i = 0; i < all.size() && !(all.get(i) instanceof Action.PatchNode); i++) {
+      if (destructive(all.get(i))) {
+        all.add(i, new Action.ConfirmNode(node.node(), node.context().name()));
+        return;
+      }
+    }
+  }
+
+  /// Whether the action stops a Job, marks its result as processed, or removes a pod.
+  private static boolean destructive(Action action) {
+    return action instanceof Action.DeleteJob
+        || action instanceof Action.EndInterruptJob
+        || action instanceof Action.EvictPod
+        || action instanceof Action.DeletePod
+        || (action instanceof Action.MarkJobProcessed mark && !mark.seen().processed());
+  }
+}

@@ -1,9 +1,0 @@
-package io.nodewright.sandbox.pod;
-
-/// Thrown if a pod refers to a missing object, such as a ConfigMap. The kubelet retries.
-final class ConfigurationMissing extends Exception {
-  /// @param message what is missing, in the kubelet's wording
-  ConfigurationMissing(String message) {
-    super(message);
-  }
-}

@@ -1,0 +1,47 @@
+package io.nodewright.simulation.invariant;
+
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Bounds the delay between recording a stage on a Node and creating its Job. For the operator, the
+/// stage starts when it is recorded, so invariants that watch Jobs must allow for this delay.
+record JobCreationDelays(Scenario scenario) {
+
+  /// The delay without faults. The operator may have to delete an old Job first.
+  static final Duration USUAL = Duration.ofSeconds(5);
+
+  /// Covers an operator restart, a Job name conflict, and the back-off after a fault has ended.
+  private static final Duration RECOVERY = Duration.ofSeconds(90);
+
+  /// Whether the delay may exceed [#USUAL] at any time in that period.
+  boolean possible(Instant from, Instant to) {
+    for (Disturbance each : scenario.disturbances()) {
+      Duration end = each instanceof Disturbance.FaultWindow window ? window.to() : each.from();
+      if (delays(each)
+          && !scenario.begin().plus(each.from()).isAfter(to)
+          && !scenario.begin().plus(end).plus(RECOVERY).isBefore(from)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean delays(Disturbance disturbance) {
+    return switch (disturbance) {
+      case Disturbance.FaultWindow window ->
+          !(window.fault() instanceof Fault.FailingSteps
+              || window.fault() instanceof Fault.NodesFail
+              || window.fault() instanceof Fault.SlowShutdown
+              || window.fault() instanceof Fault.SlowSteps);
+      case Disturbance.TimedAction act ->
+          act.action() instanceof UserAction.KillOperator
+              || act.action() instanceof UserAction.LeaderTakeover
+              || act.action() instanceof UserAction.BreakWatches
+              || act.action() instanceof UserAction.TakeJobName;
+    };
+  }
+}
