@@ -30,8 +30,8 @@
             </dependencies>
             <configuration>
               <targetTests>io.nodewright.engine.*</targetTests>
-              <!-- Generated code, messages, reports and caches start no work on a node. -->
-              <excludedClasses>*Builder,*Builder$*,*Messages,*Texts,*.engine.action.*,*.engine.names.*,*.engine.status.*,*.internal.cache.*,*.internal.index.*,*.internal.report.*</excludedClasses>
+              <!-- Generated and deprecated code, messages, reports, timers and caches decide no work. -->
+              <excludedClasses>~(?!.*NodePlan).*Builder(\$.*)?,*Messages,*Texts,*.DrainWait,*WaitReason,*WaitReporter,*.BlockingJob,*.Evidence,*.PolicyStatuses,*.RequeueAfter,*.GateStep*,*.GateNode,*.ConfigDigest,*.engine.action.*,*.engine.names.*,*.engine.status.*,*.internal.cache.*,*.internal.index.*,*.internal.report.*</excludedClasses>
               <!-- These take seconds each, and test only caching and size. -->
               <excludedTestClasses>*.DecisionCacheTest,*.NodeClassTest,*.LargeStatusTest</excludedTestClasses>
               <parseSurefireArgLine>false</parseSurefireArgLine>

@@ -1,4 +1,5 @@
 package io.nodewright.engine;
+import java.util.Set;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -109,5 +110,16 @@ class NeedlessDrainTest {
     fleet.settle().complete("n1", "kernel");
     addWorkload();
     assertInService();
+  }
+
+  @Test
+  void podsAreWatchedFromTheCordonUntilTheLastStage() {
+    fleet.pods().gone("web");
+    fleet.nodeWright(aNodeWright("nw").with(kernel()));
+    for (int stage = 0; stage < 4; stage++) {
+      assertEquals(Set.of("n1"), fleet.settle().last().podsWanted());
+      assertEquals(Set.of("n1"), fleet.complete("n1", "kernel").reconcile("nw").podsWanted());
+    }
+    assertEquals(Set.of(), fleet.settle().last().podsWanted());
   }
 }

@@ -7,6 +7,8 @@ public sealed interface ListenAddress {
 
   record Disabled() implements ListenAddress {}
 
+  /// A server that listens on a TCP port.
+  ///
   /// @param host a name or address; empty for all interfaces
   /// @param port 1 to 65535
   record HostPort(String host, int port) implements ListenAddress {
