@@ -148,8 +148,8 @@ class LostStatusTest {
         .entry("n2", "nw", "other|1.0.0", Stage.CONFIG, StageState.COMPLETE)
         .busy("n2", "nw")
         .loseStatus("nw");
-assertEquals(List.of(), fleet.settle().cordoned());
-assertEquals(Map.of(), fleet.published("nw").nodePriority());
+    assertEquals(List.of(), fleet.settle().cordoned());
+    assertEquals(Map.of(), fleet.published("nw").nodePriority());
     assertEquals(List.of("n1"), fleet.idle().settle().cordoned());
   }
 }

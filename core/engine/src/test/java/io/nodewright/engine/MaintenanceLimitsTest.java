@@ -1,22 +1,26 @@
 package io.nodewright.engine;
-import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.nodewright.engine.lifecycle.JobKey;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.action.NodeEdit;
-import io.nodewright.engine.snapshot.Refusal;
+
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.Refusal;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /// Limits that have to hold again after a slot was granted.
 class MaintenanceLimitsTest extends MaintenancePolicyFixture {
 
-  private void drainSlowly() { fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod"); }
+  private void drainSlowly() {
+    fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod");
+  }
 
   @Test
   void aDrainStopsWhileThePolicyIsUnreadable() {
@@ -29,7 +33,10 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
 
   @Test
   void aStartedNodeFinishesAfterTheWindowEvenIfItsRolloutRecordIsLost() {
-    start(aPolicy("p").dailyWindowFrom(START)).complete("n1", "kernel").settle().complete("n1", "kernel");
+    start(aPolicy("p").dailyWindowFrom(START))
+        .complete("n1", "kernel")
+        .settle()
+        .complete("n1", "kernel");
     fleet.settleUntil(() -> fleet.at("n1", "nw", "kernel|1.0.0").equals("config/complete"));
     fleet.remove("n1", "nw", NodeEdit.Key.ROLLOUT).wait(HOUR).settle();
     assertEquals("interrupt", fleet.running("n1", "kernel"));
@@ -43,18 +50,34 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
 
   @Test
   void aRejectedInterruptWaitsForItsBackOff() {
-    fleet.nodeWright(oneByOne()).settle().complete("n1", "kernel").settle()
-        .refuse(new JobKey("nw", PackageRef.parse("kernel|1.0.0"), Stage.INTERRUPT, "n1"), Refusal.Kind.REJECTED, "quota exceeded")
-        .complete("n1", "kernel").settle();
+    fleet
+        .nodeWright(oneByOne())
+        .settle()
+        .complete("n1", "kernel")
+        .settle()
+        .refuse(
+            new JobKey("nw", PackageRef.parse("kernel|1.0.0"), Stage.INTERRUPT, "n1"),
+            Refusal.Kind.REJECTED,
+            "quota exceeded")
+        .complete("n1", "kernel")
+        .settle();
     assertEquals("none", fleet.running("n1", "kernel"));
     assertEquals("interrupt", fleet.wait(MINUTE).settle().running("n1", "kernel"));
   }
 
   @Test
   void anInterruptStoresItsIdAndThatTheNodeIsDisrupted() {
-    fleet.nodeWright(oneByOne()).settle().complete("n1", "kernel").settle().remove("n1", "nw", NodeEdit.Key.ROLLOUT)
-        .complete("n1", "kernel").settle();
-    assertEquals(fleet.interruptJob("n1", "kernel").orElseThrow().resourceId(), fleet.record("n1", "nw", "kernel|1.0.0").pending().interruptId());
+    fleet
+        .nodeWright(oneByOne())
+        .settle()
+        .complete("n1", "kernel")
+        .settle()
+        .remove("n1", "nw", NodeEdit.Key.ROLLOUT)
+        .complete("n1", "kernel")
+        .settle();
+    assertEquals(
+        fleet.interruptJob("n1", "kernel").orElseThrow().resourceId(),
+        fleet.record("n1", "nw", "kernel|1.0.0").pending().interruptId());
     assertTrue(fleet.view("n1").record("nw").rollout().value().disrupting());
   }
 }

@@ -1,5 +1,4 @@
 package io.nodewright.engine;
-import java.util.Set;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -15,6 +14,7 @@ import io.nodewright.engine.snapshot.Refusal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,30 +1,35 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.nodewright.engine.drain.DrainSettings;
-import java.time.Duration;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.TreeSet;
-import io.nodewright.engine.snapshot.NodeMarks;
-import io.nodewright.engine.snapshot.NodeRecord;
-import java.util.Set;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.nodewright.engine.action.Action;
-import io.nodewright.engine.action.NodeEdit;
-import io.nodewright.engine.status.Status;
+
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.DrainSettings;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.status.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 
 /// A node that leaves a NodeWright keeps no running work, and nothing that a later drain could
 /// mistake for its own progress.
 class NodeReleaseTest extends MaintenancePolicyFixture {
 
-  private static Fixtures.NodeWrightBuilder zoneA() { return oneByOne().selecting("zone", "a"); }
+  private static Fixtures.NodeWrightBuilder zoneA() {
+    return oneByOne().selecting("zone", "a");
+  }
 
-  private void blockDrain() { fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod"); }
+  private void blockDrain() {
+    fleet.pods().add(aPod("db").on("n1")).guardedBy("db", "needs 1 healthy pod");
+  }
 
   private void assertNoDrainRecorded() {
     NodeRecord record = fleet.view("n1").record("nw");
@@ -33,7 +38,10 @@ class NodeReleaseTest extends MaintenancePolicyFixture {
   }
 
   private Fixtures.NodeWrightBuilder timedDrain() {
-    return zoneA().draining(new DrainSettings(false, true, true, true, Duration.ofMinutes(30), Duration.ofSeconds(-1)));
+    return zoneA()
+        .draining(
+            new DrainSettings(
+                false, true, true, true, Duration.ofMinutes(30), Duration.ofSeconds(-1)));
   }
 
   @Test
@@ -48,7 +56,10 @@ class NodeReleaseTest extends MaintenancePolicyFixture {
 
   @Test
   void aDeselectedNodeNeedsAWindowWhenItReturns() {
-    start(aPolicy("p").dailyWindowFrom(START), zoneA()).relabel("n1", "zone", "c").complete("n1", "kernel").settle();
+    start(aPolicy("p").dailyWindowFrom(START), zoneA())
+        .relabel("n1", "zone", "c")
+        .complete("n1", "kernel")
+        .settle();
     assertFalse(fleet.view("n1").record("nw").rollout().value().disrupting());
     fleet.runToCompletion().wait(HOUR).cordon("n1", true).relabel("n1", "zone", "a").settle();
     assertEquals(List.of(), fleet.nodesWithRunningJobs());
@@ -94,9 +105,20 @@ class NodeReleaseTest extends MaintenancePolicyFixture {
 
   @Test
   void aRerunAfterAReappliedRebootRebootsAgain() {
-    fleet.settings(Fixtures.reapplying()).nodeWright(zoneA()).runToCompletion().reboot("n1").runToCompletion();
+    fleet
+        .settings(Fixtures.reapplying())
+        .nodeWright(zoneA())
+        .runToCompletion()
+        .reboot("n1")
+        .runToCompletion();
     assertEquals(NodeRecord.ABSENT, fleet.view("n1").record("nw").rebootedText());
-    fleet.remove("n1", "nw", NodeEdit.Key.STATE).settle().complete("n1", "kernel").settle().complete("n1", "kernel").settle();
+    fleet
+        .remove("n1", "nw", NodeEdit.Key.STATE)
+        .settle()
+        .complete("n1", "kernel")
+        .settle()
+        .complete("n1", "kernel")
+        .settle();
     assertEquals("interrupt", fleet.running("n1", "kernel"));
   }
 }
