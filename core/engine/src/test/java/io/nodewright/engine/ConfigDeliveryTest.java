@@ -1,0 +1,69 @@
+package io.nodewright.engine;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.nodewright.engine.lifecycle.Interrupt;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.lifecycle.Attempt;
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+
+/// A `configMap` edit reaches the ConfigMap only when no node could run it by mistake.
+class ConfigDeliveryTest {
+
+  private static final String P = "p|1.0.0";
+
+  private final TestFleet fleet = new TestFleet().nodes("n1", "n2");
+
+  private static Fixtures.PackageBuilder configured(String value) { return aPackage("p", "1.0.0").config("a", value); }
+
+  private void edit(Fixtures.PackageBuilder spec) { fleet.edit("nw", aNodeWright("nw").with(spec)); }
+
+  private void assertDelivered(String value) { assertEquals(Map.of("a", value), fleet.settle().delivered("nw", P)); }
+
+  @Test
+  void notWhileANodesStateIsUnreadable() {
+    fleet.nodeWright(aNodeWright("nw").with(configured("1"))).runToCompletion().record("n2", "nw", new NodeState.Unreadable("bad JSON"));
+    edit(configured("2"));
+    assertDelivered("1");
+    assertTrue(fleet.waitMessage("", "p").contains("cannot be parsed on n2"), fleet.waitMessage("", "p"));
+  }
+
+  @Test
+  void notWhileANodeIsUninstalling() {
+    fleet.nodeWright(aNodeWright("nw").with(configured("1").uninstall(true, false))).runToCompletion();
+    edit(configured("1").uninstall(true, true));
+    fleet.settle().ignore("n2", true);
+    edit(configured("2").uninstall(true, false));
+    assertDelivered("1");
+    assertTrue(fleet.waitMessage("", "p").contains("being uninstalled on n2"), fleet.waitMessage("", "p"));
+  }
+
+  @Test
+  void notWhileAWriteMayStartThePreviousEdit() {
+    fleet.nodeWright(aNodeWright("nw").with(configured("1"))).settleUntil(() -> !fleet.configMaps().isEmpty());
+    fleet.busy("n1", "nw").maxStarts(0);
+    edit(configured("2"));
+    assertDelivered("1");
+    fleet.idle();
+    assertDelivered("2");
+  }
+
+  @Test
+  void aRebootsOwnRestartIsNoFailureThatLetsAnEditThrough() {
+    fleet.nodeWright(aNodeWright("nw").with(configured("1").interrupt(Interrupt.Type.REBOOT)));
+    fleet.settle().complete("n1", "p").settle().complete("n1", "p").settle();
+    var crashed = new Attempt.ContainerState.Waiting("CrashLoopBackOff", "");
+    fleet.interruptPod("n1", "p", 1, crashed, "").settle();
+    edit(configured("2").interrupt(Interrupt.Type.REBOOT));
+    assertDelivered("1");
+  }
+
+  @Test
+  void aJobOfAnEarlierNodeWrightWithTheSameNameCompletesNothing() {
+    fleet.nodeWright(aNodeWright("nw").with(configured("1"))).settle();
+    fleet.owner(fleet.job("n1", "p").orElseThrow().name(), "another-uid").complete("n1", "p").settle();
+    assertEquals("apply", fleet.running("n1", "p"));
+  }
+}
