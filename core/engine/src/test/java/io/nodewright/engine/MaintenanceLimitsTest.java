@@ -1,4 +1,10 @@
 package io.nodewright.engine;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.rollout.Budget;
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
 
 import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
@@ -79,5 +85,46 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
         fleet.interruptJob("n1", "kernel").orElseThrow().resourceId(),
         fleet.record("n1", "nw", "kernel|1.0.0").pending().interruptId());
     assertTrue(fleet.view("n1").record("nw").rollout().value().disrupting());
+  }
+
+  @Test
+  void aDrainedNodeThatGetsTheRuntimeRequiredTaintIsNotTakenForANewOne() {
+    fleet.pods().add(aPod("web").on("n1"));
+    start(aPolicy("p").soak(HOUR), oneByOne().runtimeRequired());
+    fleet.pods().gone("web");
+    fleet.taint("n1", Fixtures.settings().runtimeRequiredTaint()).runToCompletion();
+    assertTrue(fleet.view("n1").verifications().containsKey("p"));
+    assertComplete("1/4");
+  }
+
+  @Test
+  void aRebootBehindADependencyWaitsForTheWindow() {
+    var spec = aNodeWright("nw").budget(new Budget.Count(1)).with(aPackage("base", "1.0.0")).with(kernel().dependsOn("base", "1.0.0"));
+    start(aPolicy("p").dailyWindowFrom(START.plus(HOUR)), spec).runToCompletion();
+    assertCordoned();
+    assertHeld("MaintenanceWindow");
+  }
+
+  @Test
+  void aRunningJobProvesThatWorkHasBegun() {
+    start(aPolicy("p").dailyWindowFrom(START)).remove("n1", "nw", NodeEdit.Key.ROLLOUT).losePolicyStatus("p").wait(HOUR);
+    assertCordoned("n1");
+    assertEquals("config", fleet.complete("n1", "kernel").settle().running("n1", "kernel"));
+  }
+
+  @ParameterizedTest(name = "paused: {0}")
+  @ValueSource(booleans = {false, true})
+  void aSlotDoesNotBypassAnEarlierNodeWrightWithWorkOnTheNode(boolean paused) {
+    var first = aNodeWright("first").priority(1).with(aPackage("base", "1.0.0"));
+    start(aPolicy("p")).nodeWright(first).settle();
+    if (paused) { fleet.complete("n1", "base").settle().complete("n1", "base").settle().edit("first", first.paused()); }
+    assertEquals("none", fleet.complete("n1", "kernel").settle().running("n1", "kernel"));
+  }
+
+  @Test
+  void aNodeOutsideEveryPolicyDoesNotBypassTheOrder() {
+    start(aPolicy("p").selecting("zone", "b"), oneByOne().selecting("zone", "a"))
+        .nodeWright(aNodeWright("first").priority(1).sequencing(Sequencing.ALL).selecting("zone", "b").with(aPackage("base", "1.0.0")));
+    assertEquals("none", fleet.complete("n1", "kernel").settle().running("n1", "kernel"));
   }
 }

@@ -1,4 +1,5 @@
 package io.nodewright.engine;
+import org.junit.jupiter.api.Test;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -177,5 +178,13 @@ class VersionRevertTest {
         .mapToInt(record -> record.sequence())
         .findFirst()
         .orElse(-1);
+  }
+
+  @Test
+  void anInterruptedUpgradeIsComparedWithTheVersionThatIsInstalled() {
+    TestFleet fleet = new TestFleet().nodes("n1").nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0"))).runToCompletion();
+    fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "3.0.0"))).settle();
+    fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
+    assertEquals("upgrade", fleet.running("n1", "p"));
   }
 }
