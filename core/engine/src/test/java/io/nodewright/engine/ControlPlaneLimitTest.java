@@ -1,10 +1,12 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import java.util.List;
+
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /// Control-plane nodes go one at a time, even if their work began before the policy existed.
 class ControlPlaneLimitTest extends MaintenancePolicyFixture {
@@ -12,13 +14,18 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
   @BeforeEach
   void twoControlPlaneNodes() {
     fleet.deleteNode("n3").deleteNode("n4");
-    List.of("n1", "n2").forEach(node -> fleet.relabel(node, "node-role.kubernetes.io/control-plane", ""));
+    List.of("n1", "n2")
+        .forEach(node -> fleet.relabel(node, "node-role.kubernetes.io/control-plane", ""));
   }
 
-  private void guard(String node) { fleet.pods().add(aPod("db-" + node).on(node)).guardedBy("db-" + node, "needs 1 healthy pod"); }
+  private void guard(String node) {
+    fleet.pods().add(aPod("db-" + node).on(node)).guardedBy("db-" + node, "needs 1 healthy pod");
+  }
 
   private List<String> jobsOnceDrained(String... nodes) {
-    for (String node : nodes) { fleet.pods().gone("db-" + node); }
+    for (String node : nodes) {
+      fleet.pods().gone("db-" + node);
+    }
     return fleet.settle().nodesWithRunningJobs();
   }
 
@@ -26,7 +33,11 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
   void ofTwoDrainingNodesTheFirstByNameProceeds() {
     guard("n1");
     guard("n2");
-    fleet.nodeWright(rebooting("nw")).settle().maintenance(aPolicy("p").unlimited().build()).settle();
+    fleet
+        .nodeWright(rebooting("nw"))
+        .settle()
+        .maintenance(aPolicy("p").unlimited().build())
+        .settle();
     assertEquals(List.of(), jobsOnceDrained("n2"));
     assertEquals(List.of("n1"), jobsOnceDrained("n1"));
   }
@@ -34,7 +45,11 @@ class ControlPlaneLimitTest extends MaintenancePolicyFixture {
   @Test
   void aDrainWaitsForARunningNodeThatNoPolicySelects() {
     guard("n1");
-    fleet.nodeWright(rebooting("nw")).settle().maintenance(aPolicy("p").unlimited().selecting("zone", "a").build()).settle();
+    fleet
+        .nodeWright(rebooting("nw"))
+        .settle()
+        .maintenance(aPolicy("p").unlimited().selecting("zone", "a").build())
+        .settle();
     assertEquals(List.of("n2"), jobsOnceDrained("n1"));
     assertEquals(List.of("n1"), fleet.runNodeToCompletion("n2").nodesWithRunningJobs());
   }

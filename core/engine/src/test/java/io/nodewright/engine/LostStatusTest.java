@@ -152,4 +152,15 @@ class LostStatusTest {
     assertEquals(Map.of(), fleet.published("nw").nodePriority());
     assertEquals(List.of("n1"), fleet.idle().settle().cordoned());
   }
+
+  @Test
+  void aCanaryBetweenTwoStagesStaysTheOnlyNodeOfItsBatch() {
+    fleet.ignore("n1", true);
+    stopAfter(1, 1);
+    fleet
+        .ignore("n1", false)
+        .complete("n2", "p")
+        .settleUntil(() -> fleet.at("n2", "nw", "p|1.0.0").equals("apply/complete"));
+    assertEquals(List.of("n2"), fleet.loseStatus("nw").settle().nodesWithRunningJobs());
+  }
 }

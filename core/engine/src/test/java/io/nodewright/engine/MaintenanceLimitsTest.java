@@ -1,12 +1,8 @@
 package io.nodewright.engine;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.nodewright.engine.ordering.Sequencing;
-import io.nodewright.engine.rollout.Budget;
-import static io.nodewright.engine.Fixtures.aNodeWright;
-import static io.nodewright.engine.Fixtures.aPackage;
 
 import static io.nodewright.engine.Fixtures.START;
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,9 +13,14 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Limits that have to hold again after a slot was granted.
 class MaintenanceLimitsTest extends MaintenancePolicyFixture {
@@ -99,7 +100,11 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
 
   @Test
   void aRebootBehindADependencyWaitsForTheWindow() {
-    var spec = aNodeWright("nw").budget(new Budget.Count(1)).with(aPackage("base", "1.0.0")).with(kernel().dependsOn("base", "1.0.0"));
+    var spec =
+        aNodeWright("nw")
+            .budget(new Budget.Count(1))
+            .with(aPackage("base", "1.0.0"))
+            .with(kernel().dependsOn("base", "1.0.0"));
     start(aPolicy("p").dailyWindowFrom(START.plus(HOUR)), spec).runToCompletion();
     assertCordoned();
     assertHeld("MaintenanceWindow");
@@ -107,7 +112,10 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
 
   @Test
   void aRunningJobProvesThatWorkHasBegun() {
-    start(aPolicy("p").dailyWindowFrom(START)).remove("n1", "nw", NodeEdit.Key.ROLLOUT).losePolicyStatus("p").wait(HOUR);
+    start(aPolicy("p").dailyWindowFrom(START))
+        .remove("n1", "nw", NodeEdit.Key.ROLLOUT)
+        .losePolicyStatus("p")
+        .wait(HOUR);
     assertCordoned("n1");
     assertEquals("config", fleet.complete("n1", "kernel").settle().running("n1", "kernel"));
   }
@@ -117,14 +125,69 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
   void aSlotDoesNotBypassAnEarlierNodeWrightWithWorkOnTheNode(boolean paused) {
     var first = aNodeWright("first").priority(1).with(aPackage("base", "1.0.0"));
     start(aPolicy("p")).nodeWright(first).settle();
-    if (paused) { fleet.complete("n1", "base").settle().complete("n1", "base").settle().edit("first", first.paused()); }
+    if (paused) {
+      fleet
+          .complete("n1", "base")
+          .settle()
+          .complete("n1", "base")
+          .settle()
+          .edit("first", first.paused());
+    }
     assertEquals("none", fleet.complete("n1", "kernel").settle().running("n1", "kernel"));
   }
 
   @Test
   void aNodeOutsideEveryPolicyDoesNotBypassTheOrder() {
     start(aPolicy("p").selecting("zone", "b"), oneByOne().selecting("zone", "a"))
-        .nodeWright(aNodeWright("first").priority(1).sequencing(Sequencing.ALL).selecting("zone", "b").with(aPackage("base", "1.0.0")));
+        .nodeWright(
+            aNodeWright("first")
+                .priority(1)
+                .sequencing(Sequencing.ALL)
+                .selecting("zone", "b")
+                .with(aPackage("base", "1.0.0")));
     assertEquals("none", fleet.complete("n1", "kernel").settle().running("n1", "kernel"));
+  }
+
+  @Test
+  void aNodeThatIsNotReadyAfterItsWorkIsNotComplete() {
+    start(aPolicy("p").unlimited(), oneByOne()).ready("n1", false).runToCompletion();
+    assertComplete("0/4");
+  }
+
+  @Test
+  void anInvalidPolicyPassesNoNodeAndKeepsItsCordon() {
+    start(aPolicy("p").uncordonAfterHealthy(), oneByOne())
+        .runToCompletion()
+        .maintenance(
+            aPolicy("p").invalid("spec.uncordon: bad").build().withStatus(fleet.policyStatus("p")))
+        .reboot("n1");
+    assertCordoned("n1");
+    assertComplete("0/4");
+  }
+
+  @Test
+  void aTaintedNodeWaitsUntilItsPodsAreKnown() {
+    fleet.taint("n1", Fixtures.settings().runtimeRequiredTaint()).pods().seen("n1", false);
+    start(aPolicy("p"), oneByOne().runtimeRequired());
+    assertCordoned();
+    assertEquals(Set.of("n1"), fleet.last().podsWanted());
+  }
+
+  @Test
+  void aBarrierHoldsWhileOneOfItsNodesIsMissingFromTheCache() {
+    fleet
+        .nodeWright(
+            aNodeWright("first")
+                .priority(1)
+                .sequencing(Sequencing.ALL)
+                .with(aPackage("base", "1.0.0")))
+        .runToCompletion()
+        .deleteNode("n4")
+        .nodeWright(oneByOne());
+    for (int i = 0; i < 10; i++) {
+      fleet.reconcile("nw");
+    }
+    assertEquals(List.of(), fleet.cordoned());
+    assertCordoned("n1");
   }
 }

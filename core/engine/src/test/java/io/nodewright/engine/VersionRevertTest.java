@@ -1,5 +1,4 @@
 package io.nodewright.engine;
-import org.junit.jupiter.api.Test;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
@@ -11,6 +10,7 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Status;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -182,7 +182,11 @@ class VersionRevertTest {
 
   @Test
   void anInterruptedUpgradeIsComparedWithTheVersionThatIsInstalled() {
-    TestFleet fleet = new TestFleet().nodes("n1").nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0"))).runToCompletion();
+    TestFleet fleet =
+        new TestFleet()
+            .nodes("n1")
+            .nodeWright(aNodeWright("nw").with(aPackage("p", "1.0.0")))
+            .runToCompletion();
     fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "3.0.0"))).settle();
     fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
     assertEquals("upgrade", fleet.running("n1", "p"));

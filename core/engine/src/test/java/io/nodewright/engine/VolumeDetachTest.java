@@ -86,4 +86,12 @@ class VolumeDetachTest {
     volumes(DISK, stillInUse ? DISK : List.of()).wait(Duration.ofSeconds(15));
     assertEquals(stillInUse, interrupted());
   }
+
+  @Test
+  void aFinishedPodsClaimDoesNotExplainAnAttachedVolume() {
+    fleet.pods().add(aPod("done").finished().claiming("data"));
+    runUntilTheReboot();
+    fleet.wait(Duration.ofMinutes(1));
+    assertFalse(interrupted());
+  }
 }

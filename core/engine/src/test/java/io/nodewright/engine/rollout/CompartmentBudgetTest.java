@@ -1,13 +1,15 @@
 package io.nodewright.engine.rollout;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.stream.IntStream;
+
 import io.nodewright.engine.names.ByName;
-import java.util.SortedMap;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.BitSet;
 import io.nodewright.engine.rollout.Disruption.Cordon;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class CompartmentBudgetTest {
 
@@ -19,7 +21,10 @@ class CompartmentBudgetTest {
   private static List<Boolean> claims(Disruption... nodes) {
     SortedMap<String, RolloutNode> scope = new TreeMap<>();
     for (Disruption each : nodes) {
-      scope.put("n" + scope.size(), new RolloutNode(new TreeMap<>(), RolloutNode.Outcome.NONE, true, RolloutNode.Work.NONE, each));
+      scope.put(
+          "n" + scope.size(),
+          new RolloutNode(
+              new TreeMap<>(), RolloutNode.Outcome.NONE, true, RolloutNode.Work.NONE, each));
     }
     BitSet all = new BitSet();
     all.set(0, nodes.length);
@@ -29,14 +34,18 @@ class CompartmentBudgetTest {
 
   @Test
   void idleMembersGetNoMoreSlotsThanTheLimit() {
-    assertEquals(List.of(true, true, false), claims(Disruption.NONE, Disruption.NONE, Disruption.NONE));
+    assertEquals(
+        List.of(true, true, false), claims(Disruption.NONE, Disruption.NONE, Disruption.NONE));
     assertEquals(List.of(true, false, true), claims(WANTS_CORDON, WANTS_CORDON, CORDONED));
   }
 
   @Test
   void runningMembersGetNoMoreCordonsThanTheLimit() {
-    assertEquals(List.of(true, true, false), claims(RUNS_AND_WANTS_CORDON, RUNS_AND_WANTS_CORDON, RUNS_AND_WANTS_CORDON));
-    assertEquals(List.of(true, false, true), claims(RUNS_AND_WANTS_CORDON, RUNS_AND_WANTS_CORDON, CORDONED));
+    assertEquals(
+        List.of(true, true, false),
+        claims(RUNS_AND_WANTS_CORDON, RUNS_AND_WANTS_CORDON, RUNS_AND_WANTS_CORDON));
+    assertEquals(
+        List.of(true, false, true), claims(RUNS_AND_WANTS_CORDON, RUNS_AND_WANTS_CORDON, CORDONED));
   }
 
   @Test
