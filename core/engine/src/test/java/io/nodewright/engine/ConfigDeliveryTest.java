@@ -3,13 +3,13 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.lifecycle.Stage;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -106,16 +106,20 @@ class ConfigDeliveryTest {
         .relabel("n1", "pool", "b")
         .edit("nw", spec.apply("2"))
         .runNodeToCompletion("n2");
+    assertFalse(
+        configured("1").build().checksum().matches(fleet.record("n1", "nw", P).configDigest()));
     fleet.runToCompletion().edit("nw", spec.apply("1")).runToCompletion();
     assertEquals("config", fleet.relabel("n1", "pool", "a").settle().running("n1", "p"));
   }
 
   @Test
-  void noStageMountsAConfigMapOfAnotherOwner() {
+  void noStageStartsBeforeARestoredConfigMapIsAdopted() {
     fleet
-        .restoreConfigMap("nw", PackageRef.parse(P), new TreeMap<>(Map.of("a", "old")))
+        .restoreConfigMap("nw", PackageRef.parse(P), new TreeMap<>(Map.of("a", "1")))
         .nodeWright(aNodeWright("nw").with(configured("1")))
-        .settle();
-    assertEquals(Map.of("a", "1"), fleet.configOfJob("n1", "p", Stage.APPLY));
+        .settleUntil(() -> !fleet.jobNames().isEmpty());
+    assertEquals(
+        fleet.nodeWright("nw").uid(),
+        fleet.snapshot().configMaps().firstEntry().getValue().ownerUid());
   }
 }

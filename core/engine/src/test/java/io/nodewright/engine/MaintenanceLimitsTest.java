@@ -6,6 +6,7 @@ import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.NodeEdit;
@@ -81,7 +82,7 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
         .settle()
         .remove("n1", "nw", NodeEdit.Key.ROLLOUT)
         .complete("n1", "kernel")
-        .settle();
+        .settleUntil(() -> fleet.running("n1", "kernel").equals("interrupt"));
     assertEquals(
         fleet.interruptJob("n1", "kernel").orElseThrow().resourceId(),
         fleet.record("n1", "nw", "kernel|1.0.0").pending().interruptId());
@@ -92,6 +93,8 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
   void aDrainedNodeThatGetsTheRuntimeRequiredTaintIsNotTakenForANewOne() {
     fleet.pods().add(aPod("web").on("n1"));
     start(aPolicy("p").soak(HOUR), oneByOne().runtimeRequired());
+    assertTrue(fleet.view("n1").record("nw").rollout().value().drain().serving());
+    assertFalse(fleet.view("n2").record("nw").rollout().value().drain().serving());
     fleet.pods().gone("web");
     fleet.taint("n1", Fixtures.settings().runtimeRequiredTaint()).runToCompletion();
     assertTrue(fleet.view("n1").verifications().containsKey("p"));

@@ -143,4 +143,21 @@ class OwedRebootTest {
     assertTrue(fleet.job("n1", "p").orElseThrow().suspended());
     assertFalse(fleet.deleteForeignJob("other").settle().job("n1", "p").orElseThrow().suspended());
   }
+
+  @Test
+  void independentUninstallsShareOneReboot() {
+    fleet
+        .nodeWright(
+            aNodeWright("nw")
+                .with(rebooting("a").uninstall(true, false))
+                .with(rebooting("b").uninstall(true, false)))
+        .runToCompletion()
+        .delete("nw");
+    complete("a", 1);
+    assertEquals("WAITS_FOR_INTERRUPT", fleet.waitReason("n1", "a"));
+    assertTrue(
+        fleet.waitMessage("n1", "a").endsWith("waiting for b:1.0.0"), fleet.waitMessage("n1", "a"));
+    complete("b", 1);
+    assertEquals(2, fleet.interruptJob("n1", "a").orElseThrow().covers().size());
+  }
 }
