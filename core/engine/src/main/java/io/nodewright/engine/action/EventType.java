@@ -5,15 +5,15 @@ import java.time.Instant;
 /// Every event that the operator emits. `docs/reference/events.md` is generated from this enum and
 /// its comments.
 public enum EventType {
-  /// A stage starts. The action is the stage.
+  /// A stage starts on the node. `action` names the stage.
   STAGE_STARTED(Type.NORMAL, On.NODE, "Apply", ""),
-  /// A stage starts on some nodes. The action is the stage.
+  /// A stage starts on some nodes. `action` names the stage.
   STAGES_STARTED(Type.NORMAL, On.NODEWRIGHT, "Apply", ""),
-  /// A package's state changes. The action is its stage.
+  /// A package's state changes on the node. `action` names its current stage.
   PACKAGE_STATE_CHANGED(Type.NORMAL, On.NODE, "Apply", ""),
   /// No node has the package to uninstall.
   UNINSTALL_NOTHING_RECORDED(Type.NORMAL, On.NODEWRIGHT, "Apply", "UninstallNothingRecorded"),
-  /// An interrupt left the spec before the uninstall ran it.
+  /// A package's `interrupt` was removed from the spec before its uninstall could run it.
   UNINSTALL_INTERRUPT_DROPPED(Type.WARNING, On.BOTH, "Apply", "UninstallInterruptDropped"),
   /// The kubelet cannot start a container of a stage.
   CONTAINER_NOT_STARTED(Type.WARNING, On.BOTH, "Apply", "ContainerNotStarted"),
@@ -27,7 +27,7 @@ public enum EventType {
   IMAGE_PULL_FAILED(Type.WARNING, On.NODEWRIGHT, "ImagePullFailed", "Apply"),
   /// Another object has the name of a Job or ConfigMap.
   NAME_CONFLICT(Type.WARNING, On.NODEWRIGHT, "NameConflict", "NameConflict"),
-  /// The status changes. The action is the new status.
+  /// The NodeWright's status changes. `action` holds the new status.
   STATUS_CHANGED(Type.NORMAL, On.NODEWRIGHT, "State", ""),
   /// The node is complete.
   NODE_COMPLETE(Type.NORMAL, On.NODE, "State", "Complete"),
@@ -43,19 +43,19 @@ public enum EventType {
   BATCH_FAILED(Type.WARNING, On.NODEWRIGHT, "Batch", "BatchFailed"),
   /// A compartment has reached its `failureThreshold`.
   ROLLOUT_STOPPED(Type.WARNING, On.NODEWRIGHT, "Batch", "RolloutStopped"),
-  /// A compartment with batch state left the policy.
+  /// A compartment was removed from the DeploymentPolicy, and its batch state is discarded.
   COMPARTMENT_REMOVED(Type.WARNING, On.NODEWRIGHT, "Batch", "CompartmentRemoved"),
   /// A `configMap` edit has to wait.
   CONFIG_HELD(Type.NORMAL, On.NODEWRIGHT, "Config", "ConfigHeld"),
   /// A `configMap` edit is delivered.
   CONFIG_APPLIED(Type.NORMAL, On.NODEWRIGHT, "Config", "ConfigApplied"),
-  /// The config that nodes ran with is lost.
+  /// A deleted ConfigMap held the config that nodes last ran with, so that config is unknown.
   CONFIG_NOT_KNOWN(Type.WARNING, On.NODEWRIGHT, "Config", "ConfigNotKnown"),
   /// The operator cordons the node.
   CORDONED(Type.NORMAL, On.NODE, "Cordon", "Cordon"),
   /// A NodeWright releases its cordon.
   UNCORDONED(Type.NORMAL, On.NODE, "Cordon", "Uncordon"),
-  /// The node was already cordoned, and will stay so.
+  /// Someone else had already cordoned the node, so it stays cordoned afterwards.
   EXTERNAL_CORDON(Type.NORMAL, On.NODE, "Cordon", "ExternalCordon"),
   /// The NodeWright that cordoned the node no longer exists.
   ORPHANED_CORDON(Type.WARNING, On.NODE, "Cordon", "OrphanedCordon"),
@@ -63,9 +63,9 @@ public enum EventType {
   DRAINED(Type.NORMAL, On.NODE, "Drain", "Drained"),
   /// A fallback replica starts before the operator's node is drained.
   OPERATOR_FALLBACK(Type.NORMAL, On.NODE, "Drain", "OperatorFallback"),
-  /// Protected pods hold the drain.
+  /// Pods that match `podNonInterruptLabels` delay the drain.
   PROTECTED_PODS_RUNNING(Type.WARNING, On.NODE, "Drain", "NonInterruptPodsRunning"),
-  /// Protected pods raise the `Blocked` condition.
+  /// The `Blocked` condition is set because of pods that match `podNonInterruptLabels`.
   BLOCKED_BY_PROTECTED_PODS(Type.WARNING, On.NODEWRIGHT, "Drain", "NonInterruptPodsRunning"),
   /// The `DrainBlocked` condition is raised, or its reason changes.
   DRAIN_BLOCKED(Type.WARNING, On.NODEWRIGHT, "Drain", "DrainBlocked"),
@@ -81,7 +81,7 @@ public enum EventType {
   INTERRUPT_STARTED(Type.NORMAL, On.BOTH, "Interrupt", "InterruptStarted"),
   /// An interrupt has succeeded.
   INTERRUPT_COMPLETED(Type.NORMAL, On.BOTH, "Interrupt", "InterruptCompleted"),
-  /// Reapplied packages already had their reboot.
+  /// A reboot is skipped, because the host has already booted with the reapplied packages.
   REBOOT_SKIPPED(Type.NORMAL, On.BOTH, "Interrupt", "RebootSkipped"),
   /// An interrupt has exhausted its restarts.
   RESTART_LIMIT_EXCEEDED(Type.WARNING, On.BOTH, "Interrupt", "RestartLimitExceeded"),
@@ -101,13 +101,13 @@ public enum EventType {
   NODES_HELD(Type.NORMAL, On.NODEWRIGHT, "Wait", "NodesHeld"),
   /// `status.waits` gains a more severe reason.
   NODES_BLOCKED(Type.WARNING, On.NODEWRIGHT, "Wait", "NodesHeld"),
-  /// The condition is raised. The action is its reason.
+  /// Failed or blocked nodes use the whole budget. `action` holds the condition's reason.
   BUDGET_EXHAUSTED(Type.WARNING, On.NODEWRIGHT, "BudgetExhausted", ""),
   /// A selected node does not run Linux.
   UNSUPPORTED_NODES(Type.WARNING, On.NODEWRIGHT, "UnsupportedNodes", "NotLinux"),
-  /// The finalizer cannot proceed.
+  /// The NodeWright is being deleted, but its cleanup is blocked.
   DELETION_BLOCKED(Type.WARNING, On.NODEWRIGHT, "DeletionBlocked", "Finalize"),
-  /// An override begins or changes.
+  /// A manual override of the MaintenancePolicy begins or changes.
   OVERRIDE_ACTIVE(Type.WARNING, On.POLICY, "OverrideActive", "Override"),
   /// The override has ended.
   OVERRIDE_ENDED(Type.NORMAL, On.POLICY, "OverrideEnded", "Override"),
@@ -117,7 +117,7 @@ public enum EventType {
   TOPOLOGY_KEY_MISSING(Type.WARNING, On.POLICY, "TopologyKeyMissing", "Validate"),
   /// A node check fails on every node that was tried.
   FAILED_ON_ALL_NODES(Type.WARNING, On.POLICY, "FailedOnAllNodes", "Validate"),
-  /// A Node was deleted during its work, and keeps its slot.
+  /// A Node was deleted during maintenance, and still counts against `maxUnavailable`.
   NODE_MISSING(Type.WARNING, On.POLICY, "NodeMissing", "Allocate"),
   /// The Skyhook's node state was copied.
   ADOPTED(Type.NORMAL, On.NODEWRIGHT, "Migration", "Adopted"),

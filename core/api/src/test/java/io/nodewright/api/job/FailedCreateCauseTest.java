@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PodRejectionNoteTest {
+class FailedCreateCauseTest {
   private static Event event(String time, String message) {
     return new EventBuilder()
         .withLastTimestamp("2026-03-04T" + time + "Z")
