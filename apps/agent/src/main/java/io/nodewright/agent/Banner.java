@@ -6,8 +6,8 @@ import io.nodewright.agent.settings.ResourceId;
 import java.util.List;
 
 /// The settings summary that is printed to stdout before the host is changed. Other programs parse
-/// it, so its format is fixed. The last three paths use the package's key in the NodeWright, but
-/// the agent stores files by `package_name`, so they are wrong if the two differ.
+/// it, so its format is fixed. `flag_dir`, `log_dir` and `history_file` are printed with the
+/// package's key in `spec.packages`, although the real paths use `package_name`, which may differ.
 final class Banner {
 
   private static final String DASHES = "-".repeat(20);

@@ -110,7 +110,7 @@ record RunSequence(
     return result.config();
   }
 
-  /// Only logs a different name or version in config.json, which is common in existing packages.
+  /// Logs a name or version mismatch. It is not an error, because many existing packages have one.
   private void logVersionMismatch(PackageConfig config) {
     ResourceId id = settings.resourceId();
     if (!config.name().equals(id.packageKey()) || !config.version().equals(id.version())) {
@@ -162,8 +162,8 @@ record RunSequence(
         streams.stderr());
   }
 
-  /// Temporary files are named by NodeWright and package, without the generation, so a run also
-  /// removes those of earlier generations. That is safe because one NodeWright never runs the same
+  /// Temporary file names identify the NodeWright and package but not the generation, so a run also
+  /// cleans up after earlier generations. That is safe because one NodeWright never runs the same
   /// package twice at once on a host.
   private TempFiles tempFiles() {
     String owner = settings.rootDir() + " " + settings.resourceId().packageKey();

@@ -87,7 +87,7 @@ class AcceptedManifestTest {
     assertTrue(result.output().endsWith("ran\n"), result.output());
     boolean warned = result.warnings().stream().anyMatch(line -> line.contains(warning));
     assertTrue(warned, result.stderr());
-    // Prefix mode always logs one warning.
+    // Running without chroot always logs one warning, so a clean config yields exactly one.
     assertEquals(warning.isEmpty(), result.warnings().size() == 1, result.stderr());
   }
 

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Valid and invalid command lines.
 class CommandLineTest {
 
   static Stream<Arguments> refusedArguments() {

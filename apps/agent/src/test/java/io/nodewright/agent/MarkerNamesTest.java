@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The file names of completion markers.
 class MarkerNamesTest {
 
   static Stream<Arguments> knownNames() {

@@ -109,7 +109,7 @@ class RebootKilledTest {
         agent.awaitExit();
       }
     }
-    // A third run finds the marker and is killed before it can request the reboot.
+    // Kill a third run before it requests the reboot. A FIFO makes it block on the boot ID.
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
     fifo("/proc/sys/kernel/random/boot_id");
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {

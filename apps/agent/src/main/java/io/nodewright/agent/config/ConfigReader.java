@@ -94,9 +94,9 @@ public final class ConfigReader {
         lead, findings.all(), doubledKeys, ReferencedFiles.NONE, List.of());
   }
 
-  /// The result for a document that violates its schema. [ConfigRules] run only if every step could
-  /// be read; otherwise they would report a misspelled step or mode as missing. The referenced step
-  /// files are checked either way.
+  /// The result for a document that violates its schema. Runs [ConfigRules] only if every step
+  /// could be read, since they would report a misspelled step or mode as missing. Always checks the
+  /// referenced step files.
   private static ConfigValidation schemaViolation(
       SchemaVersion version, Json.Obj document, StepFiles files, SchemaProblems problems) {
     ReferencedFiles named = version.newest() ? ReferencedFiles.of(document) : ReferencedFiles.NONE;

@@ -3,7 +3,6 @@ package io.nodewright.agent.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects findings in order.
 final class Findings {
 
   private final List<Finding> found = new ArrayList<>();

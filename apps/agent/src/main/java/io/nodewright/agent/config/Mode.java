@@ -56,7 +56,8 @@ public enum Mode {
     };
   }
 
-  /// The check mode that must have steps if this mode does. Empty for check modes and `interrupt`.
+  /// This mode's check mode. A package with steps in this mode must also have steps in that one.
+  /// Empty for check modes and `interrupt`.
   public Optional<Mode> check() {
     return switch (this) {
       case UNINSTALL -> Optional.of(UNINSTALL_CHECK);

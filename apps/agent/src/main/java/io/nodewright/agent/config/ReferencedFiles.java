@@ -58,7 +58,7 @@ public record ReferencedFiles(
     return every;
   }
 
-  /// Skips names that contain NUL, which the schema check has already reported.
+  /// Adds a string value and returns true, unless it contains NUL (already a schema error).
   private static boolean add(String pointer, Json value, List<FileReference> to) {
     if (value instanceof Json.Text(String name) && name.indexOf('\0') < 0) {
       to.add(new FileReference(pointer, name));

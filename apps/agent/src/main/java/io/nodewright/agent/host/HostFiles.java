@@ -43,7 +43,8 @@ final class HostFiles {
         if (!exists) {
           throw e;
         }
-        // Write in place: renaming fails on a mount point, like a containerized node's resolv.conf.
+        // Renaming fails if the target is a mount point, such as resolv.conf on a containerized
+        // node. Write in place instead.
         Files.setPosixFilePermissions(target, permissions);
         overwrite(source, target);
       }

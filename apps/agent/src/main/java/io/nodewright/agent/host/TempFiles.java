@@ -36,8 +36,8 @@ public record TempFiles(String owner) {
     return target.resolveSibling(ownerPrefix() + RUN + "-" + COUNTER.incrementAndGet());
   }
 
-  /// Creates a directory and sets its permissions atomically. Otherwise a run killed in between
-  /// would leave the wrong permissions, and later runs do not change an existing directory.
+  /// Creates a directory that has the given permissions from the moment it appears. A later chmod
+  /// could be lost if the run is killed, and later runs do not change an existing directory.
   void newDirectory(Path target, Set<PosixFilePermission> permissions) throws IOException {
     Path fresh = beside(target);
     try {

@@ -11,10 +11,9 @@ import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.step.StepOutcome;
 import java.time.Duration;
 
-/// Reboots the host. A pending marker with the current boot ID is written before the request and
-/// kept until the boot ID changes. Whenever the agent is killed, the next run can therefore tell
-/// what happened: a new ID means that the host rebooted, and the same ID that the request must be
-/// repeated.
+/// Reboots the host. A `.pending` marker with the current boot ID is written before the request and
+/// kept until the boot ID changes. If the agent is killed at any point, the next run compares the
+/// IDs: if they differ, the host has rebooted; if they match, it requests the reboot again.
 record Reboot(
     InterruptMarkers markers,
     HostCommandRunner commands,

@@ -63,7 +63,7 @@ public final class JsonReader {
     return new JsonDocument(value, doubledKeys);
   }
 
-  // Has a `default` case because JsonToken is Jackson's enum, not ours.
+  // The switch needs a `default` case because Jackson may add values to JsonToken.
   private Json value(JsonToken token, String pointer, int depth) throws InvalidJsonException {
     return switch (token) {
       case START_OBJECT -> object(pointer, deeper(depth));

@@ -104,8 +104,8 @@ public final class ChildLauncher {
     }
   }
 
-  /// Chroots and spawns the command. Each native call is rehearsed before the chroot, so that the
-  /// JVM loads and links what the call needs while the JDK's files are still reachable.
+  /// Chroots and spawns the command. A dummy spawn runs before the chroot, so that the JVM loads
+  /// and links what the real one needs while the JDK's files are still reachable.
   private void inChangedRoot() {
     if (recordIfFailed("unshare", libc.unshare(LibC.CLONE_FS))) {
       return;

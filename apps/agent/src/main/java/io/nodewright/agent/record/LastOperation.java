@@ -13,10 +13,10 @@ import java.util.Optional;
 /// `spec.packages`. Stored in `started/<key>`, which older agents ignore.
 ///
 /// @param work the operation that the key's completion markers belong to
-/// @param otherWork when this key last ran another version or an uninstall, as of the last marker
-///   cleanup; a different time on the next run triggers another cleanup
-/// @param ignoresUnowned whether this key must ignore markers that name no package key: they are
-///   stale for it, and were kept only because another key may need them
+/// @param otherWork when this key last ran another version or an uninstall, judged from the files
+///   left after [StaleMarkers] ran. If the next run finds a different time, it cleans up again.
+/// @param ignoresUnowned whether to ignore markers that record no package key. Such markers are
+///   stale for this key, but were not deleted because another key may need them.
 record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) {
 
   static final String DIRECTORY = "started";

@@ -46,7 +46,7 @@ record PackageCopy(String directory, String key, String version, Instant copied)
           ? Optional.of(name)
           : Optional.empty();
     } catch (IOException | InvalidJsonException e) {
-      // The copy belongs to another package, whose Job may be rewriting it.
+      // Not an error: the copy belongs to another package, whose Job may be rewriting it.
       return Optional.empty();
     }
   }

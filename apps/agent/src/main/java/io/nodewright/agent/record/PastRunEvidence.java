@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Infers what a package key ran in the past from the markers, package copies and history on the
-/// host. Older agents write no [LastOperation], so these files are the only evidence of their runs.
+/// Infers what one key of `spec.packages` ran before, from the host's markers, package copies and
+/// history. Older agents write no [LastOperation], so these are the only evidence of their runs.
 final class PastRunEvidence {
 
   private final PackageConfig config;
@@ -22,8 +22,8 @@ final class PastRunEvidence {
   private final List<PackageCopy> copies;
   private final VersionHistory history;
 
-  /// Whether another key in `spec.packages` has the same `package_name`. The history and upstream's
-  /// markers record no key, so they could then belong to either.
+  /// Whether another key in `spec.packages` has the same `package_name`. If so, the history and
+  /// upstream's markers, which record no key, could belong to either key.
   private final boolean nameShared;
 
   PastRunEvidence(
@@ -115,7 +115,7 @@ final class PastRunEvidence {
   }
 
   private boolean otherKeyCopied(StateTree state) {
-    // Every generation leaves a copy, but reading one per version is enough.
+    // Each NodeWright generation leaves a package copy; read only one per key and version.
     Set<String> read = new HashSet<>();
     for (PackageCopy copy : copies) {
       String version = copy.key() + " " + copy.version();

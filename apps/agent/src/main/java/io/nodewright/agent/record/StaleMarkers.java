@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Removes the completion markers of a package key that no longer describe the host: those of other
-/// versions, and those written before another version or an uninstall started.
+/// Removes the outdated completion markers of one key in `spec.packages`: those of other versions,
+/// and those written before another version or an uninstall started.
 ///
 /// Markers are removed first and [LastOperation] is written last, before any step runs. If a run is
 /// killed in between, the next run reaches the same decision.
@@ -65,9 +65,9 @@ public record StaleMarkers(
     }
   }
 
-  /// The time before which this version's markers are stale. `otherWork`, when another version or
-  /// an uninstall last ran, is ignored if an earlier run already used it. Otherwise, after the
-  /// clock was set back, new markers would look stale and every retry would repeat its steps.
+  /// The time before which this version's markers are stale. This is `otherWork` (when another
+  /// version or an uninstall last ran), but only for the first run that sees that time. If it were
+  /// reused after the clock was set back, new markers would look stale on every retry.
   private static Instant validFrom(
       LastOperation.Operation work, LastOperation last, Instant otherWork) {
     if (work.uninstall() || !last.work().equals(work)) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /// The completion markers of one package version, in `flags/<name>/<version>`. Compatible with
 /// upstream's 6.x and 7.x agents, whose markers record no fingerprint or package key. Two keys in
-/// `spec.packages` may share this directory. If another key already wrote a step's [MarkerNames],
-/// this key writes one marker with the key in its name instead.
+/// `spec.packages` may share this directory. If the other key already uses a step's usual file
+/// names ([MarkerNames]), the step is recorded in `<fingerprint>.<key>.flag` instead.
 public final class StepMarkers {
 
   private static final String FINGERPRINT = "fingerprint: ";
@@ -125,7 +125,7 @@ public final class StepMarkers {
         : owner.equals(packageKey);
   }
 
-  /// Whether the field has that value or is absent, as it is in the markers of older agents.
+  /// Whether field `name` equals `value` or is absent. Older agents' markers lack such fields.
   private static boolean lineIs(String text, String name, String value) {
     return text.lines().noneMatch(line -> line.startsWith(name) && !line.equals(name + value));
   }

@@ -84,7 +84,7 @@ public final class VersionHistory {
     }
   }
 
-  /// When other versions were installed, or the package was uninstalled.
+  /// The times at which a version other than `version` was installed, or an uninstall was recorded.
   List<Instant> timesOfOthers(String version) {
     HistoryFile ledger;
     try {

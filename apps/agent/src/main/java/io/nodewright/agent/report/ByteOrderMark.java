@@ -2,7 +2,7 @@ package io.nodewright.agent.report;
 
 import java.util.Optional;
 
-/// Detects the invisible prefix that some editors add, which hides `#!` from the kernel.
+/// Detects a byte order mark, which some editors add and which hides `#!` from the kernel.
 
 public final class ByteOrderMark {
 

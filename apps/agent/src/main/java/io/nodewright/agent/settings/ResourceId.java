@@ -3,8 +3,8 @@ package io.nodewright.agent.settings;
 import io.nodewright.agent.report.AgentFailure;
 import org.jspecify.annotations.Nullable;
 
-/// The parsed `SKYHOOK_RESOURCE_ID`, `<id>_<package>_<version>`, with which the operator identifies
-/// the work. Only `<package>` may contain `_`, so the value is split at its first and last `_`.
+/// The parsed `SKYHOOK_RESOURCE_ID`, which the operator sets to `<id>_<package>_<version>`. Only
+/// `<package>` may contain `_`, so the value is split at its first and last `_`.
 ///
 /// @param text the whole value
 /// @param packageKey the package's key in the NodeWright's `spec.packages`; a single path component

@@ -2,7 +2,7 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.report.AgentFailure;
 
-/// A step failed. Unlike after an [AgentFailure], a check mode still runs its remaining steps.
+/// A step failed. A check mode continues with its next step, whereas [AgentFailure] ends the run.
 final class StepFailedException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -77,8 +77,8 @@ public record StepFile(String hostPath, Path file, Path copy) {
     return pathInRoot(hostPath, copy, place, root);
   }
 
-  /// A host path as the step must use it. Without chroot, symlinks are resolved first, because an
-  /// absolute one would otherwise lead to the container's files.
+  /// Translates a host path to the path that the step sees. Without chroot, symlinks are resolved
+  /// first, because an absolute symlink would otherwise lead to the container's files.
   private static String pathInRoot(String hostPath, Path leadsTo, StepRoot place, HostRoot root) {
     return place.prefix().isEmpty() ? hostPath : place.prefix() + root.hostPath(leadsTo);
   }

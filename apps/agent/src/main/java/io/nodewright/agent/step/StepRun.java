@@ -63,7 +63,7 @@ record StepRun(StepContext context, StepVersions versions, AgentLog messages) {
             log);
   }
 
-  /// The step's `env` overrides the container's variables, and those set here override both.
+  /// Precedence, lowest first: the container's variables, the step's `env`, the agent's variables.
   private Map<String, String> environment(Step step, String copy) {
     Map<String, String> environment = new LinkedHashMap<>(context.stepEnvironment());
     environment.putAll(step.env());

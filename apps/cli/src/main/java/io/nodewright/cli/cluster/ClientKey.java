@@ -95,8 +95,8 @@ final class ClientKey {
     throw new IOException("the client key is not an unencrypted private key in PEM");
   }
 
-  /// Looks up the key's algorithm by OID, which Java's built-in security providers know. A name
-  /// that they do not know would make Java load every other provider.
+  /// Converts the key, selecting its algorithm by OID rather than by name. Java's built-in security
+  /// providers know the OID; an unknown name would make Java load every other provider.
   private static PrivateKey privateKey(PrivateKeyInfo info)
       throws IOException, GeneralSecurityException {
     return KeyFactory.getInstance(info.getPrivateKeyAlgorithm().getAlgorithm().getId())

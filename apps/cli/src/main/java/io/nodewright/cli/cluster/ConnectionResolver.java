@@ -150,7 +150,7 @@ final class ConnectionResolver {
     config.setClientKeyFile(chosen.user().resolve(user.getClientKey()));
     config.setUsername(user.getUsername());
     config.setPassword(user.getPassword());
-    // Without a provider, fabric8 would load the default kubeconfig to refresh the token.
+    // Always set a token provider, or fabric8 would load the default kubeconfig to refresh tokens.
     config.setOauthTokenProvider(() -> token(chosen.user()));
     if (!token(chosen.user()).isEmpty()) {
       return;

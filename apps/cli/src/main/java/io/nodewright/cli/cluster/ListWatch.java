@@ -12,7 +12,7 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lists one collection, then watches it. Stores only what `view` converts each object to.
+/// Lists one collection, then watches it. Converts each object with `view` and keeps the result.
 final class ListWatch<V> implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();

@@ -21,7 +21,7 @@ public final class LogPrinter {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  /// How many polls a deleted pod's log stays open, so that its last lines can arrive.
+  /// The number of polls to keep reading a deleted pod's log, so that its last lines can arrive.
   private static final int GRACE_POLLS = 4;
 
   private final ApiClient api;
@@ -171,7 +171,7 @@ public final class LogPrinter {
     }
   }
 
-  /// Only a warning, because a pod can be deleted while its log is being read.
+  /// An unreadable log is only a warning, because its pod may just have been deleted.
   private void warnUnreadable(ContainerLog stream, ApiFailure e) {
     console.warning(
         "%s/%s [%s]: %s"

@@ -98,9 +98,9 @@ public final class NodeClient {
     return NodeReader.one(api.merge(path(name), complete));
   }
 
-  /// If an earlier operator set the cordon annotation, extends the patch to drop that operator's
-  /// `managedFields` claim on `spec.unschedulable`. Without the annotation, the claim would look
-  /// like someone else's cordon, and other NodeWrights would never uncordon the node.
+  /// If an earlier operator set the cordon annotation, extends the patch to also remove that
+  /// operator's ownership of `spec.unschedulable` from `managedFields`. Otherwise, once the
+  /// annotation is gone, other NodeWrights would see a third party's cordon and never lift it.
   private void disownCordon(String name, String annotation, ObjectNode metadata) {
     byte[] stored = api.get(path(name));
     JsonNode node = JsonMapper.shared().readTree(stored);

@@ -61,7 +61,8 @@ public record NodeSummary(
     return Keys.ignored(labels);
   }
 
-  /// Whether `runtimeRequiredCordonAfter` cordoned the node when its taint was removed.
+  /// Whether `runtimeRequiredCordonAfter` cordoned the node after its runtime-required taint was
+  /// removed.
   public boolean persistentCordon() {
     return annotations.containsKey(Keys.RUNTIME_REQUIRED_CORDON);
   }

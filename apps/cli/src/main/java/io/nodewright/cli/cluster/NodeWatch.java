@@ -66,7 +66,7 @@ public final class NodeWatch {
     return true;
   }
 
-  /// Ignores the resourceVersion, which also changes with every heartbeat.
+  /// Compares fields rather than the resourceVersion, which changes with every heartbeat.
   private static boolean differs(NodeSummary old, NodeSummary now) {
     return old.unschedulable() != now.unschedulable()
         || !old.labels().equals(now.labels())

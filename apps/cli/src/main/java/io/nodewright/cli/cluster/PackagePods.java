@@ -201,8 +201,8 @@ public final class PackagePods {
     return new StepContainer(name, false, shown, 0, "");
   }
 
-  /// Why a container has not started; empty if it is just waiting for an earlier container, which
-  /// is what `PodInitializing` means for all but the first.
+  /// Why a container has not started; empty if it is just waiting for an earlier container.
+  /// `PodInitializing` counts as such a wait, except in the pod's first container.
   private static String notStarted(JsonNode state, boolean first) {
     String reason = state.path("waiting").path("reason").stringValue("");
     boolean turn = reason.isEmpty() || (reason.equals("PodInitializing") && !first);

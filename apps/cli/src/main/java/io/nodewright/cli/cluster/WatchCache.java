@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
-/// Answers repeated lists from watches. The first list of a path starts its watch.
+/// Serves list calls from a cache that watches keep current. A path's first list starts its watch.
 public final class WatchCache implements AutoCloseable {
 
   private static final Duration KEEP_UNUSED = Duration.ofSeconds(20);

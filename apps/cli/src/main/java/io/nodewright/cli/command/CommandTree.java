@@ -33,7 +33,7 @@ public final class CommandTree {
     return root;
   }
 
-  /// Skips a command that was already added under its alias.
+  /// Adds the command, unless it is already registered under that name or alias.
   private static void add(CommandLine root, String name, CommandLine command) {
     if (!root.getSubcommands().containsKey(name)) {
       root.addSubcommand(command);

@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// The `node ignore` and `node unignore` commands.
 abstract class IgnoreCommand implements Callable<Integer> {
 
   private final Session session;

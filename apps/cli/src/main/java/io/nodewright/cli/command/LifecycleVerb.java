@@ -73,8 +73,8 @@ enum LifecycleVerb {
     };
   }
 
-  /// After a resume or enable, the state that still stops the NodeWright: `disabled` or `paused`.
-  /// Otherwise empty.
+  /// Why the NodeWright stays stopped after this command: `disabled` after a resume, or `paused`
+  /// after an enable. Empty if neither applies.
   String remainingHold(NodeWrightView nodeWright) {
     return switch (this) {
       case RESUME -> nodeWright.disabled() ? "disabled" : "";

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /// browsers would also send to every other port of the host.
 public final class DashboardServer implements AutoCloseable {
 
-  /// The allowed `Host` headers, against DNS rebinding. Any port matches, to allow SSH tunnels.
+  /// The allowed `Host` headers, to prevent DNS rebinding. Any port matches, to allow SSH tunnels.
   private static final Pattern HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
 
   private static final Map<String, String> HEADERS =

@@ -79,7 +79,7 @@ record NodeMap(
     return shown != total;
   }
 
-  /// A node in two rollouts has the more urgent status and the earlier rollout's compartment.
+  /// Merges a node's entries from two rollouts: keeps the more urgent status and first compartment.
   private static Member merge(Member earlier, Member later) {
     return new Member(
         earlier.node(),

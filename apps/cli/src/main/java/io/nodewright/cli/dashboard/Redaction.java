@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param values longest first, so that a value that contains another is hidden whole
 record Redaction(List<String> values) {
 
-  /// Shorter values, such as `true` or `1`, stay visible: they would match unrelated text.
+  /// Shorter values, such as `true` or `1`, are not masked, as they would match unrelated text.
   private static final int MIN_LENGTH = 6;
 
   private static final JsonMapper JSON = new JsonMapper();

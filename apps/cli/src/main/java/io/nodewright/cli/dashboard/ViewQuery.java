@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The URL's query, which holds all the state of a view. An absent parameter is empty.
+/// The URL's query, which holds all the state of a view. A missing parameter reads as `""`.
 record ViewQuery(SortedMap<String, String> parameters) {
 
   static ViewQuery parse(String raw) {
@@ -31,7 +31,7 @@ record ViewQuery(SortedMap<String, String> parameters) {
     return get("node");
   }
 
-  /// Whether the filter is unset or has this value.
+  /// Whether `value` passes the filter `name`. An unset filter allows every value.
   boolean allows(String name, String value) {
     return get(name).isEmpty() || get(name).equals(value);
   }

@@ -87,8 +87,8 @@ public record EntryUpdate(
   private PlannedEdit change(
       NodeSummary node, NodeState.Known known, PackageRecord next, String how) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
-    // Of a package's entries, one per version, the one with the highest sequence number is current.
-    // Make that this entry, even if another version ran last.
+    // A package has one entry per version, and the highest sequence number marks the current one.
+    // Give the updated entry the highest number, even if another version ran last.
     int latest =
         EntryRemoval.of(known.entries(), spec.name()).values().stream()
             .filter(other -> !other.ref().equals(spec.ref()))

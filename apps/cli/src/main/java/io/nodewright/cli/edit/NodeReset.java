@@ -52,7 +52,8 @@ public final class NodeReset implements NodeChange {
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
-    // Leave a `managed_` annotation, or the operator would taint and drain the node as a new one.
+    // Ensure that a `managed_` annotation remains, even an empty one. Without it, the operator
+    // would treat the node as new, and taint and drain it.
     if (lookup instanceof Lookup.NotFound
         || !node.annotations().containsKey(Keys.managed(nodeWright))) {
       nulls.put(Keys.managed(nodeWright), EMPTY);

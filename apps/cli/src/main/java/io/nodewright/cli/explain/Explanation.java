@@ -115,8 +115,8 @@ public final class Explanation {
         .toList();
   }
 
-  /// Runs the engine, allowing it the maximum number of node starts. The operator allows fewer
-  /// while its nodes wait for the control plane, but the plugin cannot see that backlog.
+  /// Runs the engine as if no node were waiting for the control plane. The operator starts fewer
+  /// nodes when there is such a backlog, but the plugin cannot see it.
   private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
     return engine.decide(snapshot, nodeWright, now, new DecisionCache(), Engine.MAX_BACKLOG);
   }
