@@ -50,7 +50,7 @@ final class Browser implements AutoCloseable {
     if (new UnixSystem().getUid() == 0) {
       options.addArguments("--no-sandbox");
     }
-    // With an explicit driver, Selenium Manager, which downloads and reports usage, never runs.
+    // Set the driver's path, or Selenium Manager would run, download a driver and report usage.
     driver =
         new ChromeDriver(
             new ChromeDriverService.Builder()

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.TestFactory;
 /// `-Dsequence.seeds=3,10-20` selects other seeds, and `-Dsequence.parallel` how many run at once.
 @Tag("sandbox")
 class ChangeSequenceTest {
-  /// These cover a downgrade after a failed upgrade, and a lost status while config interrupts are
-  /// pending.
+  /// Seeds whose sequences include a downgrade after a failed upgrade, and the loss of the
+  /// NodeWright's status while config interrupts are pending.
   private static final String DEFAULT_SEEDS = "2,12";
 
   private final List<Sequence> sequences =

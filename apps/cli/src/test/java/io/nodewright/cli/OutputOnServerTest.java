@@ -202,7 +202,7 @@ class OutputOnServerTest {
     Map<String, String> left = new TreeMap<>(cluster.read("gpu1").getMetadata().getAnnotations());
     assertEquals("old", left.get(LEGACY.get(0)));
     assertEquals("true", left.get(LEGACY.get(1)));
-    // The legacy label also ignores the node, so `node unignore` has to remove it.
+    // The legacy label also marks the node as ignored, so `node unignore` has to remove it.
     assertFalse(
         cluster.read("gpu1").getMetadata().getLabels().containsKey("skyhook.nvidia.com/ignore"));
     assertTrue(cluster.read("gpu1").getSpec().getUnschedulable());

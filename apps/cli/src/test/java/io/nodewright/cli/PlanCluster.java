@@ -78,7 +78,7 @@ final class PlanCluster implements AutoCloseable {
   }
 
   /// A NodeWright manifest that selects the nodes with these IDs, such as `1 2`, plus extra spec
-  /// lines. Package state outlives a NodeWright, so each test needs its own names.
+  /// lines. Use a unique `name` in each test: package state stays on the nodes after a deletion.
   static String nodeWright(String name, String ids, String... spec) {
     return """
         ---

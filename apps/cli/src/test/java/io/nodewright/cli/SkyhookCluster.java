@@ -134,7 +134,7 @@ final class SkyhookCluster implements AutoCloseable {
     until("the operator is ready", killed::ready);
   }
 
-  /// Adds a package that appends `$NAME` to `/etc/trace` on the host, once `/etc/hold` is absent.
+  /// Adds a package that waits while `/etc/hold` exists, then appends `$NAME` to `/etc/trace`.
   void addTracePackage() throws IOException {
     Path steps = Files.createDirectories(folder.resolve("trace/skyhook_dir"));
     Files.writeString(

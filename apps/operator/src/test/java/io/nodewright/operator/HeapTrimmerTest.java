@@ -40,7 +40,8 @@ class HeapTrimmerTest {
     return Integer.parseInt(jvm.inputReader().readAllAsString().strip());
   }
 
-  /// Allocates 256 MiB, keeping each 8 MiB long enough to be promoted, and prints the heap's size.
+  /// Allocates 256 MiB, keeping the latest 8 MiB alive so that it reaches the old generation, and
+  /// prints the heap's size.
   static final class Garbage {
     private Garbage() {}
 

@@ -91,8 +91,8 @@ final class SnapshotReader {
         maintenancePolicies(nodeWrights.values()));
   }
 
-  /// The agent image of the newest Job, for when the operator's setting is unknown. With a wrong
-  /// image, every failed Job would look outdated and about to be retried.
+  /// The agent image of the newest Job, used when the operator's setting is unknown. Given a wrong
+  /// image, the engine would treat every failed Job as outdated and about to be retried.
   private static String latestAgentImage(
       Map<String, List<JobFacts>> jobs, Map<String, NodeWrightView> nodeWrights) {
     List<String> overrides =
@@ -243,9 +243,9 @@ final class SnapshotReader {
     return path + "?labelSelector=" + ApiClient.encoded(label);
   }
 
-  /// Lists the MaintenancePolicies; none if an older installation lacks the CRD or the RBAC
-  /// permission. A missing permission is an error only while a policy blocks a rollout, because the
-  /// explanation would then be wrong.
+  /// Lists the MaintenancePolicies; none if the CRD or the RBAC permission is missing, as on older
+  /// installations. Throws for a missing permission if a node is waiting on a policy, because the
+  /// explanation would be wrong without that policy.
   private SortedMap<String, MaintenancePolicyView> maintenancePolicies(
       Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();

@@ -108,8 +108,8 @@ public final class MigrationCheck {
         });
   }
 
-  /// Why a legacy object cannot be converted. If it is valid, an admission policy may still have
-  /// denied its converted copy, which only the operator's `MirrorFailed` event reveals.
+  /// Why a legacy object cannot be converted. For a valid object, returns its `MirrorFailed` event,
+  /// if any: that is the only sign that an admission policy denied the converted copy.
   private List<String> problems(LegacyRules rules, JsonNode source) {
     List<String> problems = rules.problems(source);
     String event = mirrorFailuresByUid.get(source.at("/metadata/uid").stringValue(""));

@@ -21,7 +21,7 @@ public record MigrationReport(List<Row> objects, List<String> blockers, List<Str
   /// @param status a Skyhook's `status.status`, or `deleted`
   /// @param phase `NotMirrored`, `Mirrored`, `Adopted` or `Pruned`
   /// @param legacyNodes nodes that have the Skyhook's package state
-  /// @param adoptedNodes those of them that also have the NodeWright's
+  /// @param adoptedNodes legacy nodes that also have the NodeWright's package state
   /// @param adoptedAt the start of the rollback window; empty before adoption
   public record Row(
       String kind,

@@ -90,7 +90,7 @@ final class YamlEditor {
               .formatted(old, value));
     }
     String source = slice(start(scalar), end(scalar));
-    // The source lacks the old value only if it is double-quoted with escapes; then replace it all.
+    // If escapes in a double-quoted scalar hide the old value, replace the whole scalar.
     edits.put(
         new Span(start(scalar), end(scalar)),
         source.contains(old) ? source.replace(old, value) : '"' + value + '"');
@@ -135,7 +135,7 @@ final class YamlEditor {
         "%s:%d: %s".formatted(name, at.getStartMark().orElseThrow().getLine() + 1, message));
   }
 
-  /// The text with spaces for the tabs that kubectl accepts but the YAML parser rejects.
+  /// Replaces tabs with spaces where kubectl accepts them but the YAML parser does not.
   private String withoutSeparatingTabs() {
     if (text.stripLeading().startsWith("{")) {
       return text.replace('\t', ' ');

@@ -43,7 +43,7 @@ final class ClusterReader implements Lister {
     seen.jobs().values().forEach(jobs -> jobs.forEach(cluster.jobs()::put));
     for (NodeWrightView view : seen.nodeWrights().values()) {
       cluster.nodeWrights().add(view);
-      // Assume that ConfigMaps match the stored spec. Real ones replace these below, if readable.
+      // Derive ConfigMaps from the stored spec. The real ones, if readable, replace them below.
       view.spec().packages().values().forEach(spec -> cluster.createConfigMap(view, spec));
     }
     seen.configMaps().forEach(cluster.configMaps()::put);

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Predicts the Eviction API's response from the current status of the PodDisruptionBudgets. If a
-/// budget allows one disruption, all its pods count as evictable, as each is replaced in turn.
+/// Predicts the Eviction API's response from the PodDisruptionBudgets' current status. A budget
+/// that allows one disruption allows all evictions, assuming each pod is replaced before the next.
 final class DisruptionBudgets {
   private final Map<String, List<Entry>> byNamespace = new HashMap<>();
 

@@ -35,8 +35,8 @@ final class FastForward {
     this.cluster = cluster;
   }
 
-  /// Whether fast-forwarding may follow this decision: it only advances nodes that are already
-  /// running, so no other node has to react to it.
+  /// Whether the round after this decision may be fast-forwarded. True if the decision only
+  /// advances nodes that are already running, because no other node has to react to that.
   static boolean mayFollow(NodeWrightView view, Decision decision) {
     return decision.status().nodePriority().equals(view.status().nodePriority())
         && decision.own().stream()

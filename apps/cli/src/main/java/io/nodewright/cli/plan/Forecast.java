@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 /// is reconciled once and every running Job then succeeds. Work takes no time: the clock moves only
 /// to wait for a MaintenancePolicy.
 final class Forecast {
-  /// Detects a forecast that is stuck. A real rollout needs far fewer rounds between two Jobs.
+  /// A forecast that goes this many rounds without a Job is stuck. Real rollouts need far fewer.
   private static final int MAX_ROUNDS_WITHOUT_JOB = 1_000;
 
-  /// Detects an endless loop. A real rollout repeats a stage on a node far less often.
+  /// A forecast that runs one stage on a node this often is looping. Real rollouts stay far below.
   private static final int MAX_RUNS_OF_A_STAGE = 50;
 
   /// Limits the search for a time at which the maintenance windows of several policies overlap.
@@ -202,15 +202,15 @@ final class Forecast {
     return changed;
   }
 
-  /// Records the first occurrence of each delay, and every pod that blocks a drain. Returns whether
-  /// such a pod was removed.
+  /// Records the first occurrence of each of the [#DELAYS]. Also records pods that block a drain
+  /// and removes them from the model. Returns whether any pod was removed.
   private boolean reviewWaits(NodeWrightView view, Decision decision, RolloutLog log) {
     Set<Reason> reported =
         reportedWaits.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class));
     Set<Reason> found = EnumSet.noneOf(Reason.class);
     boolean unblocked = false;
-    // Routine waits apply to nearly every node. Only the wait for an earlier NodeWright is of
-    // interest, and it appears before any stage has run.
+    // Skip routine waits, which apply to nearly every node, once a stage has run. The only routine
+    // wait worth reporting, the wait for an earlier NodeWright, appears before that.
     Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE;
     Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum);
     windows.add(view.name(), current, now);

@@ -47,8 +47,8 @@ final class MaintenanceModel {
     return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
-  /// When to next reevaluate the policies; empty unless a window has yet to open or a slot has yet
-  /// to expire.
+  /// When to reevaluate the policies. Empty if there is no future window opening or slot expiry to
+  /// wait for.
   Optional<Instant> nextOpening() {
     return Optional.of(deadline)
         .filter(time -> time.isBefore(Instant.MAX))

@@ -136,7 +136,8 @@ final class NodeModel {
       case PatchOperation.Remove(String path) when path.startsWith("/spec/taints/") ->
           node.getSpec().getTaints().remove(Integer.parseInt(key(path)));
       case PatchOperation.Remove(String path) -> map(node, path).remove(key(path));
-      // Nothing to do: the model has no concurrent writer to test for, and its maps always exist.
+      // No-ops: `test` operations guard against concurrent writers, and the model has none. Its
+      // label and annotation maps always exist.
       case PatchOperation.Test _,
           PatchOperation.TestOn _,
           PatchOperation.TestAbsent _,

@@ -7,7 +7,6 @@ import io.nodewright.engine.status.PublishedStatus;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
-/// The NodeWrights of a forecast.
 final class NodeWrightModel {
   private final ViewStore<NodeWrightView> views = new ViewStore<>();
 
@@ -20,7 +19,7 @@ final class NodeWrightModel {
   }
 
   /// Applies the spec and the pause and disable flags, and returns whether they changed. Keeps the
-  /// earlier status, because that one was read with the nodes and so matches their state.
+  /// model's status, not that of `wanted`: it was read with the nodes and so matches their state.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
     return store(

@@ -22,7 +22,7 @@ public record Plan(
 
   /// Totals over all rollouts.
   ///
-  /// @param changes whether a resource of the input changes or has work left
+  /// @param changes whether any object in the input would change or still has work to do
   /// @param nodes nodes that run at least one stage
   /// @param maxNodesDown the most nodes cordoned for a rollout at one time
   public record Summary(

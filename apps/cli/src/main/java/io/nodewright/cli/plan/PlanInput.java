@@ -15,8 +15,8 @@ import java.util.TreeSet;
 /// The change to preview.
 ///
 /// @param objects to apply, policies first
-/// @param deletions names of NodeWrights
-/// @param skippedKinds kinds of other API groups that the files contain
+/// @param deletions names of the NodeWrights to delete
+/// @param skippedKinds kinds in the files that were skipped because they belong to other API groups
 public record PlanInput(
     List<ManifestObject> objects, SortedSet<String> deletions, SortedSet<String> skippedKinds) {
 
@@ -44,7 +44,8 @@ public record PlanInput(
     return new PlanInput(objects, new TreeSet<>(deletions), skipped);
   }
 
-  /// Whether to plan the object. Includes NodeWrights of any API group, so a typo is reported.
+  /// Whether to plan the object. Matches a NodeWright in any API group, so that a mistyped
+  /// `apiVersion` is reported instead of skipped.
   private static boolean relevant(ManifestObject object) {
     return object.apiVersion().startsWith(Keys.PREFIX)
         || object.apiVersion().startsWith(Keys.LEGACY_PREFIX)

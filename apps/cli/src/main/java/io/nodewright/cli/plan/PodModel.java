@@ -59,8 +59,8 @@ final class PodModel {
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
     for (NodeWrightView each : nodeWrights) {
-      // List no protected pods here: the engine also finds them among the pods of each watched
-      // node, in `onNodes`.
+      // The list of protected pods can stay empty, because the engine also looks for them in
+      // `onNodes`.
       guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
     }
     return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));
@@ -85,7 +85,7 @@ final class PodModel {
   }
 
   boolean checkEviction(PodRef pod, String node, String nodeWright, Instant now) {
-    // The operator's own pods never block a drain for long.
+    // Treat the operator's own pods as evictable, because they never block a drain for long.
     boolean ours = on(node).stream().anyMatch(each -> each.ofOperator() && each.ref().equals(pod));
     Optional<DisruptionBudgets.Denial> denial = ours ? Optional.empty() : denials.apply(pod);
     if (denial.isPresent()) {

@@ -76,7 +76,7 @@ final class RolloutLog {
     return !work.isEmpty();
   }
 
-  /// The batches in which a stage runs. Omits others, such as a batch of nodes that failed earlier.
+  /// The batches that run at least one stage, which excludes a batch of already failed nodes.
   List<Plan.Batch> batches() {
     return batches.stream()
         .filter(batch -> batch.nodes().stream().anyMatch(work::containsKey))

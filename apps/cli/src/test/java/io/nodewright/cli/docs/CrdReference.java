@@ -14,7 +14,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Renders a CRD's schema as one table per object.
 final class CrdReference {
-  /// Kubernetes' own types, by a field that identifies each. They are named but not expanded.
+  /// Names of Kubernetes' own types, keyed by a field that identifies each. They get no table.
   private static final Map<String, String> BUILT_IN =
       Map.of(
           "matchLabels",

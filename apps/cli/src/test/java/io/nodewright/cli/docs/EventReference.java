@@ -3,7 +3,6 @@ package io.nodewright.cli.docs;
 import io.nodewright.engine.action.EventType;
 import java.util.regex.Pattern;
 
-/// Renders the reference of the operator's events.
 final class EventReference {
 
   private static final String SOURCE =

@@ -35,7 +35,7 @@ class ManifestsTest {
 
   @TempDir Path folder;
 
-  /// Deletes the sandbox before JUnit does, which would log a warning for every symlink in it.
+  /// Deletes the sandbox first, because JUnit's cleanup would log a warning for every symlink.
   @AfterEach
   void removeSandbox() throws IOException {
     FolderRemoval.of(folder.resolve("sandbox"));

@@ -1,6 +1,6 @@
 package io.nodewright.cli.sequence;
 
-/// The point in a rollout at which a user action is performed, counted from the previous action.
+/// The point in a rollout, after the previous user action, at which the next action is performed.
 ///
 /// The constants are in the order in which a node reaches them. Reaching a later one also ends the
 /// wait for an earlier one, because not every change passes through all of them.

@@ -41,8 +41,8 @@ final class RebootCauses {
     return differences;
   }
 
-  /// Counts a change that declares a reboot, and any change after one: it may cancel the reboot's
-  /// Job before the result is recorded, so that the reboot runs again.
+  /// Counts a change if it declares a reboot or follows one that did. A later change may cancel the
+  /// reboot's Job before its result is recorded, which makes the host reboot again.
   private void add(boolean declaresReboot) {
     if (declaresReboot || causes > 0) {
       causes++;

@@ -85,7 +85,7 @@ final class RolloutObserver implements AutoCloseable {
     return jobs.getStore().list().stream().allMatch(RolloutObserver::finished);
   }
 
-  /// Whether no Job is running, and nothing has changed for that long.
+  /// Whether no Job is running, and nothing has changed for `duration`.
   boolean idleFor(Duration duration) {
     return jobsFinished() && Instant.now().isAfter(lastChange.plus(duration));
   }

@@ -31,7 +31,7 @@ public final class SequenceCluster implements AutoCloseable {
             SandboxOptions.in(folder).withNodes(nodes).withBackOffScale(0.02));
     try {
       TestPackage.addImages(sandbox);
-      // Without retries, a failing upgrade is reported at once.
+      // Disable Job retries, so that a failing upgrade is reported at once.
       operator =
           ChartRelease.install(sandbox, List.of("controllerManager.manager.env.jobBackoffLimit=0"))
               .startOperator();

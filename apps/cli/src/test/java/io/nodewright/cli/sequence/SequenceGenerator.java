@@ -31,7 +31,7 @@ import java.util.TreeMap;
 final class SequenceGenerator {
   static final int ACTIONS = 6;
 
-  /// Never removed, because each `configInterrupts` pattern must match a key.
+  /// Config keys that are never removed, because each `configInterrupts` pattern must match a key.
   private static final List<String> REQUIRED_KEYS = List.of("kernel.a", "service.a");
 
   private static final List<String> OPTIONAL_KEYS = List.of("kernel.b", "service.b", "plain.a");

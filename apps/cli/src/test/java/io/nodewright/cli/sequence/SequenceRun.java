@@ -71,7 +71,7 @@ final class SequenceRun implements AutoCloseable {
       for (Step step : sequence.steps()) {
         perform(step);
       }
-      // A rejected downgrade can leave the failing version in the spec.
+      // If a downgrade was rejected, the spec may still have the failing version. Upgrade past it.
       if (!user.spec().canComplete()) {
         perform(new Step(Milestone.IMMEDIATELY, new Upgrade()));
       }
@@ -89,7 +89,7 @@ final class SequenceRun implements AutoCloseable {
 
   private void perform(Step step) throws IOException {
     await(step.moment());
-    // Before the install has finished, --stage config would tell the operator to skip apply.
+    // Rerun the whole package unless Ready: mid-install, `--stage config` would skip `apply`.
     UserAction action =
         step.action() instanceof RerunConfig(int node) && !ready()
             ? new Rerun(node)

@@ -45,10 +45,10 @@ public final class ReconcileLoop {
         settings ->
             settings
                 .withName("nodewright")
-                // Annotation edits and deletions are delivered only with these two settings.
+                // The SDK needs these two settings to deliver annotation edits and deletions.
                 .withGenerationAware(false)
                 .withTriggerReconcilerOnAllEvents(true)
-                // Ignore updates: our cache enqueues them, as it can recognize our own writes.
+                // Ignore updates: our cache enqueues them, and can recognize our own writes.
                 .withOnUpdateFilter((_, _) -> false)
                 .withItemStore(controller.caches().nodeWrights())
                 .withInformerListLimit(KubeApi.PAGE_SIZE));

@@ -1,6 +1,5 @@
 package io.nodewright.operator.admission;
 
-/// One mutating or validating webhook.
 @FunctionalInterface
 interface AdmissionWebhook {
 

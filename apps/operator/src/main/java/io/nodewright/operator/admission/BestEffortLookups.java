@@ -24,7 +24,7 @@ record BestEffortLookups(Duration timeout) {
   /// Runs the tasks in parallel, and returns the results of those that succeeded in time, in task
   /// order.
   <T> List<T> results(List<Callable<T>> tasks) {
-    // Platform threads: a busy virtual thread is not preempted, and could delay the timeout.
+    // Use platform threads: a busy virtual thread is not preempted, and could delay the timeout.
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().name("admission-lookup").daemon().factory());

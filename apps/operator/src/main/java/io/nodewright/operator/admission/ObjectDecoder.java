@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// Deserializes the objects in admission requests.
 final class ObjectDecoder {
 
   private static final KubernetesSerialization CLIENT = new KubernetesSerialization();
@@ -43,7 +42,6 @@ final class ObjectDecoder {
     return String.valueOf(failure.getMessage());
   }
 
-  /// The JSON does not match the expected type.
   static final class DecodingException extends Exception {
     private static final long serialVersionUID = 1L;
 

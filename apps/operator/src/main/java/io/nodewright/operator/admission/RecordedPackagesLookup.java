@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Reads a NodeWright's package state from the nodes that it selects. Uses the NodeWright's status
-/// only for nodes that are not cached, because a status can be stale, truncated or lost.
+/// Reads a NodeWright's package state from the nodes that it selects. The NodeWright's status can
+/// be stale, truncated or lost, so it is only a fallback for nodes that are not cached.
 public record RecordedPackagesLookup(Supplier<Collection<NodeView>> nodes)
     implements Function<NodeWright, RecordedPackages> {
 

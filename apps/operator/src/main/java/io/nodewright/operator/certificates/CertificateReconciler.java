@@ -185,8 +185,8 @@ public final class CertificateReconciler implements AutoCloseable {
     return webhooksExisted && seen.bundles().isEmpty();
   }
 
-  /// Issues a certificate. CAs that the webhooks trust now stay in the bundle for the overlap
-  /// period, even if the Secret was lost, because replicas still serve certificates from those CAs.
+  /// Issues a certificate. Its bundle keeps the currently trusted CAs for the overlap period, even
+  /// if the Secret was lost, because replicas still serve certificates from those CAs.
   private ServingCertificate issue(CaBundleInjector.CaBundles seen, Instant now) {
     ServingCertificate made = issuer.issue(identity.names(), now, times.lifetime());
     SequencedSet<X509Certificate> authorities = new LinkedHashSet<>(made.authorities());

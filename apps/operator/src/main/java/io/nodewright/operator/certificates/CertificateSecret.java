@@ -56,7 +56,6 @@ final class CertificateSecret {
         .build();
   }
 
-  /// A new TLS Secret without data.
   static Secret empty(String namespace, String name) {
     return new SecretBuilder()
         .withNewMetadata()

@@ -10,7 +10,7 @@ final class TrustTimer {
   private @Nullable ServingCertificate tracked;
   private Instant since = Instant.MAX;
 
-  /// Records whether the certificate is trusted, and returns since when; `now` if it is not.
+  /// Records whether the certificate is trusted. Returns when trust began, or `now` if untrusted.
   Instant since(ServingCertificate certificate, boolean trusted, Instant now) {
     boolean same = tracked != null && tracked.leaf().equals(certificate.leaf());
     if (!trusted || !same || since.equals(Instant.MAX)) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// that the type check missed, and records the element at which `all` or `exists` stopped.
 final class EvaluationTracer implements CelEvaluationListener {
 
-  /// The calls and loops to intercept, by expression ID. CEL reports only results, so a call is
-  /// about to run when its last operand has been evaluated.
+  /// The calls and loops to intercept, keyed by expression ID. CEL has no hook before a call, so a
+  /// call is intercepted when its last operand has been evaluated.
   record InterceptionPoints(
       Map<Long, CelCall> callsByLastOperand, Map<Long, CelComprehension> loopsByStep) {
     static InterceptionPoints of(CelAbstractSyntaxTree tree) {
@@ -167,7 +167,7 @@ final class EvaluationTracer implements CelEvaluationListener {
     }
   }
 
-  /// Throws an error that `||` and `&&` may absorb, if the other operand alone decides the result.
+  /// Throws a type mismatch. `||` and `&&` may ignore it if their other operand decides the result.
   private void mismatch(String reason) {
     mismatch = reason;
     throw new EvaluationAbortedException(reason);

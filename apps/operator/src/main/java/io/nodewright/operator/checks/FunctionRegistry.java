@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Collects CEL function definitions. CEL needs all overloads of a name at once, and the quantity
-/// and semver libraries share function names.
+/// Collects CEL functions from several libraries before registering them. CEL needs all overloads
+/// of a name at once, and the quantity and semver libraries share function names.
 final class FunctionRegistry {
   static final Type<String> STRING = new Type<>(SimpleType.STRING, String.class);
   static final Type<Long> INT = new Type<>(SimpleType.INT, Long.class);

@@ -19,7 +19,8 @@ final class NodeCelEnvironment {
   private NodeCelEnvironment() {}
 
   private static Cel build() {
-    // Omit the string reverse(): Kubernetes has it only for lists, and a name binds only once.
+    // Omit reverse() for strings. Kubernetes has it only for lists, and CEL cannot bind the same
+    // function name twice.
     CelStringExtensions strings =
         CelExtensions.strings(
             EnumSet.complementOf(EnumSet.of(CelStringExtensions.Function.REVERSE)));

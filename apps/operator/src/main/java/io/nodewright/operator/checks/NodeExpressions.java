@@ -53,7 +53,7 @@ public final class NodeExpressions {
         : Optional.empty();
   }
 
-  /// Why the expression is not true of the node, with the values that it read; empty if it is true.
+  /// Why the expression fails on the node, including the values that it read; empty if it passes.
   static Optional<String> evaluate(String expression, Node node) {
     return switch (compilation(expression)) {
       case Valid valid -> run(valid, node);
@@ -72,8 +72,8 @@ public final class NodeExpressions {
     try {
       CelAbstractSyntaxTree parsed = NodeCelEnvironment.CEL.parse(expression).getAst();
       try {
-        // Run the parsed tree, not the type-checked one, which was rewritten for the checker and
-        // treats a Node as a struct. At run time it is a map.
+        // Run the parsed tree. The type-checked tree was rewritten for the checker and treats a
+        // Node as a struct, whereas at run time a Node is a map.
         return program(ListFunctions.bindSearches(parsed, TypeCheck.run(parsed)), "", false);
       } catch (CelException e) {
         if (!TypeCheck.passesUntyped(parsed)) {

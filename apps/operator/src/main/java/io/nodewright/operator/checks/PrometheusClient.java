@@ -20,8 +20,8 @@ import java.util.concurrent.TimeoutException;
 record PrometheusClient(PrometheusSettings settings) {
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-  /// `partial_response=false` makes Thanos fail if a store is down, because older query frontends
-  /// drop the warning that marks a partial response.
+  /// `partial_response=false` makes Thanos fail if a store is down. A partial response could
+  /// otherwise look complete, because older query frontends drop the warning that marks it.
   private static final String OPTIONAL_PARAMETERS = "limit=100&partial_response=false&";
 
   /// Runs the query and returns why the check fails. It passes only on a complete result with no

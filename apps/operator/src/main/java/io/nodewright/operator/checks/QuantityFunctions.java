@@ -17,7 +17,7 @@ final class QuantityFunctions {
   static final FunctionRegistry.Type<Amount> QUANTITY =
       new FunctionRegistry.Type<>(OpaqueType.create("Quantity"), Amount.class);
 
-  /// With the three-digit exponent in [#SYNTAX], limits how large a number arithmetic must handle.
+  /// Bounds the size of numbers in arithmetic, together with the three-digit exponent in [#SYNTAX].
   private static final int MAX_LENGTH = 128;
 
   private static final Pattern SYNTAX =

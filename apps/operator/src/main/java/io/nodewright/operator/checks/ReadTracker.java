@@ -139,7 +139,8 @@ final class ReadTracker {
     return Stream.concat(paths.stream(), Stream.of(path)).toList();
   }
 
-  /// A JSON object that records lookups, but not iteration, which CEL uses to convert any map.
+  /// A JSON object that records key lookups. Iteration is not recorded, because CEL iterates over
+  /// any map just to convert it.
   final class TrackedMap extends AbstractMap<String, Object> {
     private final Map<String, Object> entries = new LinkedHashMap<>();
     private final List<String> paths;
@@ -175,8 +176,8 @@ final class ReadTracker {
       return get(key) != null;
     }
 
-    /// Records the entry at which a CEL macro stopped. If the macro did not use the key, takes the
-    /// first entry with the value.
+    /// Records the entry at which a CEL macro stopped. If `key` is null because the macro never
+    /// read it, records the first entry that has `value`.
     void noteEntry(@Nullable Object key, Object value) {
       entries.entrySet().stream()
           .filter(

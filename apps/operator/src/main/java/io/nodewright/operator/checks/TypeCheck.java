@@ -84,9 +84,9 @@ final class TypeCheck {
     return error instanceof TypeCheckException mistake && mistake.misspelling;
   }
 
-  /// Whether the expression compiles with `node` as an untyped map, as earlier releases required.
-  /// Such an expression still runs, because a stored policy may contain it. [EvaluationTracer] then
-  /// catches comparisons of different types.
+  /// Whether the expression compiles with `node` as an untyped map, which is all that earlier
+  /// releases checked. A stored policy may contain such an expression, so it must still run.
+  /// [EvaluationTracer] then catches comparisons of different types.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
         CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {

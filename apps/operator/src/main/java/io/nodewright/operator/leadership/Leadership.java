@@ -32,7 +32,7 @@ public final class Leadership implements LeaderElection {
   public static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
   /// The minimum delay between attempts. fabric8's jitter makes candidates wait up to 2.2 times as
-  /// long, so the usual 2 s would not allow a handover within 3 s.
+  /// long, so the usual 2 s would be too slow to hand over leadership within 3 s.
   public static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
   /// Short enough that a failed lease request can be retried before the renew deadline.

@@ -64,7 +64,8 @@ final class LegacyState {
   }
 
   synchronized void adoptConfigMaps(NodeWrightView owner) {
-    // Keys.NAME finds ConfigMaps that NVIDIA's operator has relabeled, but not yet annotated.
+    // Also search by Keys.NAME: NVIDIA's operator may have relabeled a ConfigMap already, without
+    // adding the new annotations yet.
     for (String label : List.of(Keys.LEGACY_NAME, Keys.LEGACY_NODE_METADATA, Keys.NAME)) {
       patchConfigMaps(label, owner.name(), each -> LegacyConfigMaps.adopt(each, owner));
     }

@@ -42,7 +42,7 @@ public final class Migration implements AutoCloseable {
   private Instant nextDiscovery = Instant.MIN;
   private int discoveryFailures;
 
-  /// Sends no request. Every NodeWright is held until [#start] is called.
+  /// Creates the migration without sending a request. No NodeWright is reconciled before [#start].
   public Migration(MigrationContext context) {
     this.context = context;
     this.state = new LegacyState(context);
@@ -78,7 +78,8 @@ public final class Migration implements AutoCloseable {
             && !adopting(current));
   }
 
-  /// Returns `busy`, the nodes the engine must skip, plus those where Skyhook package pods run.
+  /// Returns `busy` (the nodes that the engine must skip) with the nodes added on which Skyhook
+  /// package pods still run.
   public SortedMap<String, String> withOccupiedNodes(SortedMap<String, String> busy) {
     SortedMap<String, String> all = new TreeMap<>(busy);
     for (Takeover takeover : takeoversByUid.values()) {
@@ -96,7 +97,7 @@ public final class Migration implements AutoCloseable {
     return mirrors.skyhookStatuses().values().stream().anyMatch(MigrationHold::unfinished);
   }
 
-  /// Whether a Skyhook that has run on nodes, as its status shows, is still being adopted.
+  /// Whether any Skyhook that has run on nodes (its status is not empty) is still being adopted.
   private boolean adopting(Mirrors current) {
     return current.skyhookStatuses().entrySet().stream()
         .filter(skyhook -> !skyhook.getValue().isEmpty())
@@ -104,8 +105,8 @@ public final class Migration implements AutoCloseable {
         .anyMatch(nodeWright -> takeover(nodeWright).adopting());
   }
 
-  /// Whether all nodes with running Skyhook pods are known. Adoption finds those pods, even of a
-  /// deleted Skyhook, so this is false until every NodeWright's adoption has ended once.
+  /// Whether all nodes with running Skyhook pods are known. Only adoption lists those pods, which
+  /// can outlive their Skyhook, so every NodeWright's adoption must have finished or failed once.
   private boolean occupiedNodesKnown() {
     if (!occupiedNodesKnown) {
       List<Takeover> started =

@@ -14,8 +14,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The migration's dependencies on the rest of the operator.
 ///
-/// @param writes for writes, which only the leader may make
-/// @param caches receive the result of every write, so that no reconcile sees older state
+/// @param writes the client for writes, which only the leader may make
+/// @param caches updated with the result of every write, so that no reconcile sees older state
 /// @param instance this replica's name in events
 /// @param leading whether this replica leads and has synced its caches
 /// @param reconcileAll enqueues every NodeWright

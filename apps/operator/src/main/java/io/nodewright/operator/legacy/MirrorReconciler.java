@@ -79,7 +79,7 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
     return sources.values().filter(each -> !each.isMarkedForDeletion()).toList();
   }
 
-  /// Whether a target still has to be created or updated, not counting those that keep failing.
+  /// Whether any target still has to be created or updated. Ignores targets that keep failing.
   boolean pending() {
     return sources().stream().anyMatch(each -> !inSync(each) && !lastAttempt(each).reported());
   }

@@ -20,7 +20,8 @@ final class Retries {
     return Duration.ofSeconds(1L << Math.clamp(failures - 1L, 0, MAX_DOUBLINGS));
   }
 
-  /// Whether a failure should be reported, and other NodeWrights should stop waiting for the step.
+  /// Whether a failure looks permanent. If so, it is reported, and other NodeWrights stop waiting
+  /// for the failed step.
   static boolean persistent(RuntimeException cause, int failures) {
     return failures > TRANSIENT_FAILURES
         || (cause instanceof KubernetesClientException answer

@@ -71,7 +71,7 @@ final class Takeover implements Runnable {
     return phase == Phase.ADOPTING && failure.isEmpty();
   }
 
-  /// The hold on this NodeWright while adoption keeps failing.
+  /// Why this NodeWright is not being reconciled, if its adoption keeps failing; otherwise empty.
   Optional<MigrationHold> hold() {
     String cause = failure;
     return phase == Phase.ADOPTING && !cause.isEmpty()
@@ -190,8 +190,8 @@ final class Takeover implements Runnable {
     phase = Phase.ROLLBACK_WINDOW;
   }
 
-  /// Whether the NodeWright succeeds a Skyhook of the same name. Includes one that the user created
-  /// by hand, which must not rerun the Skyhook's packages either.
+  /// Whether the NodeWright replaces a Skyhook of the same name. A hand-written NodeWright counts
+  /// too, because it must not rerun the Skyhook's packages any more than a mirrored one.
   private boolean replacesSkyhook(Map<String, String> annotations) {
     String label = LegacyKeys.of(Keys.status(name));
     return annotations.containsKey(Keys.MIRRORED_FROM)
@@ -201,8 +201,9 @@ final class Takeover implements Runnable {
         || context.read(LegacyKind.SKYHOOK.path() + "/" + name).isPresent();
   }
 
-  /// Whether the NodeWright is being deleted and uninstalls packages. That ends the rollback window
-  /// early, or the next NodeWright of this name would adopt state that lists them as installed.
+  /// Whether the NodeWright is being deleted and uninstalls packages. If so, the Skyhook's state is
+  /// pruned early, so that a new NodeWright of this name cannot adopt state that still lists
+  /// the packages as installed.
   private static boolean uninstalling(NodeWrightView nodeWright) {
     return nodeWright.deleting()
         && nodeWright.spec().packages().values().stream().anyMatch(PackageSpec::uninstallEnabled);

@@ -72,7 +72,6 @@ enum MetricFamily {
     return PREFIX + suffix;
   }
 
-  /// The name of the deprecated `skyhook_` alias.
   String legacyMetric() {
     return LEGACY_PREFIX + suffix;
   }

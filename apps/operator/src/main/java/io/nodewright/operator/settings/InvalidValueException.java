@@ -1,6 +1,5 @@
 package io.nodewright.operator.settings;
 
-/// An environment variable's value is invalid.
 final class InvalidValueException extends Exception {
 
   private static final long serialVersionUID = 1;
