@@ -81,8 +81,8 @@ public final class Keys {
   /// Annotation: the autoscaler annotations that the operator added, separated by commas.
   public static final String SCALE_DOWN_GUARDS = PREFIX + "scaleDownGuards";
 
-  /// Annotation: JSON with the state of the health checks and soak that the node has yet to pass,
-  /// by MaintenancePolicy.
+  /// Annotation: JSON, keyed by MaintenancePolicy, with the node's progress through the health
+  /// checks and soak time that it has yet to pass.
   public static final String UNVERIFIED = PREFIX + "unverified";
 
   /// Label of the ConfigMaps that record which MaintenancePolicies the operator has seen.
@@ -174,8 +174,8 @@ public final class Keys {
   /// Annotation of package ConfigMaps: the node that has `SKYHOOK_NODE_ORDER` 0.
   public static final String FIRST_NODE = PREFIX + "first-node";
 
-  /// Annotation of package ConfigMaps: [#CONFIG_GATE_OPEN] if an earlier release of the operator
-  /// was about to replace the data.
+  /// Annotation of package ConfigMaps, set only by earlier operator releases: its value
+  /// [#CONFIG_GATE_OPEN] means that the data was about to be replaced.
   public static final String CONFIG_GATE = PREFIX + "config-gate";
 
   /// The only value of [#CONFIG_GATE].
@@ -229,7 +229,7 @@ public final class Keys {
     return STATUS + nodeWright;
   }
 
-  /// Node annotation: the upstream release whose API the last writer of [#nodeState] implements.
+  /// Node annotation: the upstream API version of the operator that last wrote [#nodeState].
   public static String version(String nodeWright) {
     return VERSION + nodeWright;
   }

@@ -9,7 +9,8 @@ import java.time.Duration;
 /// @param jobs the settings for building Jobs and ConfigMaps
 /// @param instance this replica's name in events
 /// @param stallTimeout how long reconciles may make no progress before the replica is unhealthy
-/// @param maxBacklog no more nodes start while this many wait for the API server or Job controller
+/// @param maxBacklog how many of a NodeWright's nodes may wait for the API server or the Job
+///   controller before work on further nodes is held back
 public record ControllerSettings(
     EngineSettings engine,
     JobSettings jobs,

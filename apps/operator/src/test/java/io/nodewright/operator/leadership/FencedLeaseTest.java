@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/// How lease renewals open the write fence, and how another holder's lease is timed.
+/// Renewing the leader lease allows writes. Another holder's lease ages from when it is first seen.
 class FencedLeaseTest {
 
   private final KubernetesClient client = new KubernetesClientBuilder().build();

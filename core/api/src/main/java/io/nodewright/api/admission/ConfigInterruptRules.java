@@ -33,7 +33,7 @@ final class ConfigInterruptRules {
         "error config interrupt glob \"%s\" does not match any configMap keys");
   }
 
-  /// @param wrong tests an interrupt's key against the keys of the package's `configMap`
+  /// @param wrong whether an interrupt's key is invalid, given the package's `configMap` keys
   /// @param message a format string that takes the key
   private static List<Violation> findViolations(
       NodeWrightWrite write, String rule, BiPredicate<String, Set<String>> wrong, String message) {

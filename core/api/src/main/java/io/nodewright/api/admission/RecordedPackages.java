@@ -77,7 +77,8 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     return new RecordedPackages(byNode);
   }
 
-  /// Reads the annotations of the selected nodes, including packages that a reset left on the host.
+  /// Reads the annotations of the selected nodes. Includes packages that are still installed
+  /// although their state was reset.
   public static RecordedPackages onNodes(NodeWrightView nodeWright, Collection<NodeView> nodes) {
     Map<String, NodeState> states = new TreeMap<>();
     for (NodeView node : nodes) {

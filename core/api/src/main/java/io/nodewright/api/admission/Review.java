@@ -28,7 +28,7 @@ public record Review(String subject, List<Violation> violations, List<Warning> w
     if (!refused()) {
       return "";
     }
-    // Omit the prefix for removal and downgrade messages, which start with the package's name.
+    // Omit `subject` for removal and downgrade messages, which start with the package's name.
     String first = violations.getFirst().message();
     return (first.startsWith("package \"") ? "" : subject)
         + violations.stream()

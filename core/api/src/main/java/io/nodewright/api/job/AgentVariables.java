@@ -17,8 +17,8 @@ record AgentVariables(
 
   static AgentVariables of(JobSettings settings, StageJob stage) {
     JobKey key = stage.key();
-    // A stage that still runs the config from before an edit gets a separate directory. Copying
-    // never deletes files, so in a shared one the new config would inherit keys that it removed.
+    // If the node still runs the config from before an edit, use a separate directory. Copying
+    // never deletes files, so a shared directory would keep the files that the edit removed.
     String config = stage.heldConfig() ? "-" + stage.spec().checksum().hash() : "";
     return new AgentVariables(
         settings,

@@ -7,15 +7,15 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Encodes the `first-node` annotation of a package's ConfigMap, by which one node claims
-/// `SKYHOOK_NODE_ORDER` 0.
+/// Encodes the `first-node` annotation of a package's ConfigMap, which reserves
+/// `SKYHOOK_NODE_ORDER` 0 for one node.
 final class FirstNodeAnnotation {
 
   private static final JsonMapper JSON = new JsonMapper();
 
   private FirstNodeAnnotation() {}
 
-  /// A malformed claim counts as none, because the Nodes themselves show whether order 0 is taken.
+  /// A malformed value can count as absent, because the Nodes also show whether order 0 is taken.
   static FirstNode read(String text) {
     try {
       JsonNode json = JSON.readTree(text);

@@ -34,7 +34,7 @@ public final class JobViews {
 
   /// The view of a Job, without its Pods. Empty if the Job does not identify its NodeWright,
   /// package, stage and node, or if its controller is not the NodeWright in its label. The operator
-  /// ignores such a Job unless it has a name that the operator needs.
+  /// ignores such a Job unless its name conflicts with a Job that the operator has to create.
   public static Optional<JobFacts> of(Job stored) {
     ObjectMeta meta = stored.getMetadata();
     JobSpec spec = stored.getSpec();

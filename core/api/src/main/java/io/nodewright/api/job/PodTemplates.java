@@ -7,7 +7,7 @@ import io.nodewright.api.Keys;
 import java.util.Map;
 
 /// Creates Pod templates without fabric8's builders, which deep-copy their input at every level of
-/// nesting. A template is most of a Job, so callers set it after building the Job.
+/// nesting. Set the template after `JobBuilder.build()`, or the builder would deep-copy it.
 final class PodTemplates {
 
   private PodTemplates() {}

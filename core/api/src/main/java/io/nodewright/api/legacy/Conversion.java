@@ -13,8 +13,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Converts a legacy object (the source) to its equivalent in the current API group (the target).
-/// Works on JSON so that values keep the form their author gave them, and applying the renamed
-/// manifest later changes nothing.
+/// Works on JSON to keep values exactly as written. That way, nothing changes when the user later
+/// applies the same manifest under the new kind and API group.
 public final class Conversion {
 
   private Conversion() {}
@@ -69,7 +69,7 @@ public final class Conversion {
     return Optional.of(patch.toString());
   }
 
-  /// Whether the source has a spec that was never mirrored, and that [#update] will not mirror.
+  /// Whether the specs differ because of a change to the source that [#update] will not copy.
   public static boolean conflicts(JsonNode source, JsonNode target) {
     return differ(source, target)
         && !SpecFingerprint.of(kindOf(target), source)

@@ -26,7 +26,7 @@ public final class LegacyKeys {
     return Keys.PREFIX + legacyKey.substring(Keys.LEGACY_PREFIX.length());
   }
 
-  /// The values of the `keys` that are stored only under the legacy prefix, by their current keys.
+  /// Finds the `keys` that `stored` has only under the legacy prefix, and maps each to its value.
   static <V> Map<String, V> copies(@Nullable Map<String, V> stored, List<String> keys) {
     Map<String, V> present = NullDefaults.map(stored);
     Map<String, V> copies = new TreeMap<>();

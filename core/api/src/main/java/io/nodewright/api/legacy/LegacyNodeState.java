@@ -62,7 +62,7 @@ public record LegacyNodeState(String name) {
             .toList());
   }
 
-  /// Removes the legacy labels and annotations, except those that all Skyhooks share.
+  /// Removes this Skyhook's legacy labels and annotations. Those shared by all Skyhooks stay.
   public Optional<String> pruneMetadata(Node node) {
     ObjectMeta meta = node.getMetadata();
     return metadataPatch(

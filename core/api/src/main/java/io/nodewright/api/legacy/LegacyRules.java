@@ -40,7 +40,8 @@ public record LegacyRules(
     Review converted = validate(object);
     List<Violation> violations = new ArrayList<>(converted.violations());
     List<Warning> warnings = new ArrayList<>(converted.warnings());
-    // Check the length here: the NodeWright rules skip it so that existing Skyhooks can migrate.
+    // The NodeWright rules skip the length check for mirrored objects, so that existing Skyhooks
+    // can migrate. New Skyhooks are checked here instead.
     if (kind == LegacyKind.SKYHOOK && name.length() > MAX_NAME_LENGTH) {
       violations.add(
           new Violation(

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Why a NodeWright is not reconciled until the migration from Skyhook can continue.
+/// A problem with the migration from Skyhook that keeps a NodeWright from being reconciled.
 ///
 /// @param reason the reason of the [#CONDITION] condition
 /// @param message the cause and the remedy

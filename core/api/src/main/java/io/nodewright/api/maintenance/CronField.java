@@ -52,7 +52,7 @@ enum CronField {
     return values;
   }
 
-  /// Whether the list has no wildcard. As in CronJob, `*/1` is one, but `*/2` and `1-31` are not.
+  /// Whether the list restricts the field. As in CronJob, `*/1` does not, but `*/2` and `1-31` do.
   boolean restrictedBy(List<String> items) {
     return items.stream().noneMatch(item -> isWildcard(item) && step(item) == 1);
   }
@@ -104,7 +104,7 @@ enum CronField {
     return step;
   }
 
-  /// CronJob ignores the end of a range that starts with a wildcard. `/2` is short for `*/2`.
+  /// Whether the item starts with a wildcard. As in CronJob, `*-5` means `*`, and `/2` means `*/2`.
   private static boolean isWildcard(String item) {
     String start = item.split("[-/]", 2)[0];
     return start.equals("*") || start.equals("?") || item.startsWith("/");

@@ -23,8 +23,8 @@ final class CronSchedule implements Window.Schedule {
   /// @throws IllegalArgumentException if the expression is invalid or matches no date
   CronSchedule(String expression, ZoneId zone) {
     this.zone = zone;
-    // Unlike CronJob, accept `||` and `|`: a stored policy may use them, and an invalid policy
-    // blocks its nodes.
+    // Unlike CronJob, accept `||` and `|`. Stored policies may use them, and rejecting such a
+    // policy would block disruptions on its nodes.
     this.alternatives =
         Stream.of(expression.toUpperCase(Locale.ROOT).split("\\|\\|", -1))
             .filter(part -> !part.isBlank())

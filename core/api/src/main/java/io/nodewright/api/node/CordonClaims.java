@@ -19,8 +19,8 @@ public final class CordonClaims {
   /// The operator's field manager name, which the API server derives from its user agent.
   private static final String OPERATOR = "nodewright-operator";
 
-  /// A field manager that owns one of these annotations cordoned the node for a NodeWright. It may
-  /// be an earlier operator.
+  /// A field manager that owns one of these annotations cordoned the node for a NodeWright. That
+  /// manager is either this operator or an earlier one, such as the Skyhook operator.
   private static final List<String> OWNER_RECORDS =
       List.of(
           "f:" + Keys.cordon(""),
@@ -39,10 +39,10 @@ public final class CordonClaims {
         .toList();
   }
 
-  /// If `patch` releases a cordon but leaves the node unschedulable, extends it to drop our
-  /// ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after the other
-  /// field manager uncordons it. If the operator still needs the cordon, only an earlier operator's
-  /// ownership is dropped: see [#beforeRemoving].
+  /// Extends a `patch` that ends a NodeWright's cordon but leaves the node unschedulable, so that
+  /// it also drops our ownership of `spec.unschedulable`. Otherwise the node would stay cordoned
+  /// after the other field manager uncordons it. If this operator still needs the cordon for
+  /// another reason, only an earlier operator's ownership is dropped: see [#beforeRemoving].
   ///
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {

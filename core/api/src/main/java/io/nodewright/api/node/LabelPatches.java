@@ -20,7 +20,7 @@ public final class LabelPatches {
     List<PatchOperation> tests = new ArrayList<>();
     List<PatchOperation> changes = new ArrayList<>();
     tests.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
-    // Skip these tests if the node may have no annotations map, because they would all fail.
+    // An untouched node may have no annotations map, which would fail these tests, so skip them.
     for (String name : seen.untouched() ? List.<String>of() : nodeWrights) {
       NodeRecord record = seen.record(name);
       tests.add(NodePatches.test(annotation(Keys.status(name)), record.statusText()));

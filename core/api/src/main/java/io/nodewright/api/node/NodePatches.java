@@ -109,9 +109,9 @@ public final class NodePatches {
     return new JsonPatch(tests);
   }
 
-  /// Whether the patch depends on the absence of other keys, and therefore tests the node's
-  /// resourceVersion. The caller should first reread the node, because a heartbeat may have made
-  /// the cached version stale.
+  /// Whether the patch is valid only while certain other keys are absent. Such a patch tests the
+  /// node's resourceVersion, so reread the node first: a heartbeat may have made the cached version
+  /// stale.
   public static boolean restsOnAbsentKeys(PatchNode action) {
     return action.edits().stream()
         .anyMatch(

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Interns the strings, timestamps and parsed states that many nodes have in common, which saves
-/// memory and parsing in a large cluster. A full table is simply cleared.
+/// memory and parsing in a large cluster. Each map is cleared when it reaches its size limit.
 final class NodeValueInterner {
 
   private static final int MAX_STRINGS = 16_384;

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
 /// does in upstream's tools.
 final class PackageRecordReader {
 
-  /// An addition to upstream's format: a package's highest-numbered entry is its current one.
+  /// Not in upstream's format. Of a package's entries, the one with the highest value is current.
   static final String SEQUENCE = "sequence";
 
   /// An addition to upstream's format: identifies the `configMap` that the node ran.

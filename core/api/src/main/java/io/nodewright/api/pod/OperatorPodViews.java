@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /// Reads the pods of the operator's own Deployment.
 public final class OperatorPodViews {
   /// Stands in for an affinity term with `Gt` or `Lt`, which selectors cannot express. It matches
-  /// no node, so the pod is not evicted on the assumption that it could run elsewhere.
+  /// no node, so the operator never assumes that such a pod could move to another node if evicted.
   private static final LabelSelector NO_NODE =
       new LabelSelector(new TreeMap<>(), List.of(new Requirement("", Operator.IN, List.of())));
 

@@ -6,8 +6,8 @@ import io.nodewright.api.value.Times;
 import io.nodewright.engine.status.Condition;
 import java.time.Instant;
 
-/// Converts between stored conditions and the engine's. A type with the API group's prefix is a
-/// deprecated alias of the plain type; `Transition` exists only in that form.
+/// Converts between stored conditions and the engine's. A condition type with the API group's
+/// prefix is a deprecated alias of the unprefixed type. Only `Transition` has no unprefixed form.
 public final class Conditions {
 
   private Conditions() {}

@@ -115,7 +115,8 @@ public final class NodeWrightViews {
     }
   }
 
-  /// Even empty options override the DeploymentPolicy, because their only field defaults to true.
+  /// Even `deploymentPolicyOptions: {}` overrides the DeploymentPolicy, because
+  /// `resetBatchStateOnCompletion` defaults to true.
   private static ResetOnCompletion reset(@Nullable DeploymentPolicyOptions stored) {
     if (stored == null) {
       return ResetOnCompletion.BY_POLICY;

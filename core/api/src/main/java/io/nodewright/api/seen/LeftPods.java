@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Finds the Pods left behind by a Job that was deleted while running. Such a Pod prevents a second
-/// run of its stage only once it is cached, and the Pod watch may lag behind the Job watch or be
-/// broken.
+/// Finds the Pods left behind by a Job that was deleted while running. Until such a Pod is cached,
+/// the operator could start its stage a second time. The cache may lack the Pod because the Pod
+/// watch lags behind the Job watch or is broken.
 public final class LeftPods {
 
   /// The label that identifies a Job's Pods, including orphaned ones.

@@ -23,7 +23,8 @@ final class RecreatedPods {
   private final Map<String, EvictionRound> byController = new HashMap<>();
   private final Map<PodRef, ObservedPod> arrivals = new HashMap<>();
 
-  /// When a controller's pods were last evicted. Evicting their replacements is round `number + 1`.
+  /// The latest round of evictions of one controller's pods. Evicting their replacements starts the
+  /// next round.
   private record EvictionRound(int number, Instant at) {}
 
   /// @param round how many rounds of evictions preceded the pod

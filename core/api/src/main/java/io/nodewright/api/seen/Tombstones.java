@@ -3,8 +3,9 @@ package io.nodewright.api.seen;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Remembers recently deleted objects, so that a watch that reconnects to a lagging API server
-/// cannot restore them. A restored NodeWright could change nodes. Not thread-safe.
+/// Remembers recently deleted objects, so that a lagging API server cannot put them back in the
+/// cache when a watch reconnects. Otherwise a deleted NodeWright could still change nodes. Not
+/// thread-safe.
 public class Tombstones {
 
   /// Enough for several minutes of deletions.

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses Kubernetes quantities exactly. fabric8 rounds large ones, but `1Ei` must equal the same
-/// amount in digits, or a Job would never match its spec.
+/// Parses Kubernetes quantities exactly, whereas fabric8 rounds large ones. `1Ei` must equal the
+/// same amount written in digits, or a stored Job would never match its package's spec.
 public final class Quantities {
 
   private static final Pattern QUANTITY =

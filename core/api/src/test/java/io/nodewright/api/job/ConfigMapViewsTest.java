@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Converts package and node-metadata ConfigMaps to the engine's views.
 class ConfigMapViewsTest {
 
   private static final String PACKAGE =

@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Checks the Job that is built for an interrupt.
 class InterruptJobsTest {
 
   private static final String P = "nodewright.nvidia.com/";

@@ -29,7 +29,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Converts Jobs to the views that the engine sees.
 class JobViewsTest {
 
   private static final String OWNER = "4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31";

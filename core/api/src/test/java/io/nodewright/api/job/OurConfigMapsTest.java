@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks the package and node-metadata ConfigMaps that the operator creates.
 class OurConfigMapsTest {
 
   private static final String P = "nodewright.nvidia.com/";

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Checks the Job that is built for a package stage.
 class StageJobsTest {
 
   private static final String P = "nodewright.nvidia.com/";

@@ -10,7 +10,6 @@ import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/// Patches of the NotReady and Erroring node conditions.
 class ConditionPatchesTest {
 
   private static final NodeView NODE =

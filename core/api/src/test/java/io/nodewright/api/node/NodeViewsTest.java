@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Converts Nodes to the views that the engine sees.
 class NodeViewsTest {
 
   private static final String STATE =

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Converts NodeWrights to the views that the engine sees.
 class NodeWrightViewsTest {
 
   private static final NodeWrightView COMPLETE =

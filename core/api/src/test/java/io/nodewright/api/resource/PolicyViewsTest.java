@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Converts DeploymentPolicies to the views that the engine sees.
 class PolicyViewsTest {
 
   @Test

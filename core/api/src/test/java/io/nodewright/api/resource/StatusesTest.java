@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads and writes a NodeWright's status.
 class StatusesTest {
 
   private static final NodeWright EXAMPLE = Yaml.readFile(NodeWright.class, "example-status.yaml");

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Groups pods under their Jobs. An unfinished pod whose Job is gone appears as a lost Job.
+/// Groups pods under their Jobs. If an unfinished pod's Job is gone, a `Lost` Job stands in for it.
 class JobsByNodeTest {
 
   private static final Instant THEN = Instant.parse("2026-03-04T10:15:00Z");

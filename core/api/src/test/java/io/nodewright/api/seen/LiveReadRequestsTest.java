@@ -17,8 +17,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Which objects stay cached, until a live read confirms their deletion, when a list or watch drops
-/// them.
+/// Which objects stay cached after a list or watch drops them, until a live read confirms their
+/// deletion.
 class LiveReadRequestsTest {
 
   @ParameterizedTest(name = "{0}: {1}")

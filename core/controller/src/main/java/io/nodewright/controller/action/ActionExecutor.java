@@ -5,10 +5,10 @@ import io.nodewright.engine.action.Action;
 /// Performs single actions.
 interface ActionExecutor {
 
-  /// Performs an action under its precondition. Throws as `KubeApi` does.
+  /// Performs an action under its precondition. May throw `KubernetesClientException`.
   Outcome perform(Action action, SequenceContext context);
 
-  /// Refreshes the cached copy of the action's object. Throws as `KubeApi` does.
+  /// Refreshes the cached copy of the action's object. Throws like [#perform].
   void reread(Action action);
 
   /// Whether the action sends a request immediately, and so needs a permit from the

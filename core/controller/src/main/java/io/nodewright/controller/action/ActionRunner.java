@@ -27,8 +27,8 @@ public final class ActionRunner {
   private static final ActionSequence.Result NOTHING_DONE =
       new ActionSequence.Result.Completed(false);
 
-  /// Consecutive failures after which a node no longer counts towards the backlog limit. A webhook
-  /// that fails for some nodes looks like overload, but must not hold back the other nodes forever.
+  /// Consecutive failures after which a node no longer counts towards `maxBacklog`. Errors from a
+  /// broken webhook look like API server overload, and must not hold back other nodes forever.
   private static final int STUCK_AFTER = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
@@ -59,8 +59,8 @@ public final class ActionRunner {
     this.internalErrors = internalErrors;
   }
 
-  /// Starts a decision's node sequences and returns at once. A sequence is dropped if its node is
-  /// still running an earlier one, because the decision could not see that one's result.
+  /// Starts the decision's action sequence for each node, and returns at once. Skips nodes that are
+  /// still running an earlier sequence, because the decision was made without its result.
   public void startNodes(Decision decision) {
     String nodeWright = decision.nodeWright();
     for (NodeActions sequence : decision.nodes()) {
@@ -114,7 +114,8 @@ public final class ActionRunner {
         && !reporting.contains(new Target.OfNodeWright(nodeWright));
   }
 
-  /// The NodeWright's busy nodes, except those that keep failing for a reason other than load.
+  /// The NodeWright's busy nodes that count towards `maxBacklog`. Excludes those that failed for a
+  /// reason other than overload, or `STUCK_AFTER` times in a row.
   public synchronized Set<String> writingNodes(String nodeWright) {
     Set<String> nodes = new HashSet<>();
     running.forEach(
@@ -173,7 +174,7 @@ public final class ActionRunner {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      // Handle the bug here, so that it affects only this node or NodeWright.
+      // This is a bug. Catch it here, so that it affects only this node or NodeWright.
       log(LOG.atError().setCause(e), target, nodeWright)
           .log("action failed with an internal error; retrying with back-off");
       internalErrors.accept(e);
@@ -211,7 +212,7 @@ public final class ActionRunner {
     return Duration.ZERO;
   }
 
-  /// Counts a failure and returns the back-off. The first is zero, as the object was just reread.
+  /// Counts a failure and returns the back-off: none the first time, as the object was just reread.
   private synchronized Duration backOff(Target target, boolean overload) {
     int count = failures.merge(target, 1, Integer::sum);
     if (!overload || count >= STUCK_AFTER) {

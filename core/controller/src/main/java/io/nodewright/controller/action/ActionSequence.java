@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /// Runs actions in order, up to the first that fails.
 final class ActionSequence {
 
-  /// How often a request that gets 429 or 5xx is sent. With back-off, this takes about 9 s.
+  /// Maximum attempts at a request that gets 429 or 5xx. With back-off, they take about 9 s.
   private static final int MAX_ATTEMPTS = 8;
 
   private final ActionExecutor performer;

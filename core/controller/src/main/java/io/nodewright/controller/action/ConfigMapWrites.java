@@ -84,8 +84,8 @@ final class ConfigMapWrites {
     return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
   }
 
-  /// Sends a patch. A rejection, as for too much data, is reported and retried like that of a
-  /// create.
+  /// Sends a patch. If it is rejected, for example as too large, it is reported and retried like a
+  /// rejected create.
   private Outcome patch(ConfigMapView seen, PatchType type, String body) {
     JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
     try {

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// Limits the concurrency and rate of requests, and admits them by [Priority].
 final class RequestLimiter {
 
-  /// Concurrent requests. They fit on one connection, well within the API server's default limit.
+  /// Maximum concurrent requests. One connection carries them, well within the server's default.
   static final int IN_FLIGHT = 32;
 
-  /// At 6 requests per node and stage, 1,000 nodes take 20 s, which is less than their pods take.
+  /// At this rate, a stage on 1,000 nodes (6 requests each) needs 20 s of requests. Its pods take
+  /// longer than that anyway.
   static final double PER_SECOND = 300;
 
   /// Lets 100 nodes start a stage without waiting.

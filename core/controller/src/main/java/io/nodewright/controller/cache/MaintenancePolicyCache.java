@@ -46,8 +46,8 @@ public final class MaintenancePolicyCache {
   private final AtomicBoolean watching = new AtomicBoolean();
   private final PolicyMarkerStore markers;
 
-  /// Placeholders for the known policies while listing them is forbidden. Unless empty, they
-  /// replace the cached views.
+  /// Placeholders for the known policies while listing them is forbidden. If there are any,
+  /// [#views] returns them instead of the cached views.
   private volatile SortedMap<String, MaintenancePolicyView> unreadable = ByName.empty();
 
   /// @param term supplies the current leadership term

@@ -6,7 +6,6 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.Optional;
 
-/// Converts NodeWrights to their cached views.
 final class NodeWrightMapper implements ViewMapper<NodeWright, NodeWrightView> {
 
   @Override

@@ -66,7 +66,7 @@ final class PolicyMarkerStore {
     return new TreeSet<>(owners.values());
   }
 
-  /// Whether the policy has ever had a marker ConfigMap. If so, a missing marker means that the
+  /// Whether the policy has ever had a marker ConfigMap. If it had one that is now missing, the
   /// policy was deleted.
   boolean wasMarked(MaintenancePolicyView policy) {
     return marked.contains(policy.uid());

@@ -30,7 +30,7 @@ public final class SnapshotReader {
   ///
   /// @param busyNodes the nodes with actions in progress. Read them before this call, so that the
   ///   snapshot includes every write to the nodes that are not busy.
-  /// @param emittedEvents by NodeWright, the events that its last decision had already emitted
+  /// @param emittedEvents the `emittedEvents` of each NodeWright's last decision, keyed by its name
   public FleetSnapshot read(
       SortedMap<String, String> busyNodes,
       Map<JobKey, Refusal> refusals,

@@ -47,7 +47,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
   private final Tombstones tombstones = new Tombstones();
 
-  /// The views in `entries`, as a sorted map of their own that [#views()] copies in linear time.
+  /// The views in `entries`, kept sorted so that [#views()] can copy them in linear time.
   private final SortedMap<String, V> live = new TreeMap<>();
 
   private @Nullable SortedMap<String, V> views;

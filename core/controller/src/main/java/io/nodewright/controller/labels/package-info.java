@@ -1,4 +1,5 @@
-/// Writes the node labels that no single reconcile is responsible for.
+/// Corrects, in the background, the node labels that all NodeWrights share, for example after a
+/// NodeWright is deleted.
 @NullMarked
 package io.nodewright.controller.labels;
 

@@ -46,7 +46,7 @@ public final class HealthMonitor {
   private final Enqueuer queue;
   private final Map<String, String> queryFailures = new ConcurrentSkipListMap<>();
 
-  /// Failure messages by node name, then by policy name.
+  /// Failure messages, keyed by node name and then by policy name.
   private final Map<String, Map<String, String>> nodeFailures = new ConcurrentSkipListMap<>();
 
   private final NodeCheckPreflight trials;

@@ -123,8 +123,8 @@ public final class MaintenanceLoop {
     }
     SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
     health.poll(before.get());
-    // Copy the slot requests before taking the snapshot. If a node stopped asking because it was
-    // cordoned, the snapshot is then sure to show that cordon.
+    // Copy the slot requests before taking the snapshot. A node stops requesting a slot once it is
+    // cordoned, and this order ensures that the snapshot shows that cordon.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
     FleetSnapshot snapshot = snapshots.get().orElse(null);
     if (snapshot == null || !snapshot.maintenancePolicies().equals(checked)) {
