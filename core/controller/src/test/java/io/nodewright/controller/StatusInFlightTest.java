@@ -29,7 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Reconciles that run while a status write is in flight.
 class StatusInFlightTest {
 
   private static final String WRITE = "PATCH " + Ref.nodeWright("nw").status().path();

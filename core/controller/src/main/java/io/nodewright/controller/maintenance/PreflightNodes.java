@@ -14,8 +14,8 @@ public final class PreflightNodes {
 
   private PreflightNodes() {}
 
-  /// At most `size` selected Linux nodes. They are spread evenly over the sorted names, because the
-  /// nodes of one pool share a prefix.
+  /// At most `size` selected Linux nodes, taken at even intervals from the sorted names. The nodes
+  /// of a pool share a name prefix, so this spreads the sample across pools.
   public static List<String> sample(Guardrails policy, Collection<NodeView> nodes, int size) {
     List<String> names =
         nodes.stream()
@@ -30,7 +30,7 @@ public final class PreflightNodes {
             .toList();
   }
 
-  /// The node as the policy will check it: with `uncordon: AfterHealthy`, still cordoned.
+  /// The node as the policy's checks will see it: cordoned, if `uncordon` is `AfterHealthy`.
   public static Node asChecked(Guardrails policy, Node node) {
     if (!policy.uncordonAfterHealthy()
         || (node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable()))) {

@@ -16,8 +16,8 @@ final class StaleConditions {
 
   private StaleConditions() {}
 
-  /// Why the expression cannot be trusted yet: it reads a condition that has had no heartbeat since
-  /// the reboot. Empty if there is none.
+  /// A message if the expression reads a node condition that has had no heartbeat since the reboot,
+  /// and so cannot be trusted yet; otherwise empty.
   static Optional<String> readBy(String expression, Node node, Verification.Reboot reboot) {
     if (!reboot.completed() || node.getStatus() == null) {
       return Optional.empty();

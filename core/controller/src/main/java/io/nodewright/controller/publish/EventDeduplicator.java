@@ -13,7 +13,7 @@ final class EventDeduplicator {
   /// How often a lasting warning is written again, well before the previous event's one-hour TTL.
   private static final Duration PAUSE = Duration.ofMinutes(10);
 
-  /// A warning that recurs after this long counts as a new occurrence.
+  /// A warning that has not been seen for this long is written again when it recurs.
   private static final Duration GAP = Duration.ofMinutes(1);
 
   private static final int MAX_ENTRIES = 4_096;
@@ -26,7 +26,6 @@ final class EventDeduplicator {
         }
       };
 
-  /// The fields that identify a repeated warning.
   record Identity(
       Action.Subject regarding, Action.Subject related, String reason, String action, String note) {
 

@@ -35,7 +35,7 @@ public final class EventWriter {
 
   private static final double BURST = 200;
 
-  /// In bytes of UTF-8. The API server rejects the whole event if a field is longer.
+  /// The API server's limit in UTF-8 bytes. It rejects the whole event if a field is too long.
   private static final int MAX_NOTE_BYTES = 1_024;
 
   private static final int MAX_INSTANCE_BYTES = 128;

@@ -32,8 +32,8 @@ public final class StatusWriter {
   /// The pause after a write, as a multiple of the write's duration.
   private static final int PAUSE_FACTOR = 9;
 
-  /// How stale a stored status should get at most. The pause is shortened so that one write, the
-  /// pause and the next write fit into this time.
+  /// The target for the maximum age of a stored status. The pause is shortened so that one write,
+  /// the pause and the next write fit into this time.
   private static final Duration TARGET_AGE = Duration.ofSeconds(15);
 
   /// A longer write indicates overload: an idle API server stores the largest status in about 1 s.
@@ -55,7 +55,7 @@ public final class StatusWriter {
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
 
-  /// NodeWrights to enqueue when their status write ends, because it made a reconcile skip work.
+  /// NodeWrights whose reconcile skipped work during a status write. Enqueued when the write ends.
   private final Set<String> awaited = new HashSet<>();
 
   /// @param queue receives a NodeWright when its deferred write ends

@@ -15,7 +15,7 @@ import java.util.Set;
 /// @param limit the count at which no further node starts
 public record BacklogLimit(int limit) {
 
-  /// A Job that waits longer is stuck for its own reasons, and must not hold back other nodes.
+  /// A Job that has waited this long is considered stuck and no longer counts against the limit.
   private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
   /// The limit for an overloaded API server. It is never zero, so a rollout always advances.
@@ -56,7 +56,7 @@ public record BacklogLimit(int limit) {
                         && recent(end.at(), now));
   }
 
-  /// Whether `time` is close to `now`. It comes from another clock, so it may be in the future.
+  /// Whether `time` is close to `now`. `time` comes from another clock and may be in the future.
   private static boolean recent(Instant time, Instant now) {
     return Duration.between(time, now).abs().compareTo(STUCK_AFTER) < 0;
   }

@@ -14,7 +14,7 @@ public interface ReconcileHooks {
     return Optional.empty();
   }
 
-  /// The nodes that the engine must leave alone, given those that have actions in progress.
+  /// The nodes that the engine must not act on; by default, those with actions in progress.
   default SortedMap<String, String> busyNodes(
       String nodeWright, SortedMap<String, String> inProgress) {
     return inProgress;

@@ -55,8 +55,8 @@ public final class Reconciler {
   private final Map<String, Integer> internalErrors = new HashMap<>();
   private final Map<String, PublishedStatus> lastStatus = new HashMap<>();
 
-  /// By NodeWright, the events that were already emitted for ongoing situations. After a restart
-  /// they are emitted again.
+  /// The events already emitted for ongoing situations, keyed by NodeWright. After a restart they
+  /// are emitted again.
   private final Map<String, SortedMap<String, String>> emittedEvents = new HashMap<>();
 
   /// @param mayDecide whether this replica leads and its caches have synced
@@ -126,8 +126,8 @@ public final class Reconciler {
     Instant now = clock.instant();
     try {
       boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
-      // Read the busy nodes before the caches: an action sequence caches its writes before it
-      // releases its node.
+      // Read the busy nodes before the caches. A node stays busy until its writes are cached, so in
+      // this order the snapshot has the writes of every node that is not busy.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot snapshot =
           reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
@@ -162,7 +162,7 @@ public final class Reconciler {
     }
   }
 
-  /// How many nodes may start. A slow status write lowers this, as node requests would delay it.
+  /// How many nodes may start. Fewer during a slow status write, which their requests would delay.
   private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
     BacklogLimit allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
     return allowed.capacity(

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Batches reconcile requests into rounds, paced by [ReconcileThrottle]. A request is never lost:
-/// it belongs to a round that starts after it. Holds no lock, so any thread can call it safely.
+/// Batches reconcile requests into rounds, paced by [ReconcileThrottle]. Every request is served by
+/// a round that starts after the request. Holds no lock, so any thread can call it safely.
 public final class WorkQueue implements Enqueuer {
 
   private final ReconcileThrottle throttle;

@@ -31,7 +31,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Covers pod eviction and deletion, and how each API response is handled.
 class PodWritesTest {
 
   private static final String EVICTION = "POST /api/v1/namespaces/work/pods/web/eviction";

@@ -283,8 +283,8 @@ class TrimmedCacheTest {
     return object;
   }
 
-  /// The view of a ConfigMap is its `word` value. An empty value has no view, and the value `held`
-  /// needs a live read before it is dropped.
+  /// Caches a ConfigMap as the value of its `word` key, unless that value is empty. An entry with
+  /// the value `held` is dropped from the cache only after a live read.
   private static final class StringViewKind implements ViewMapper<ConfigMap, String> {
     @Override
     public ConfigMap empty() {

@@ -9,7 +9,6 @@ import java.time.Instant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Deduplication of repeated Kubernetes Events.
 class EventDeduplicatorTest {
 
   private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// The watchdog detects a reconcile or a queue that is stuck.
 class WatchdogTest {
 
   private final AtomicLong clock = new AtomicLong();

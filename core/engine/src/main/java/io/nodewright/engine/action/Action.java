@@ -76,8 +76,8 @@ public sealed interface Action {
   /// Adds the runtime-required taint to a node, with an annotation that records this. Taints that
   /// others added concurrently are kept. A rejection is reported as an event on the node.
   ///
-  /// Precondition: the node's UID. If the node was new (none of our annotations), that annotation
-  /// must still be absent, so that the node is not tainted twice.
+  /// Precondition: the node's UID. If the node was new (it had none of our annotations), the
+  /// taint's annotation must still be absent, so that the node is not tainted twice.
   record TaintNode(NodeView seen, NodeWrightView nodeWright, Taint taint) implements Action {}
 
   /// Sets or removes a NodeWright's `NotReady` and `Erroring` conditions on a node. Precondition:

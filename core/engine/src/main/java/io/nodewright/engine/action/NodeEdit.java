@@ -58,7 +58,8 @@ public sealed interface NodeEdit {
   /// @param uncordon whether the node also becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
 
-  /// Adds any missing annotations that keep autoscalers from removing the node, and records which.
+  /// Adds any missing annotations that keep autoscalers from removing the node, and records which
+  /// ones it added.
   record PreventScaleDown() implements NodeEdit {}
 
   /// Removes the annotations that [PreventScaleDown] added. Has the same precondition as

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 /// on their wording.
 public final class DrainTexts {
 
-  /// The most names that a message lists.
   private static final int MAX_LISTED = 10;
 
   private static final String NAMES_CUT = "(list truncated; see controller logs)";

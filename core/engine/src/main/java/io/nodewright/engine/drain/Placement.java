@@ -6,8 +6,8 @@ import io.nodewright.engine.rollout.Toleration;
 import java.util.List;
 import java.util.Map;
 
-/// Where a replacement of an operator pod can run: on a node that matches any of `terms`, which
-/// combine the pod's node selector and affinity, and whose taints it tolerates.
+/// Where a replacement for an operator pod can run. A node must match one of `terms` (the pod's
+/// node selector combined with its affinity), and `tolerations` must cover the node's taints.
 public record Placement(List<LabelSelector> terms, List<Toleration> tolerations) {
   /// The value for pods that do not belong to the operator.
   public static final Placement NONE = new Placement(List.of(), List.of());

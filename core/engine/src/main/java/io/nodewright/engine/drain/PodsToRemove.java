@@ -53,7 +53,6 @@ record PodsToRemove(
         List.copyOf(blocks));
   }
 
-  /// All of the pods, sorted.
   List<PodRef> remaining() {
     SortedSet<PodRef> all = new TreeSet<>(evict);
     all.addAll(delete);

@@ -3,7 +3,7 @@ package io.nodewright.engine.drain;
 import java.time.Duration;
 import java.time.Instant;
 
-/// An eviction that was denied, failed, or whose pod was recreated on the same node. Kept only in
+/// An eviction that was denied or failed, or whose pod was recreated on the same node. Kept only in
 /// memory, so after an operator restart the eviction is retried at once.
 ///
 /// @param attempts consecutive attempts with this result, from 1

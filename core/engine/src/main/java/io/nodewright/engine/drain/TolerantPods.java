@@ -9,7 +9,7 @@ public final class TolerantPods {
   private TolerantPods() {}
 
   /// The next step for a node that is otherwise drained. The node waits only if a dry-run eviction
-  /// of such a pod was unsuccessful. The first dry run is sent just before the reboot.
+  /// of a cordon-tolerating pod was unsuccessful. The first dry run is sent just before the reboot.
   public static DrainStep step(
       DrainStep.Facts facts, String nodeWright, DrainSettings settings, Instant now) {
     List<PodRef> pods =

@@ -113,8 +113,9 @@ public final class Reconcile {
     return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
   }
 
-  /// Whether the status was lost while a write that may cordon a node is in flight. The lost status
-  /// listed the batch, so that cordon would not count against the budget, and admission must wait.
+  /// Whether the status was lost while a write that may cordon a node is in flight. If so,
+  /// admission must wait: without the status's list of batch members, the budget would not count
+  /// that node.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
@@ -168,7 +169,7 @@ public final class Reconcile {
         podsWanted,
         emitted,
         slotsWanted,
-        // A decision that polls has no fixed deadline, so it must not be reused.
+        // Don't reuse a decision that polls or hit the start limit: it has no fixed deadline.
         poll || startLimit.reached()
             ? new DecisionValidity(context.snapshot(), now, now)
             : validity);

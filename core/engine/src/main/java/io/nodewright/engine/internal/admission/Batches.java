@@ -48,7 +48,7 @@ public final class Batches {
   private final SortedMap<String, Holds> compartmentHolds = new TreeMap<>();
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
-  /// @param unrestricted maps a node's index in the scope to its [RolloutNodes#of]
+  /// @param unrestricted gives [RolloutNodes#of] for the node at an index in the scope
   public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
@@ -98,8 +98,8 @@ public final class Batches {
     return holds;
   }
 
-  /// Drops the queued nodes that their batch has continued without. They must be admitted to a
-  /// later batch, or their results would never count towards a failure threshold.
+  /// Removes queued nodes from the membership if their batch continued without them. They must join
+  /// a later batch, or their results would never count towards a failure threshold.
   private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
@@ -141,7 +141,7 @@ public final class Batches {
   public NodeAdmission admission(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
-      // Treat a queued member as not running: only nodes that do not run can share a plan.
+      // Treat a queued member as not running, so that it can share a plan with identical nodes.
       boolean queued = holds.has(Admission.Option.QUEUE) && !node.unfinishedJob();
       return new NodeAdmission(!queued, false, holds);
     }
@@ -223,7 +223,6 @@ public final class Batches {
     return resets(context) ? restarted.withBatchesReset() : restarted;
   }
 
-  /// The effective value of `resetBatchStateOnCompletion`.
   static boolean resets(ReconcileContext context) {
     return switch (context.view().spec().resetOnCompletion()) {
       case YES -> true;

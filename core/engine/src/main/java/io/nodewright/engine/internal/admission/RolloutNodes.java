@@ -92,8 +92,8 @@ public final class RolloutNodes {
     return Work.STRAY_POD;
   }
 
-  /// Whether the node keeps its budget slot until its health checks end. An unhealthy node always
-  /// keeps it, so that a fix reaches that node first.
+  /// Whether the node counts against the budget until its health checks end. An unhealthy node
+  /// always does, so that it stays in its batch and gets a fix first.
   private static boolean awaitsResult(NodeContext node) {
     NodeHealth health = node.health();
     return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());

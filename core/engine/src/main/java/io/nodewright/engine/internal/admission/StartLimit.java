@@ -23,7 +23,8 @@ public final class StartLimit {
 
   private int starts;
 
-  /// A separate limit, so that marking thousands of nodes as waiting does not delay a batch.
+  /// Status-only writes have their own limit, so that marking thousands of nodes as waiting does
+  /// not delay a batch.
   private int statusUpdates;
 
   private boolean reached;

@@ -14,7 +14,7 @@ public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant dea
   public boolean covers(FleetSnapshot current, Instant now) {
     return !now.isBefore(from)
         && now.isBefore(requeueAt(from))
-        // A new FleetSnapshot field breaks this pattern, as a reminder to compare that field.
+        // Adding a field to FleetSnapshot makes this fail to compile, as a reminder to compare it.
         && current
             instanceof
             FleetSnapshot(

@@ -15,7 +15,8 @@ import java.util.Optional;
 /// An equivalence class of nodes with identical facts. The first node is planned, and the others
 /// share its plan.
 final class NodeClass {
-  /// The most plans kept per class. Bounds the search if a check gives each node its own message.
+  /// Limits the plans kept per class, and so the cost of searching them. Without a limit, a check
+  /// that gives each node its own message would add one plan per node.
   private static final int MAX_VARIANTS = 16;
 
   private final NodeContext first;

@@ -131,7 +131,7 @@ public final class AdmissionChecks {
     }
     boolean onlyNotReady =
         node.context().tolerance().untolerated(node.untolerated(), true).isEmpty();
-    // An earlier NodeWright may be rebooting the node, which is no reason for a warning.
+    // Don't report not-ready taints while an earlier NodeWright may be rebooting the node.
     if (onlyNotReady && predecessorsComplete(node) instanceof Held) {
       return Admission.OPEN;
     }

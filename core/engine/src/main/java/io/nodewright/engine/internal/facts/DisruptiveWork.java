@@ -36,8 +36,9 @@ public final class DisruptiveWork {
                         && !node.entries().containsKey(spec.ref()));
   }
 
-  /// Whether a stage that needs a drained node has started since the node was last cordoned. An
-  /// in-progress package record is no proof: a rerun or uninstall writes one before the drain.
+  /// Whether a stage that needs a drained node has started since the node was last cordoned.
+  /// Package records cannot show this: a rerun or uninstall writes an in-progress one before the
+  /// drain.
   public static boolean begun(NodeContext node) {
     return node.node().unschedulable()
         && (node.rollout().disrupting()

@@ -59,7 +59,7 @@ public final class FailedStages {
     return false;
   }
 
-  /// Whether the stage has a failed Job that is not about to be deleted, which would retry it.
+  /// Whether the stage has a failed Job that will be kept. Deleting the Job would retry the stage.
   private static boolean failedJobKept(NodeContext node, PackageRecord entry) {
     for (JobFacts job : node.ownJobs()) {
       if (failed(node, job, entry) && node.keeps(job)) {

@@ -121,12 +121,12 @@ public final class NodeContext {
     return facts().packages().entries();
   }
 
-  /// The desired state of each package on this node, by name.
+  /// The desired state of each package on this node, keyed by package name.
   public SortedMap<String, PackageSpec> packages() {
     return facts().packages().specs();
   }
 
-  /// The saved copies from `managed_<nw>` for packages whose record was deleted, by name.
+  /// The backups in `managed_<nw>` of deleted package records, keyed by package name.
   public SortedMap<String, PackageRecord> cleared() {
     return facts().packages().cleared();
   }
@@ -216,7 +216,7 @@ public final class NodeContext {
     return busy;
   }
 
-  /// The rejected create of a Job or ConfigMap that the node needs, if its name was taken.
+  /// The name conflict, if any, that blocked creating a Job or ConfigMap that the node needs.
   public Optional<Refusal> nameTaken() {
     return facts().nameTaken();
   }
@@ -225,7 +225,7 @@ public final class NodeContext {
     return new RebootFacts(this);
   }
 
-  /// Whether the Job still matches the spec and the node's records, and so is not deleted.
+  /// Whether to keep the Job, because it still matches the spec and the node's records.
   public boolean keeps(JobFacts job) {
     return JobFate.of(job, context.view().uid(), entries(), packages(), context::template)
         instanceof JobFate.Keep;

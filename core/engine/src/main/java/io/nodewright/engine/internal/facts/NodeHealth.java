@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 /// The MaintenancePolicy health checks that a node has yet to pass after a NodeWright's work. Until
 /// they pass, the node is not complete and stays in its batch.
 public final class NodeHealth {
-  /// How long a failing node may delay a deletion, or keep other nodes cordoned. Checks often fail
-  /// for a few minutes after a reboot.
+  /// How long a node that fails its checks may delay a deletion or keep other nodes cordoned.
+  /// Checks often fail for a few minutes after a reboot.
   public static final Duration FAILING_GRACE = Duration.ofMinutes(10);
 
   /// How long a NodeWright's deletion waits for checks that never ran. Longer than a reboot takes.

@@ -20,10 +20,10 @@ import java.util.TreeMap;
 /// this instead of the annotations, so they never see the records of superseded versions.
 ///
 /// @param entries the current record of each package, which may differ from the stored one
-/// @param cleared by name, the [PackageRecordBackup] copies for packages whose record was deleted
-/// @param specs by name, the desired state, with the ConfigMap's data and, for an uninstall, the
-///   installed version
-/// @param changedKeys by name, the changed config keys of a cleared package that still need an
+/// @param cleared the [PackageRecordBackup] copies of deleted records, keyed by package name
+/// @param specs the desired state, keyed by package name, with the ConfigMap's data and, for an
+///   uninstall, the installed version
+/// @param changedKeys for each package in `cleared`, the changed config keys that still need an
 ///   interrupt
 /// @param settled whether nothing is left to run now; a `configMap` edit may still be held back
 /// @param complete whether the host matches the spec
@@ -125,8 +125,8 @@ public record NodePackages(
   }
 
   /// Fills in the config digest and changed keys that an older operator's record lacks. That
-  /// operator reset all nodes on each edit, so the node has the ConfigMap's current data. It kept
-  /// the changed keys in the NodeWright's status.
+  /// operator reset all nodes on each edit, so the digest is that of the ConfigMap's current data.
+  /// The changed keys come from the NodeWright's status, where that operator kept them.
   private static PackageRecord adopt(
       PackageRecord entry,
       PackageSpec spec,

@@ -93,8 +93,8 @@ public final class Predecessors {
   }
 
   /// The name of a node that `other` lists in its status but the cache lacks; empty if there is
-  /// none. The cache may be incomplete, so the node prolongs a `sequencing: all` wait until `other`
-  /// confirms that the Node was deleted.
+  /// none. The cache may be incomplete, so with `sequencing: all`, later NodeWrights keep waiting
+  /// until `other` confirms that the Node was deleted.
   private static String firstMissingNode(NodeWrightView other, ByName<NodeView> nodes) {
     Cursor<NodeView> seen = nodes.cursor();
     for (String name : other.status().nodeBootIds().keySet()) {

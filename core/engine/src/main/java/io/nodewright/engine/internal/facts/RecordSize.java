@@ -5,8 +5,8 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.Map;
 
-/// Limits the state stored on a node. Kubernetes allows 256 KiB of annotations, and a larger write
-/// would fail forever.
+/// Limits the state stored on a node. Kubernetes allows 256 KiB of annotations, and a write that
+/// exceeds this would fail on every retry.
 public final class RecordSize {
 
   /// The maximum total length of our annotations on one node, in characters.

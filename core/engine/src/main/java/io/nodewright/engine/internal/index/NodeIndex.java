@@ -36,7 +36,6 @@ public final class NodeIndex {
   private final BitSet linux = new BitSet();
   private @Nullable ByName<String> bootIds;
 
-  /// The positions of the nodes that a selector matches.
   private record SelectorMatches(LabelSelector selector, BitSet nodes) {}
 
   private NodeIndex(FleetSnapshot snapshot, ByName<NodeView> nodes) {

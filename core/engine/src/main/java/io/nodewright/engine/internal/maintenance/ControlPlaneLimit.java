@@ -73,8 +73,9 @@ final class ControlPlaneLimit {
     }
   }
 
-  /// The other control-plane nodes that `node` must wait for. A NotReady node waits for none, as
-  /// disrupting it costs no further etcd member. Two unhealthy nodes do not block each other's fix.
+  /// The other control-plane nodes that `node` must wait for. A NotReady node never waits, because
+  /// disrupting it takes down no further etcd member. An unhealthy node does not wait for another
+  /// unhealthy one, or neither could be fixed.
   List<String> blockers(NodeView node) {
     if (levels.isEmpty() || !ControlPlane.isMember(node.labels()) || !node.ready()) {
       return List.of();

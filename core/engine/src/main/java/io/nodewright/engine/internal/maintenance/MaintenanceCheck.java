@@ -122,7 +122,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   private Admission evaluate(NodeContext node) {
     NodeView view = node.node();
-    // The cordon annotation alone is no proof: on an ignored node it can outlive cordon and slot.
+    // The cordon annotation can outlive the cordon and the slot on an ignored node, so also require
+    // that the node is unschedulable or has its slots.
     boolean cordoned =
         node.record().cordons()
             && (view.unschedulable()
@@ -178,8 +179,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return result instanceof Held held && held.reason() != Reason.MAINTENANCE_SLOT;
   }
 
-  /// Whether the node should request a slot. A node that only this check holds still requests one,
-  /// because [SlotAllocator] enforces the same limits.
+  /// Whether the node should request a slot. It may do so even while this check holds it, because
+  /// [SlotAllocator] enforces the same limits. A hold from any other check prevents the request.
   private boolean wantsSlot(NodeContext node, Holds holds) {
     boolean onlyHeldHere = holds.all().stream().allMatch(check(node)::equals);
     return onlyHeldHere

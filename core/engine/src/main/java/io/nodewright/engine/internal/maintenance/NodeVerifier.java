@@ -33,13 +33,12 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         since,
         failure,
         stored.reboot(),
-        // Keep the stored terms if the policy is invalid, because some fields may not have parsed.
+        // Keep the stored settings if the policy is invalid: some fields may not have parsed.
         policy.problems().isEmpty()
             ? Verification.PolicySettings.of(policy.spec())
             : stored.terms());
   }
 
-  /// Whether the node has passed its checks and its soak.
   boolean finished(Verification verification) {
     return verification.state() == State.PASSED
         && !now.isBefore(verification.since().plus(policy.spec().soak()));

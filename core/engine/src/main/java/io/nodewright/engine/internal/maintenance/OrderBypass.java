@@ -6,10 +6,10 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. An earlier
-/// NodeWright may have run all its stages on this node, yet wait for other nodes or a health check,
-/// and need this node's slot to finish. To free the slot, the later NodeWright finishes any work
-/// that it has begun, or else uncordons the node.
+/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. A later NodeWright
+/// can hold a slot while it waits for an earlier one. The earlier one may have run all its stages
+/// on this node, but need that slot to finish on other nodes or pass a health check. To free the
+/// slot, the later NodeWright finishes any work that it has begun, or else uncordons the node.
 public final class OrderBypass {
   private OrderBypass() {}
 

@@ -83,7 +83,6 @@ final class PolicyLedger {
     return policy.spec().nodeSelector().matches(node.labels());
   }
 
-  /// The nodes whose slot is [Phase#CLAIMED].
   List<NodeView> claimed() {
     return slots.keySet().stream()
         .flatMap(name -> Stream.ofNullable(snapshot.nodes().get(name)))
@@ -126,7 +125,7 @@ final class PolicyLedger {
   /// Why a disruption of the node may not start, whether or not it has a slot.
   Optional<Reason> obstacle(NodeView node) {
     return obstacleForAll()
-        // A failing cluster-wide check may be caused by this node, so it must not block the fix.
+        // This node may be why a cluster-wide check fails, so don't let that check block its fix.
         .filter(reason -> reason != Reason.MAINTENANCE_HEALTH || !failing(node))
         .or(() -> exceededLimit(node))
         .or(() -> quorum(node));

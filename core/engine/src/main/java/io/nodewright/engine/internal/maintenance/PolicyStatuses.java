@@ -11,7 +11,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// Derives a MaintenancePolicy's status from its [PolicyLedger].
 final class PolicyStatuses {
 
   private PolicyStatuses() {}

@@ -157,8 +157,8 @@ public final class SlotAllocator {
     }
   }
 
-  /// Revokes the claimed slots that this run did not grant again, unless the node is cordoned. So
-  /// no node keeps a slot while it waits for something else, which rules out deadlock.
+  /// Revokes the claimed slots that this run did not grant again, unless the node is cordoned. This
+  /// prevents deadlock, because no node keeps a slot while it waits for something else.
   private void revokeUnused(PolicyLedger ledger) {
     for (NodeView node : ledger.claimed()) {
       MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();

@@ -114,7 +114,8 @@ final class SlotLifecycle {
       String nodeWright = node.records().isEmpty() ? "" : node.records().firstKey();
       return Optional.of(revoke(claim(nodeWright, true, now), now));
     }
-    // If the policy's status was lost, a write in flight may be a cordon that a lost slot allowed.
+    // If the policy's status was lost, a write in flight may be cordoning the node under a slot
+    // that was lost with it. Add a revoked slot, so that the node counts against the budget.
     String writer = snapshot.busyNodes().get(node.name());
     return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
         ? Optional.empty()
@@ -215,8 +216,8 @@ final class SlotLifecycle {
                 next.failure()));
   }
 
-  /// Whether an override waives the node's checks. It waives none while a suspended NodeWright
-  /// keeps the node cordoned, or the node could return to service unchecked after the override.
+  /// Whether an override waives the node's checks. It does not while a suspended NodeWright keeps
+  /// the node cordoned: the node could otherwise return to service unchecked after the override.
   private boolean waived(NodeView node) {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()

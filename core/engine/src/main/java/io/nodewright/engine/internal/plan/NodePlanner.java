@@ -88,7 +88,8 @@ public final class NodePlanner {
     return result(started, progress.status());
   }
 
-  /// Collects only the wait reasons of a node with writes in flight, so it stays in `status.waits`.
+  /// Collects only the wait reasons of a node with writes in flight, so that the node stays listed
+  /// in `status.waits`.
   private List<StageJob> reportOnly(SharedPlanState shared) {
     if (HeldNodes.reported(node.context().view().status())) {
       NodePlanner discarded = new NodePlanner(node, admission);
@@ -125,9 +126,9 @@ public final class NodePlanner {
         : admission.holds().waitReason(node);
   }
 
-  /// Checks again whether another object still has the name that the node's Job needs. No create is
-  /// retried on such a node, so only a read can show that the name is free. A package's ConfigMap
-  /// needs no such check, because its create is retried.
+  /// Checks again whether another object still has the name that the node's Job needs. The Job's
+  /// create is not retried after a name conflict, so only a read can show that the name is free. A
+  /// package's ConfigMap needs no such check, because its create is retried.
   private void checkNameConflict() {
     node.nameTaken()
         .filter(refusal -> !refusal.key().node().isEmpty())

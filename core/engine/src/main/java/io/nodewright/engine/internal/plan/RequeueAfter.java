@@ -79,7 +79,6 @@ public final class RequeueAfter {
     }
   }
 
-  /// Adds the timeouts and retry times of the node's drain to `next`.
   private static void drain(NodeContext node, EarliestTime next) {
     if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
       return;
@@ -98,7 +97,6 @@ public final class RequeueAfter {
     }
   }
 
-  /// Tracks the earliest of a set of future times.
   private static final class EarliestTime {
     private final Instant now;
     private Instant at;

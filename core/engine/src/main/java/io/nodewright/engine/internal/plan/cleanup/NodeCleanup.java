@@ -159,8 +159,9 @@ public final class NodeCleanup {
                 job.waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "will be released once %s is gone"));
   }
 
-  /// Whether no NodeWright needs the runtime-required taint. A NodeWright that is being deleted
-  /// counts only while it may uninstall, or two deleted together would each leave it to the other.
+  /// Whether no NodeWright needs the runtime-required taint. One that is being deleted needs it
+  /// only while it may uninstall. Otherwise, two NodeWrights that are deleted together would each
+  /// keep the taint for the other.
   private boolean taintAbandoned(NodeView node) {
     return context
         .taintRules()
@@ -170,8 +171,8 @@ public final class NodeCleanup {
   }
 
   private void release(NodeContext node, NodePlanBuilder work, boolean permanently) {
-    // Keep a cordon that waits for a health check: failed hardware can remove a label, and so be
-    // the very reason that the node was deselected.
+    // Keep a deselected node cordoned while it waits for a health check: a hardware failure may
+    // have removed the label that selected it.
     if (permanently || !node.health().keepsCordon()) {
       Uncordon.run(node, work);
     }

@@ -134,7 +134,7 @@ public final class OwnedConfigMaps {
         .toList();
   }
 
-  /// Warns about nodes that were configured from a ConfigMap that no longer exists, for example by
+  /// Warns about nodes that were configured from a ConfigMap that no longer exists, such as that of
   /// a deleted NodeWright of the same name. Their config may differ from the spec, but the package
   /// still counts as done. The event is emitted before the ConfigMap is recreated, so that a crash
   /// cannot lose the warning.

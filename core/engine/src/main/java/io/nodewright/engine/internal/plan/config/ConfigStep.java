@@ -69,8 +69,8 @@ sealed interface ConfigStep {
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
   }
 
-  /// Whether the node's stored record already shows which config it has, and needs no reset. A
-  /// digest that was filled in after the delivery would wrongly describe the new data.
+  /// Whether the node's stored record already has its config digest and needs no reset. A missing
+  /// digest is filled in from the ConfigMap, so it must be stored before the data is replaced.
   private static boolean prepared(PackageSpec delivered, NodeContext node) {
     PackageRecord entry = node.entries().get(delivered.ref());
     return entry == null

@@ -127,7 +127,8 @@ public final class DrainPlanner {
 
   private void drained(boolean foreign) {
     boolean operatorStays = !node.drain().operatorPods().isEmpty();
-    // While the operator's pod remains, keep the drain's start time, or the wait for it restarts.
+    // Keep the drain's start time while the operator's pod remains. Removing the time would restart
+    // the wait for that pod.
     if (operatorStays && !node.rollout().disrupting()) {
       removeKeys(NodeEdit.Key.DRAIN_BLOCKED);
     } else {

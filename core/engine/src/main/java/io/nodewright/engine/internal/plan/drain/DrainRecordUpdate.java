@@ -40,8 +40,8 @@ public final class DrainRecordUpdate {
     return suspends ? suspended(node, drain, started) : drain;
   }
 
-  /// Records that a closing maintenance window suspended the drain. If the drain had timed out, its
-  /// elapsed time is reset, or it could never evict a pod again.
+  /// Records that a closing maintenance window suspended the drain. A timed-out drain has its
+  /// elapsed time reset, because it would otherwise resume as timed out and never evict a pod.
   private static DrainRecord suspended(
       NodeContext node, DrainRecord drain, Optional<Instant> started) {
     Instant now = DrainStart.of(node.context().now());
