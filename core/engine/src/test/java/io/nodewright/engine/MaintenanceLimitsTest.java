@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Limits that have to hold again after a slot was granted.
+/// A MaintenancePolicy's limits still apply after a node has been granted a slot.
 class MaintenanceLimitsTest extends MaintenancePolicyFixture {
 
   private void drainSlowly() {

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// A node that leaves a NodeWright keeps no running work, and nothing that a later drain could
-/// mistake for its own progress.
+/// When a node leaves a NodeWright, its work stops and its drain state is cleared, so that a later
+/// drain starts afresh.
 class NodeReleaseTest extends MaintenancePolicyFixture {
 
   private static Fixtures.NodeWrightBuilder zoneA() {

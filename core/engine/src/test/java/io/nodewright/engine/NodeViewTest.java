@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The comparisons that keep a stale view from causing an eviction or hiding a change.
+/// How node views are compared, so that a stale one cannot cause an eviction or hide a change.
 class NodeViewTest {
 
   private static final NodeView NODE = aNode("n1").build();

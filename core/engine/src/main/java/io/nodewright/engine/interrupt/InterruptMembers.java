@@ -120,8 +120,8 @@ public final class InterruptMembers {
     };
   }
 
-  /// Whether the package is left out of the group because a dependency is not done on this node.
-  /// During a deletion, it is left out unless its stage must finish before it can be uninstalled.
+  /// Whether to leave the package out of the group. Normally true if a dependency is not done on
+  /// this node. While the NodeWright is being deleted, true unless [PackageProgress#mustEnd] holds.
   private boolean waits(PackageSpec spec, PackageRecord record) {
     return deleting
         ? !PackageProgress.mustEnd(

@@ -49,8 +49,8 @@ public final class OperatorFallback {
           || replicas.stream()
               .noneMatch(each -> each.ready() && schedulable(snapshot, each.node()));
     }
-    // On an idle, schedulable node, stop the fallback: it may hold the capacity or ports that a
-    // regular replica needs.
+    // An idle, schedulable node never needs the fallback, even if no replica is ready: the fallback
+    // may hold the capacity or ports that a regular replica needs.
     return (node.unschedulable() || workAhead) && replicas.stream().noneMatch(Replica::ready);
   }
 

@@ -1,4 +1,4 @@
-/// Decides the node labels that belong to no single NodeWright.
+/// Decides the node labels that all NodeWrights share.
 @NullMarked
 package io.nodewright.engine.labels;
 

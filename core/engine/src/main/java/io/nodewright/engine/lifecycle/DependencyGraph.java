@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /// The problems in the `dependsOn` graph of a NodeWright's packages.
 ///
-/// @param missing by package, its dependencies that the spec does not define, as `name version`
+/// @param missing for each package, the dependencies missing from the spec, as `name version`
 /// @param cyclic the packages that depend on themselves, directly or not, and so can never run
 public record DependencyGraph(SortedMap<String, List<String>> missing, Collection<String> cyclic) {
 

@@ -95,8 +95,8 @@ public record JobResult(
         .withPending(entry.pending().replacing(InstalledVersion.NONE));
   }
 
-  /// Moves on after a successful uninstall. If the uninstalled version was still replacing an
-  /// earlier one, that one is uninstalled next, and a single interrupt follows both.
+  /// The result of a successful uninstall. If this version's install never succeeded and an earlier
+  /// version is still on the host, that one is uninstalled next. One interrupt then covers both.
   private static JobResult uninstalled(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, boolean interruptFollows) {
     InstalledVersion before = entry.installed();

@@ -18,8 +18,8 @@ public sealed interface NextStage {
   /// Begin a new stage. `record` must be stored before the Job is created.
   record Begin(PackageRecord record) implements NextStage {}
 
-  /// The stage's Job has failed permanently, not necessarily by a timeout. Nothing runs until the
-  /// Job is deleted or the package changes.
+  /// The stage's Job has failed permanently, whether by a timeout or otherwise. Nothing runs until
+  /// the Job is deleted or the package changes.
   record TimedOut(PackageRecord record) implements NextStage {}
 
   /// The package needs an interrupt next.

@@ -28,8 +28,8 @@ public final class PackageProgress {
         && stored.state() != StageState.COMPLETE;
   }
 
-  /// Whether the package still matters on this node: false only once a requested uninstall has
-  /// removed its record.
+  /// Whether the package still applies to this node. True until a requested uninstall has removed
+  /// its record.
   public static boolean active(
       PackageSpec spec, Map<PackageRef, PackageRecord> entries, boolean nodeWrightDeleting) {
     return !uninstallRequested(spec, nodeWrightDeleting)

@@ -188,8 +188,8 @@ public record PackageRecord(
     return (stage == Stage.APPLY || stage == Stage.UPGRADE) && state != StageState.COMPLETE;
   }
 
-  /// The version whose `apply` or `upgrade` last succeeded on the host. During an uninstall, the
-  /// version to remove after this record's.
+  /// The version whose `apply` or `upgrade` last succeeded on the host. During an uninstall, any
+  /// earlier version that must be uninstalled after this one.
   public InstalledVersion installed() {
     return installing() || inUninstallCycle() ? pending.replaces() : version();
   }

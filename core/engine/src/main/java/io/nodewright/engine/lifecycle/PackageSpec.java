@@ -36,7 +36,7 @@ public record PackageSpec(
     boolean uninstallApply,
     ConfigChecksum checksum) {
 
-  /// Above this many changed keys, a record lists the `configInterrupts` patterns instead.
+  /// The most changed keys that a record lists. Beyond that, it lists their matching patterns.
   private static final int MAX_CHANGED_KEYS = 16;
 
   /// Computes the checksum from the config.
@@ -135,7 +135,7 @@ public record PackageSpec(
   }
 
   /// The keys among `keys` that have a config interrupt. If there are too many, returns the
-  /// patterns that match them instead, which select the same interrupts.
+  /// matching `configInterrupts` patterns instead, which select the same interrupts.
   public SortedSet<String> interrupting(Collection<String> keys) {
     SortedSet<String> matched = new TreeSet<>();
     SortedSet<String> patterns = new TreeSet<>();

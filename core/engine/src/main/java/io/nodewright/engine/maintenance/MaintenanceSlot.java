@@ -3,7 +3,7 @@ package io.nodewright.engine.maintenance;
 import java.time.Instant;
 import java.util.Map;
 
-/// One node's share of a policy's budget, from before its cordon until it has proved healthy.
+/// A node's place in a policy's budget, held from before its cordon until it has proved healthy.
 ///
 /// @param nodeWright the NodeWright that last used the slot
 /// @param since when the phase began

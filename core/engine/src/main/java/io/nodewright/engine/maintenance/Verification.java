@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /// @param since when the state began
 /// @param failure the last failed check; kept while further work tries to fix the node
 /// @param reboot the last reboot during the work being verified
-/// @param terms copied from the policy, for readers that cannot list policies
+/// @param terms the policy's settings, copied for readers that cannot list policies
 public record Verification(
     List<String> nodeWrights,
     State state,
@@ -72,7 +72,7 @@ public record Verification(
     return state != State.PASSED && nodeWrights.contains(nodeWright);
   }
 
-  /// Whether the node has been failing since [#since].
+  /// Whether the state is `FAILING` or `TIMED_OUT`.
   public boolean failing() {
     return state == State.FAILING || state == State.TIMED_OUT;
   }

@@ -33,7 +33,7 @@ final class CompartmentBudget {
   private void count(int index) {
     RolloutNode node = scope.value(index);
     Disruption disruption = node.disruption();
-    // A node that may still run is counted for its pending cordon in claim() instead.
+    // Count a pending cordon here only if the node cannot run. Otherwise claim() counts it.
     boolean pending = disruption.cordon() == Disruption.Cordon.PENDING && !node.runs();
     if (exempt(node) || !(pending || disruption.holdsSlot())) {
       return;

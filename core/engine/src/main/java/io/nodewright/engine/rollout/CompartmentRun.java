@@ -112,7 +112,7 @@ final class CompartmentRun {
     for (int node : eligible) {
       boolean cordons = disruption(node).wantsCordon();
       if (outcome(node) == RolloutNode.Outcome.ERRORING) {
-        // A failed package does not hold back the node's other packages.
+        // An erroring node may still run, so that a failed package does not block its others.
         if (!cordons || slots.claim(node, size)) {
           running.add(scope.name(node));
         }
@@ -195,7 +195,7 @@ final class CompartmentRun {
   }
 
   private record Tally(int nodes, int complete, int erroring, int blocked) {
-    /// Complete and failed nodes, in percent of all.
+    /// The percentage of the compartment's nodes that are complete or failed.
     int progress() {
       return nodes == 0 ? 0 : (complete + erroring) * 100 / nodes;
     }

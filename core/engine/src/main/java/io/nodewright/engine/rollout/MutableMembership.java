@@ -65,8 +65,8 @@ final class MutableMembership {
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
-    // Admit no node until a tenth of the room is free. Refilling a full status one node at a time
-    // would take a megabyte write for each.
+    // Admit no node until 10% of `maxBytes` is free. Otherwise a full status would be refilled one
+    // node at a time, with a megabyte write for each.
     nearlyFull = bytes > maxBytes * 9 / 10;
   }
 

@@ -1,6 +1,5 @@
 package io.nodewright.engine.rollout;
 
-/// Range checks for constructors.
 final class Ranges {
   private Ranges() {}
 

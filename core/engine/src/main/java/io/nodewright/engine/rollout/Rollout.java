@@ -177,9 +177,9 @@ public final class Rollout {
     }
   }
 
-  /// The compartment that each member of a running batch stays in. Compartments without a strategy
-  /// are skipped: this reconcile drops their old batch state, so the next would move their members
-  /// to other compartments anyway, on top of the nodes admitted there meanwhile.
+  /// Maps each member of a running batch to the compartment that it stays in. Skips compartments
+  /// without a strategy: their old batch state is dropped now, so their members would move in the
+  /// next reconcile anyway, into compartments that may have admitted other nodes by then.
   private SortedMap<String, String> currentCompartments(Membership membership) {
     SortedMap<String, String> compartmentOf = new TreeMap<>();
     if (compartments.byName().size() == 1) {

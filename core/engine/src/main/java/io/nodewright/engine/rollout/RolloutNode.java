@@ -44,7 +44,7 @@ public record RolloutNode(
     return eligible && work == Work.STRAY_POD;
   }
 
-  /// Whether it stays in its batch when other nodes are admitted.
+  /// Whether this node stays in its batch when other nodes are admitted.
   boolean staysInBatch() {
     return switch (outcome) {
       case COMPLETE, ERRORING -> true;

@@ -5,8 +5,8 @@ import java.time.Instant;
 
 /// The stored state of a node's drain: the field `drain` in the annotation `rollout_<nw>`.
 ///
-/// @param serving whether the node was in service before its drain. A drained node looks as empty
-///   as a new one, and new nodes are exempt from MaintenancePolicies.
+/// @param serving whether the node was in service before its drain. Without this, a drained node
+///   would be mistaken for a new, empty one, which is exempt from MaintenancePolicies.
 /// @param suspended when a maintenance window last closed mid-drain; [Instant#EPOCH] if none did
 /// @param elapsed the time spent on suspended drains, which counts towards `drainConfig.timeout`
 /// @param volumesSince when its reboot began to wait for volumes; [Instant#EPOCH] if it is not

@@ -2,8 +2,8 @@ package io.nodewright.engine.snapshot;
 
 import java.time.Instant;
 
-/// A node's claim to be first in a package's rollout (`SKYHOOK_NODE_ORDER` 0). It is stored on the
-/// package's ConfigMap, so that two competing claims conflict; writes to two Nodes would not.
+/// A node's claim to be first in a package's rollout (`SKYHOOK_NODE_ORDER` 0). All claims are
+/// written to the package's ConfigMap, so that the second of two competing writes gets a conflict.
 ///
 /// @param rollout see [NodeOrder#rollout]
 /// @param started whether the node has stored the number 0 in its own annotation

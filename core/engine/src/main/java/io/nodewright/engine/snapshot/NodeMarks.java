@@ -5,8 +5,8 @@ import io.nodewright.engine.names.ByName;
 import java.util.List;
 import java.util.SortedMap;
 
-/// Who owns the parts of a node that the operator shares with other controllers, and the node's
-/// pending health checks.
+/// Who owns a node's cordon, runtime-required taint and autoscaler annotations, and which health
+/// checks the node has yet to pass.
 ///
 /// @param cordonClaims other field managers that own `spec.unschedulable`, sorted
 /// @param ownTaint whether the operator added the current runtime-required taint

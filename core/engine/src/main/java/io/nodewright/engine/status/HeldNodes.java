@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Why a NodeWright's nodes are held, as stored in `status.waits` and shown in the `NodesHeld`
-/// condition. The waits are read back because nothing else records when a pause or taint began.
+/// Why a NodeWright's nodes are held, as shown in the `NodesHeld` condition. The waits are stored
+/// in `status.waits` and read back, because nothing else records when a pause or taint began.
 ///
 /// @param waits the wait of the first node with each reason
 public record HeldNodes(List<Verdict> waits) {

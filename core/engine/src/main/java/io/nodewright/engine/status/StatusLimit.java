@@ -16,7 +16,7 @@ public record StatusLimit(int bytes) {
   /// The default limit, which leaves room for the spec and the conditions.
   public static final StatusLimit DEFAULT = new StatusLimit(1 << 20);
 
-  /// The most that batch membership may take when all other per-node fields are omitted.
+  /// The most bytes that batch membership may take when all other per-node fields are omitted.
   public static final int MAX_MEMBER_BYTES = 1_250_000;
 
   /// Room for some hundreds of members, so that a rollout always advances.
@@ -72,7 +72,7 @@ public record StatusLimit(int bytes) {
   /// @deprecated boot IDs are stored on the Nodes, and need no room in the status
   @Deprecated
   public long roomBeside(SortedMap<String, String> bootIds) {
-    // Nodes that join during a batch need room too.
+    // Use only three quarters of the free bytes, to leave room for nodes that join mid-batch.
     return Math.max(MIN_MEMBER_BYTES, (bytes - size(bootIds, id -> id.length() + 2)) * 3 / 4);
   }
 
@@ -88,7 +88,7 @@ public record StatusLimit(int bytes) {
     return kept.build();
   }
 
-  // Sizes come from string lengths: encoding a megabyte in each reconcile would cost far more.
+  // Estimate sizes from string lengths, to avoid encoding a megabyte in each reconcile.
 
   private static long membershipBytes(PublishedStatus status) {
     return size(status.nodePriority(), _ -> TIMESTAMP)

@@ -60,7 +60,7 @@ public record Verdict(
     HEALTH
   }
 
-  /// Whether the nodes with a reason share one start time.
+  /// Whether all nodes that wait for the same reason share one start time.
   public enum Scope {
     /// Each node's wait begins separately.
     NODE,

@@ -1,4 +1,4 @@
-/// Turns facts and admission into actions and wait reasons for each node.
+/// Plans each node's actions and wait reasons, from its state and whether work may start on it.
 @NullMarked
 package io.nodewright.engine.internal.plan;
 

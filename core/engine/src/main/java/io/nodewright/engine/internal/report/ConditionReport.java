@@ -134,8 +134,8 @@ final class ConditionReport {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
-      // Skip a held node, whose stored blockers may be stale. But report those of a suspended
-      // drain, or of a node with unreadable state, because nothing newer is known.
+      // Skip a node on which no work may start: its stored blockers may be stale. The exceptions
+      // are a suspended drain and unreadable state, for which nothing newer is known.
       boolean current =
           each.holds().isOpen()
               || each.holds().has(Reason.STATE_UNREADABLE)

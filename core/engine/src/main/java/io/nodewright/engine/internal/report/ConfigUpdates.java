@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Derives `status.configUpdates`: by package, the changed keys of an edit that some node has yet
-/// to finish.
+/// Derives `status.configUpdates`: for each package, the changed `configMap` keys that some node
+/// has not finished applying.
 final class ConfigUpdates {
 
   private ConfigUpdates() {}

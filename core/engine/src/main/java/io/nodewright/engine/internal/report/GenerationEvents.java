@@ -10,7 +10,8 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Emits events, once per generation, for held `configMap` edits and uninstalls of absent packages.
+/// Emits events, once per generation, when a `configMap` edit is held back or a package to be
+/// uninstalled is not on any node.
 final class GenerationEvents {
 
   private final ReconcileContext context;

@@ -91,9 +91,9 @@ final class Readiness {
         : Optional.empty();
   }
 
-  /// The value of `status.observedGeneration`: the last generation that completed. If a newer one
-  /// stalls, returns 0 to omit the field. kstatus ignores `Stalled` while the field names an older
-  /// generation, and naming the current one would report pending work as done.
+  /// The value of `status.observedGeneration`: the last generation that completed, or 0 (omitted)
+  /// if a newer one has stalled. With the older generation in the field, kstatus would ignore
+  /// `Stalled`; with the current one, pending work would be reported as done.
   long observedGeneration(Status status, boolean stalled) {
     long current = context.view().generation();
     long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();

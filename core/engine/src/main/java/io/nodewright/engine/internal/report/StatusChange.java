@@ -15,7 +15,7 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
     return !after.equals(before);
   }
 
-  /// Whether work or an alert depends on this change. Counts and node details can be written later.
+  /// Whether to write this change at once, because work or an alert depends on it.
   boolean urgent(boolean reapplyOnReboot) {
     return !before.present()
         || before.status() != after.status()

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 /// Holds a reboot until the volumes of evicted pods have detached. A volume that is still attached
 /// to a node that is down keeps the replacement pod from starting for minutes.
 public final class VolumeWait {
-  /// How long to wait if all volumes seem to belong to pods that stay. The list of volumes in use
-  /// may be stale, because the kubelet reports it only every ten seconds.
+  /// How long to wait when all volumes seem to belong to pods that remain on the node. That may be
+  /// wrong at first, because the kubelet reports the volumes in use only every ten seconds.
   private static final Duration STATUS_DELAY = Duration.ofSeconds(15);
 
   private VolumeWait() {}
@@ -68,8 +68,8 @@ public final class VolumeWait {
     work.put(work.rollout().withDrain(work.rollout().drain().withVolumesSince(Instant.EPOCH)));
   }
 
-  /// Whether some volume has yet to detach: it is unused, or the remaining pods have fewer claims
-  /// than the node has volumes. An exact match would need access to every PVC and PersistentVolume.
+  /// Whether a volume has yet to detach: one is unused, or the node has more volumes than its
+  /// remaining pods have PVCs. Matching them exactly would need access to all PVCs and PVs.
   private static boolean outstanding(NodeContext node) {
     NodeTeardown teardown = node.node().teardown();
     long staying =

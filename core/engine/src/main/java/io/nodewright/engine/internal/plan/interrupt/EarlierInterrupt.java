@@ -31,7 +31,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
         .map(job -> new EarlierInterrupt(job, failed(job, entries)));
   }
 
-  /// Whether the Jobs may share a name. Names depend on the interrupt type, which may be unknown.
+  /// Whether the Jobs may have the same name: their interrupt types match, or `job`'s is unknown.
   private static boolean sameName(JobFacts job, InterruptJob next) {
     return switch (job.run().interrupt()) {
       case Interrupt.Of(var type, var _) -> type == next.interrupt().type();

@@ -39,7 +39,7 @@ public final class InterruptResultRecorder {
     return InterruptResult.of(job, work.entries(), node.context().now());
   }
 
-  /// Copies the Job's resource ID to records that an older operator left without one, for retries.
+  /// Adds the Job's resource ID to records written by an older operator, so that retries reuse it.
   public void adoptId(JobFacts job) {
     for (PackageRef ref : job.covers()) {
       PackageRecord entry = work.entries().get(ref);

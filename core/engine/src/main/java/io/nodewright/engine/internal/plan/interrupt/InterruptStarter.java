@@ -232,7 +232,7 @@ public final class InterruptStarter {
 
   private String id(Stage stage, InterruptGroup.Ready group) {
     NodeWrightView view = node.context().view();
-    // The Node's resourceVersion makes the ID unique, as each starts at most one interrupt. The
+    // The Node's resourceVersion makes the ID unique: at most one interrupt starts per version. The
     // time is added because resourceVersions can repeat after an etcd restore.
     String occasion = node.node().resourceVersion() + " " + node.context().now();
     return InterruptId.ofRetry(

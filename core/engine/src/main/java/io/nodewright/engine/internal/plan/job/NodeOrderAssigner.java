@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 /// Job for that version is created. Nodes that start together are numbered in name order.
 public final class NodeOrderAssigner {
 
-  /// Key prefix for passing the last assigned number to the next reconcile in
-  /// [Decision#emittedEvents][io.nodewright.engine.Decision]. No node's key starts with a space.
+  /// Prefix of the keys that pass the last assigned numbers to the next reconcile, in
+  /// [Decision#emittedEvents][io.nodewright.engine.Decision]. Node keys never start with a space.
   private static final String LAST_ASSIGNED = " order ";
 
   private final ReconcileContext context;
@@ -55,7 +55,7 @@ public final class NodeOrderAssigner {
       Consumer<Verdict> waits) {
     Optional<ConfigMapView> configMap = context.configMap(spec.ref());
     if (stage.isUninstall() || node.busy() || configMap.isEmpty()) {
-      // Assign no new number for an uninstall, or while writes in flight void the node's plan.
+      // Assign no new number for an uninstall, or to a node that still has writes in flight.
       NodeOrder own = node.rollout().orders().get(spec.name());
       return OptionalInt.of(
           own != null && own.assigned()
@@ -92,7 +92,7 @@ public final class NodeOrderAssigner {
     }
   }
 
-  /// The last number assigned, if the cached Nodes may not show it; otherwise the number is -1.
+  /// The last number assigned by an earlier reconcile; -1 if the cached Nodes already show it.
   private NodeOrder lastAssigned(PackageSpec spec) {
     String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
     boolean uncertain =
@@ -107,8 +107,8 @@ public final class NodeOrderAssigner {
     return lastAssigned;
   }
 
-  /// Records on each package's ConfigMap that the node that claimed number 0 has stored it, so that
-  /// no other node gets 0 if that Node is deleted.
+  /// Marks the claim to number 0 on each package's ConfigMap as started, once the claiming node has
+  /// stored that number. No other node then gets 0, even if that Node is deleted.
   public List<Action> confirmClaims(ConfigDelivery configDelivery) {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {

@@ -26,8 +26,8 @@ import java.util.TreeSet;
 /// from the Nodes.
 final class PackageOrderAssigner {
 
-  /// How long a node's claim on number 0 is reserved. For the same time again, only other nodes may
-  /// claim 0, so that one node whose writes fail cannot hold up the rest.
+  /// How long number 0 is reserved for the node that claimed it. That node then cannot claim it
+  /// again for an equally long time, so that its failing writes cannot hold up other nodes.
   private static final Duration RESERVED = Duration.ofSeconds(30);
 
   /// The [NodeOrder#rollout] given to a rollout that an older operator began.
@@ -146,8 +146,8 @@ final class PackageOrderAssigner {
         && node.entries().containsKey(spec.ref());
   }
 
-  /// The node's number in `status.nodeOrder`, as an older operator assigned it. Empty if the number
-  /// is taken, or the status no longer counts all the nodes that have started.
+  /// The number that an older operator gave the node in `status.nodeOrder`. Empty if that number is
+  /// taken, or if more nodes have started than the status accounts for.
   private Optional<Integer> inheritedNumber(NodeContext node) {
     PublishedStatus status = context.view().status();
     return Optional.ofNullable(status.nodeOrder().get(node.name()))

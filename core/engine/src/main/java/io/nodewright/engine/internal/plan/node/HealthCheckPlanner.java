@@ -100,8 +100,8 @@ public final class HealthCheckPlanner {
           Verification.Reboot.NONE,
           Verification.PolicySettings.of(policy.spec()));
     }
-    // Each disruptive Job resets the state and timestamp. A patch in flight with an older health
-    // result then fails its precondition.
+    // Each disruptive Job resets the state and timestamp. This changes the annotation, so an
+    // in-flight patch with an older health result fails its precondition.
     return stored.awaitedBy(name) && !work.disrupts()
         ? stored
         : new Verification(

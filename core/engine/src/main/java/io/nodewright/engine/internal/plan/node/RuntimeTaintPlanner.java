@@ -65,10 +65,10 @@ public final class RuntimeTaintPlanner {
     work.emit(EventType.TAINTED, "runtime-required taint applied");
   }
 
-  /// Removes the taint once all NodeWrights have finished, and cordons the node in the same patch
-  /// if one has `runtimeRequiredCordonAfter`. Once someone lifts that cordon, removes its
-  /// annotation. The taint stays while this reconcile releases the drain's cordon, because that
-  /// patch may uncordon the node.
+  /// Removes the taint once all NodeWrights have finished, but not in a patch that releases the
+  /// drain's cordon, which may uncordon the node. If a NodeWright sets
+  /// `runtimeRequiredCordonAfter`, also cordons the node. Removes that cordon's annotation once
+  /// someone uncordons the node.
   public static void run(NodeContext node, NodePlanBuilder work) {
     TaintStep step = node.taintStep();
     if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {

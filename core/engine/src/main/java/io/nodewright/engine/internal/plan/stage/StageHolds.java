@@ -88,7 +88,7 @@ final class StageHolds {
             waits.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
-  /// Returns its argument. If that is true, the waiting package keeps its turn under `serial`.
+  /// Returns its argument. If true, `serial` lets no later package start in this reconcile.
   private boolean takesTurn(boolean waitsForObjects) {
     turnTaken |= waitsForObjects;
     return waitsForObjects;
@@ -205,8 +205,8 @@ final class StageHolds {
         && (job.unfinished() || (isOf(job, record) && earlierRun(spec, record).isEmpty()));
   }
 
-  /// A finished Job from an earlier run that has the name this stage's Job needs. It must be
-  /// deleted before the package record changes, or its result would count for the new run.
+  /// A finished Job from an earlier run, whose name this stage's new Job needs. It must be deleted
+  /// before the package record changes, or its result would count for the new run.
   Optional<JobFacts> earlierRun(PackageSpec spec, PackageRecord record) {
     if (record.equals(node.entries().get(spec.ref()))) {
       return Optional.empty();

@@ -208,7 +208,7 @@ public final class StageStarter {
         .ifPresent(order -> start(spec, record, order));
   }
 
-  /// Records the config that this stage will use. After a reset, also restores the version that is
+  /// Adds to the record the config that this stage will use and, after a reset, the version that is
   /// still installed on the host.
   private PackageRecord withHostState(PackageSpec spec, PackageRecord record) {
     if (record.stage().isUninstall() || record.stage().after(Stage.CONFIG)) {
@@ -245,8 +245,8 @@ public final class StageStarter {
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
   }
 
-  /// Whether the agent must rerun steps that it has marked as done on the host. An older agent, set
-  /// by `agentImageOverride`, keeps those markers even after an uninstall or another version.
+  /// Whether the agent must rerun steps that it has marked as done on the host. An older agent (see
+  /// `agentImageOverride`) keeps those markers even after an uninstall or a version change.
   private static boolean ignoresMarkers(PackageSpec spec, PackageRecord record) {
     return !spec.agentImageOverride().isEmpty()
         && record.sequence() > 0

@@ -106,7 +106,7 @@ public final class NodePlanBuilder {
     records = Records.UNTOUCHED;
   }
 
-  /// Marks the node as held, so that the patch starts no uninstall.
+  /// Records that no work may start on the node, so that the patch starts no uninstall.
   public void hold() {
     held = true;
   }
@@ -263,7 +263,7 @@ public final class NodePlanBuilder {
     return List.copyOf(verdicts);
   }
 
-  /// Whether no rule has modified the package records.
+  /// Whether this plan has left the package records unmodified so far.
   public boolean recordsUnchanged() {
     return !entriesCopied;
   }
