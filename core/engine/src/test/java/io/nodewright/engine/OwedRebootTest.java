@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/// A package gets the reboot that it needs, whatever else has rebooted the node.
+/// When a package's reboot runs, and which other reboots of the node can take its place.
 class OwedRebootTest {
 
   private final TestFleet fleet = new TestFleet().nodes("n1");

@@ -486,8 +486,8 @@ class PolicyRulesTest {
     return new CompartmentSpec(name, new LabelSelector(labels, List.of()), budget, strategy);
   }
 
-  /// The compartment assigned to a node that matches all of the given ones. Each must select by a
-  /// label equal to its name.
+  /// Which compartment is assigned to a node that matches all of `compartments`. Each of them must
+  /// select on a label with the same name as the compartment.
   private static String assignedCompartment(CompartmentSpec... compartments) {
     String[] labels = Stream.of(compartments).map(CompartmentSpec::name).toArray(String[]::new);
     return Objects.requireNonNull(

@@ -64,13 +64,13 @@ final class RolloutExample {
     return new RolloutExample(Compartments.flat(budget, population), population);
   }
 
-  /// Makes the last `count` nodes, by name, of that batch fail. Batches count from 1.
+  /// Fails the last `count` nodes of `batch`, in name order. Batches count from 1.
   RolloutExample failing(int batch, int count) {
     failures.put(batch, count);
     return this;
   }
 
-  /// Makes the first `count` nodes, by name, of that batch blocked. Batches count from 1.
+  /// Blocks the first `count` nodes of `batch`, in name order. Batches count from 1.
   RolloutExample blocking(int batch, int count) {
     blocks.put(batch, count);
     return this;

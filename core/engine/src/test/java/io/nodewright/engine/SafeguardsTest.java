@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Each test fails if one particular safeguard is removed.
+/// Safety rules for disrupting nodes. Each test fails if the engine loses one rule.
 class SafeguardsTest extends MaintenancePolicyFixture {
 
   private void runUntilLastStage() {

@@ -12,7 +12,7 @@ public final class SeededInputs {
   private final Random random;
 
   private SeededInputs(long seed) {
-    // Consecutive seeds would give Random nearly the same first value.
+    // Scramble the seed: consecutive seeds would give Random nearly the same first value.
     random = new Random(new SplittableRandom(seed).nextLong());
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A MaintenancePolicy's slot stays taken for as long as its node may be out of service.
+/// A node keeps its slot in a MaintenancePolicy's budget for as long as it may be out of service.
 class SlotLifecycleTest extends MaintenancePolicyFixture {
 
   private void assertSlots(String expected) {
@@ -33,7 +33,7 @@ class SlotLifecycleTest extends MaintenancePolicyFixture {
             .collect(joining(", ")));
   }
 
-  /// One allocation without a reconcile, in which no NodeWright asks for a slot.
+  /// Runs the slot allocation once, with no requests for slots and without a reconcile.
   private Allocation allocate() {
     Allocation allocation = Engine.allocate(fleet.snapshot(), Map.of(), Map.of(), fleet.now());
     allocation.updates().forEach(fleet::maintenance);

@@ -36,8 +36,8 @@ class StatusRulesTest {
     assertEquals(expected, node.status());
   }
 
-  /// `from(n)` makes the nth condition and all lower-priority ones true, so each case checks
-  /// precedence.
+  /// Each case checks precedence: `from(n)` sets the nth flag of [NodeStatusRule] and all the flags
+  /// of lower priority.
   static Stream<Arguments> nodeStatuses() {
     return Stream.of(
         arguments("unreadable", from(1), UNKNOWN),

@@ -69,7 +69,8 @@ import java.util.stream.Stream;
 /// them.
 public final class TestFleet {
 
-  /// Mutation testing skips this check, which triples the cost of each reconcile.
+  /// Whether to compare cached and uncached decisions. Off in mutation testing, because the
+  /// comparison triples the cost of each reconcile.
   private static final boolean CHECKS_CACHING = !Boolean.getBoolean("mutation");
 
   private Engine engine = new Engine();
@@ -201,8 +202,8 @@ public final class TestFleet {
   }
 
   /// Reconciles one NodeWright once and applies the actions. Also asserts that the decision is the
-  /// same without the [DecisionCache], and that an idle decision does not change before its requeue
-  /// time.
+  /// same without the [DecisionCache], and that a decision without actions stays the same until its
+  /// requeue time.
   public Decision reconcile(String nodeWright) {
     now = now.plusMillis(10);
     last = engine.decide(snapshot(), nodeWright, now, decisionCache, maxStarts);
@@ -244,8 +245,7 @@ public final class TestFleet {
     return all;
   }
 
-  /// The actions up to a denied taint or a denied dry-run eviction, either of which ends a
-  /// sequence.
+  /// The actions that would run. A denied taint or dry-run eviction cancels the rest of the list.
   private List<Action> untilDenied(List<Action> list) {
     List<Action> run = new ArrayList<>();
     for (Action action : list) {
@@ -354,7 +354,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// The garbage collector deletes the ConfigMaps that have an owner.
+  /// Simulates the garbage collector deleting every ConfigMap that has an owner.
   public TestFleet collectConfigMaps() {
     configMaps.values().removeIf(map -> !map.ownerUid().isEmpty());
     return this;
@@ -411,7 +411,7 @@ public final class TestFleet {
   }
 
   /// Adds a failed pod to the package's Job. A negative `exitCode` means that no container
-  /// terminated, and `reason` is then the pod's.
+  /// terminated; `reason` is then the pod's failure reason instead of a container's.
   public TestFleet attempt(
       String node,
       String packageName,
@@ -1129,7 +1129,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// Another field manager claims `spec.unschedulable`.
+  /// Simulates another field manager taking ownership of `spec.unschedulable`.
   public TestFleet claimCordon(String node, String manager) {
     return marks(
         node, m -> new NodeMarks(List.of(manager), m.ownTaint(), m.scaleDown(), m.unverified()));
@@ -1288,7 +1288,7 @@ public final class TestFleet {
     return DrainStart.read(view(node).record("nw").drainStartText()).orElseThrow();
   }
 
-  /// Removes the keys that every version of the kubectl plugin removes in a reset.
+  /// Simulates `kubectl nodewright reset`, removing only the keys that all plugin versions remove.
   public TestFleet reset(String node, String nodeWright) {
     return remove(
         node,
@@ -1317,13 +1317,13 @@ public final class TestFleet {
         Objects.requireNonNull(maintenance.get(policy)).withStatus(MaintenanceStatus.NONE));
   }
 
-  /// Marks the node as having an action sequence in flight until [#idle].
+  /// Simulates the NodeWright's actions on the node still running, until [#idle] is called.
   public TestFleet busy(String node, String nodeWright) {
     busy.put(node, nodeWright);
     return this;
   }
 
-  /// Ends the action sequences that [#busy] marked as in flight.
+  /// Marks the running actions that [#busy] simulates as finished.
   public TestFleet idle() {
     busy.clear();
     return this;

@@ -63,7 +63,7 @@ public final class TestPods {
     return this;
   }
 
-  /// Makes the watch of protected pods lag behind the spec; empty lets it catch up.
+  /// Simulates a watch of protected pods that still uses an old `selector`; empty uses the spec's.
   public TestPods watching(Optional<LabelSelector> selector) {
     watchedSelector = selector;
     return this;

@@ -2,7 +2,6 @@ package io.nodewright.images;
 
 import java.nio.file.Path;
 
-/// Locates the user's cache directory.
 final class CacheDirectory {
   private CacheDirectory() {}
 

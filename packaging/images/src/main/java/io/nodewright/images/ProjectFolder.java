@@ -2,7 +2,6 @@ package io.nodewright.images;
 
 import java.nio.file.Path;
 
-/// Locates the source checkout.
 final class ProjectFolder {
   private ProjectFolder() {}
 

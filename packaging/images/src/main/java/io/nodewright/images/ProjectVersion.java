@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the project version from the root `pom.xml`.
 final class ProjectVersion {
   private static final Pattern VERSION = Pattern.compile("<revision>([^<]+)</revision>");
 

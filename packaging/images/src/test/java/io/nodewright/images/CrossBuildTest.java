@@ -115,7 +115,7 @@ class CrossBuildTest {
     return host;
   }
 
-  /// The ELF `e_machine` value of every binary in the image, by path.
+  /// The ELF `e_machine` value of every binary in the image, keyed by path.
   private static Map<String, Integer> machines(ImageLayout image) throws IOException {
     Map<String, Integer> machines = new TreeMap<>();
     for (Path layer : image.layerFiles(OTHER.architecture())) {

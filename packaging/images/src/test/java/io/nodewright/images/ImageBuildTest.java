@@ -50,7 +50,7 @@ class ImageBuildTest {
     assertFalse(Files.exists(folder.resolve("one/work/agent")), "the scratch directory is removed");
   }
 
-  /// Runs the image's entry point with variables that a package may set.
+  /// Checks that the agent reads a non-ASCII path even if a package sets `LC_ALL` or JVM options.
   private void assertReadsNonAsciiNames(BuiltImage image) throws IOException {
     Path root = Files.createDirectory(folder.resolve("root"));
     for (Path layer : image.layout().layerFiles(Platform.current().architecture())) {

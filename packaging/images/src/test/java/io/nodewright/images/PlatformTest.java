@@ -11,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Parsing of `--platform`.
 class PlatformTest {
   private static final Platform AMD64 = new Platform("amd64");
   private static final Platform ARM64 = new Platform("arm64");

@@ -70,7 +70,7 @@ public record ConfinedTree(Path root) {
     }
   }
 
-  /// The permissions that a file has on a node, which copies packages with umask 022.
+  /// The permissions that a package's file gets on a node, where it is copied with umask 022.
   public static int modeOnNode(int mode) {
     return mode & 0777 & ~UMASK;
   }

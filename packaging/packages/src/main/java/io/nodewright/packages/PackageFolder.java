@@ -25,7 +25,7 @@ public record PackageFolder(Path folder, PackageConfig config) {
         : Objects.requireNonNullElse(path.getParent(), Path.of("."));
   }
 
-  /// The same config with the files of another directory.
+  /// A package with this config whose files are in the directory `other`.
   public PackageFolder withFolder(Path other) {
     return new PackageFolder(other, config);
   }

@@ -22,7 +22,7 @@ class LayersTest {
   static final ArchRule ENGINE_HAS_NO_CYCLES =
       slices().matching("io.nodewright.(engine).(**)").should().beFreeOfCycles();
 
-  /// A layer may use only the layers listed after it, and engine packages that are not listed.
+  /// A layer may depend only on the layers listed after it and on unlisted engine packages.
   @ArchTest
   static void engineLayersDependOneWay(JavaClasses all) {
     List<String> layers =

@@ -38,7 +38,7 @@ class ModulesTest {
           .orShould()
           .haveNameMatching("io.nodewright.(cli|operator|simulation)\\..*(Service|Handler)");
 
-  /// Only private fields of the engine's internals and of the simulator may be an `Optional`.
+  /// An `Optional` field must be private, and in the engine's internals or in the simulator.
   @ArchTest
   static final ArchRule NO_OPTIONAL_FIELDS =
       fields()

@@ -114,7 +114,8 @@ final class CliBench implements Callable<Integer> {
         .build();
   }
 
-  /// Repeats a command until it stops getting faster: creating the nodes slows the API server.
+  /// Waits for the API server to recover from creating the nodes, by repeating a command until it
+  /// stops getting faster.
   private static void settle(CliRun measured) throws IOException, InterruptedException {
     long best = Long.MAX_VALUE;
     for (int alike = 0; alike < STABLE_RUNS; ) {

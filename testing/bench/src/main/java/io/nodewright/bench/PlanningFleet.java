@@ -42,10 +42,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// A synthetic cluster in mid-rollout: 10 NodeWrights with two packages each that select all nodes,
-/// and a policy with three compartments. A third of the nodes are complete and a third are waiting.
-/// Each of the rest is in progress for one NodeWright, complete for the earlier ones and waiting
-/// for the later ones.
+/// A synthetic cluster in mid-rollout. It has a policy with three compartments, and 10 NodeWrights
+/// that each have two packages and select all nodes. A third of the nodes are complete and a third
+/// are waiting. Each remaining node is in progress for one NodeWright, complete for the earlier
+/// ones and waiting for the later ones.
 final class PlanningFleet {
 
   static final int NODE_WRIGHTS = 10;

@@ -197,7 +197,7 @@ public final class ChartRelease {
       throw new IllegalStateException("the operator exited during startup");
     }
     try {
-      // Also try a dry run: the API server loads the webhooks' CA after the operator is ready.
+      // Also try a dry-run create: the API server may not have loaded the webhooks' CA yet.
       return operator.ready()
           && sandbox.client().resource(ADMISSION_PROBE).dryRun().create() != null;
     } catch (KubernetesClientException e) {

@@ -229,8 +229,8 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private static Config configOf(ControlPlane plane) {
-    // Many nodes send heartbeats and pod statuses at once. The client's retries are limited,
-    // because callers retry on their own during an API server outage.
+    // Allow many concurrent requests, because all nodes send heartbeats and pod statuses at once.
+    // Allow few retries, because callers retry on their own during an API server outage.
     return new ConfigBuilder(Config.fromKubeconfig(plane.kubeconfig().toFile()))
         .withMaxConcurrentRequests(256)
         .withMaxConcurrentRequestsPerHost(256)

@@ -92,7 +92,7 @@ final class SandboxCliOptions {
     return workloads ? options.withWorkloads() : options;
   }
 
-  /// Package directories by image reference.
+  /// Package directories, keyed by image reference.
   Map<String, Path> packages() {
     return packages;
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// The data directory that the `sandbox` commands act on, including the PID files of its processes.
 record SandboxFolder(Path path) {
-  /// Longer than a sandbox needs to stop all its components.
+  /// How long to wait for a sandbox to stop. Stopping all its components takes less than this.
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration LEFTOVER_STOP_TIMEOUT = Duration.ofSeconds(2);

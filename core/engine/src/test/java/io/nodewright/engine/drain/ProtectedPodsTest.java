@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Pods that match `podNonInterruptLabels` and hold a drain, and the messages about held drains.
+/// Pods that delay a drain because they match `podNonInterruptLabels`, and the messages about it.
 class ProtectedPodsTest {
 
   private static final LabelSelector PROTECTED =

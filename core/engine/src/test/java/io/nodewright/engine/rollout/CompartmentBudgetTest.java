@@ -17,7 +17,7 @@ class CompartmentBudgetTest {
   private static final Disruption RUNS_AND_WANTS_CORDON = new Disruption(Cordon.WANTED, true);
   private static final Disruption CORDONED = new Disruption(Cordon.HELD, false);
 
-  /// Whether each node, in order, may run under a limit of two.
+  /// Requests a slot for each node in turn, from a budget of two, and returns which nodes may run.
   private static List<Boolean> claims(Disruption... nodes) {
     SortedMap<String, RolloutNode> scope = new TreeMap<>();
     for (Disruption each : nodes) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Selectors and tolerations decide which nodes and pods are touched, by Kubernetes' rules.
+/// Selectors and tolerations match nodes and pods as they do in Kubernetes.
 class SelectionRulesTest {
 
   @ParameterizedTest

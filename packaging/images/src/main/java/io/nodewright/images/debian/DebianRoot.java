@@ -48,7 +48,7 @@ public final class DebianRoot {
       }
     }
     for (DebianPackage one : packages) {
-      // dpkg-deb -x would replace symlinks such as /bin with directories.
+      // Extract with tar, because dpkg-deb -x would replace symlinks such as /bin with directories.
 
       new ChildProcess(
               List.of(

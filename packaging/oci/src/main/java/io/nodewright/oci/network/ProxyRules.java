@@ -47,7 +47,7 @@ public final class ProxyRules {
             : URI.create("%s://%s:%d".formatted(proxy.getScheme(), proxy.getRawAuthority(), port));
       }
     } catch (IllegalArgumentException e) {
-      // Reported below without the URL, which may contain a password.
+      // Drop this exception: its message has the URL, which may contain a password.
     }
     throw new IllegalArgumentException(
         from

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads registry credentials from `~/.docker/config.json`, as written by `docker login` and
-/// `podman login`. Jib's reader (0.27) would ignore identity tokens other than Azure's.
+/// `podman login`. The Jib library (0.27) is not used: it ignores all identity tokens but Azure's.
 ///
 /// @param file need not exist
 public record DockerConfig(Path file) {
@@ -80,7 +80,7 @@ public record DockerConfig(Path file) {
         return new Credentials(both.substring(0, colon), both.substring(colon + 1));
       }
     } catch (IllegalArgumentException _) {
-      // Reported below without the value, which is secret.
+      // Fall through to the error below, which does not reveal the secret value.
     }
     throw new IOException(
         file + ": auths." + name + ".auth: expected base64-encoded USER:PASSWORD");

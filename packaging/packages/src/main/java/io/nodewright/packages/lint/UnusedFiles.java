@@ -26,7 +26,8 @@ final class UnusedFiles {
   private static final String FOLDER = "skyhook_dir/";
   private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
 
-  /// Matches a path with a glob or a variable. It could refer to any file, so none is reported.
+  /// Matches a path with a glob or a variable. Such a path could refer to any file, so a match
+  /// turns off the report of unused files.
   private static final Pattern COMPUTED_PATH =
       Pattern.compile("(STEP_ROOT|skyhook_dir|\\$0\"?\\))[}\"]*/[\\w.\"-]*[*$]");
 
@@ -72,7 +73,7 @@ final class UnusedFiles {
     return targets;
   }
 
-  /// Maps each word of a path to the files that have it, so that each text is scanned once.
+  /// Indexes the files by the words in their paths, so that a script need be scanned only once.
   private static Map<String, List<String>> index(Set<String> files) {
     Map<String, List<String>> byWord = new HashMap<>();
     for (String file : files) {

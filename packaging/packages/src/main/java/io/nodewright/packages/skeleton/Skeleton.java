@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 public record Skeleton(
     String name, String version, Set<SkeletonStage> stages, SkeletonInterrupt interrupt) {
 
-  /// Restricted because the name becomes a package key, a file name and part of an image name.
+  /// A valid name. It must also work as a package key, a file name and part of an image name.
   private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9_-]{0,41}[a-z0-9])?");
 
   private static final Pattern VERSION = Pattern.compile("[0-9]+[.][0-9]+[.][0-9]+([-+].+)?");
@@ -67,7 +67,7 @@ public record Skeleton(
     return stages;
   }
 
-  /// The content of each generated file, by relative path.
+  /// The content of each generated file, keyed by relative path.
   ///
   /// @param folder the package directory, as the README's commands should refer to it
   public SortedMap<String, String> files(String folder) {

@@ -15,8 +15,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A snapshot of a [TrialHost]'s files, by path. That host's `/usr` is an overlay on this machine's
-/// `/usr`, so only the files that differ are recorded there.
+/// A snapshot of a [TrialHost]'s files, keyed by path. The host's `/usr` is an overlay on this
+/// machine's `/usr`, so below `/usr` only the files that differ from this machine's are recorded.
 final class HostSnapshot {
 
   private static final Path USR = Path.of("/usr");

@@ -122,7 +122,7 @@ final class RootFileSystemSetup {
     for (String name : ETC_DIRECTORIES) {
       new ConfinedTree(etc).directory(name, 0755);
     }
-    // Makes restartAllServices use the `service` stub on every distribution.
+    // When this file exists, restartAllServices reloads sysctls through the `service` stub.
     Files.writeString(etc.resolve("init.d/procps"), "");
     Files.writeString(etc.resolve("hostname"), "trial\n");
     Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 trial\n");

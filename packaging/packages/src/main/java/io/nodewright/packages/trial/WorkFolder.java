@@ -38,7 +38,7 @@ public record WorkFolder(Path path) implements AutoCloseable {
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
         throws IOException {
-      // A step may have made the directory read-only, and overlayfs leaves one with mode 000.
+      // Grant access first: steps may leave read-only directories, and overlayfs one of mode 000.
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
       return FileVisitResult.CONTINUE;
     }

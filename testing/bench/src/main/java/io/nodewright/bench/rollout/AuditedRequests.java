@@ -16,7 +16,7 @@ final class AuditedRequests {
 
   private AuditedRequests() {}
 
-  /// Counts by `verb resource[/subresource]`, including events and leases.
+  /// Request counts keyed by `verb resource[/subresource]`, including events and leases.
   static SortedMap<String, Integer> ofOperator(Path log) throws IOException {
     JsonMapper json = JsonMapper.builder().build();
     SortedMap<String, Integer> counts = new TreeMap<>();

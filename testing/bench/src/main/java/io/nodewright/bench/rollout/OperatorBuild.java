@@ -40,7 +40,7 @@ record OperatorBuild(String name, Path root) {
     Path archive = Files.createDirectories(root).resolve("source.tar");
     run(Checkout.root(), "git", "archive", "-o", archive.toString(), id);
     run(root, "tar", "-xf", archive.toString(), "--exclude=*/src/test");
-    // Older `./nodewright` scripts always run Error Prone, which is slow and changes no classes.
+    // Remove Error Prone, which older commits always run: it is slow and changes no classes.
     Path pom = root.resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));

@@ -162,7 +162,7 @@ final class OperatorRun {
   private static void scrape(OperatorProcess operator, String token) {
     String url = "https://" + operator.metricsAddress() + "/metrics";
     try {
-      // The metrics server's certificate is self-signed.
+      // Use --insecure, because the metrics server's certificate is self-signed.
       Commands.run(
           new ProcessBuilder(
               "curl", "-fsS", "--insecure", "--noproxy", "*", "--oauth2-bearer", token, url));

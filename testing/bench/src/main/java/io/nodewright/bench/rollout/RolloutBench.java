@@ -53,7 +53,7 @@ public final class RolloutBench implements Callable<Integer> {
   }
 
   private void run(Results results) throws IOException, InterruptedException {
-    // Build everything first, so that a wrong commit fails before the long runs.
+    // Build everything first, so that an invalid commit fails before the long runs.
     OperatorBuild other = commit == null ? null : OperatorBuild.of(commit);
     OperatorBuild current = OperatorBuild.ofCheckout();
     List<Job> jobs;

@@ -34,8 +34,9 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
 
   /// Resources that provoke the alerts: a failing package under a policy that stops at the first
   /// failure, a NodeWright whose only node is ignored, one with an unreadable state annotation, and
-  /// a step that hangs. The failing package selects all nodes, because by default failures no
-  /// longer stop a rollout once half of its nodes have completed or failed.
+  /// a step that hangs. The failing package selects all nodes so that its first failure comes
+  /// early: by default, failures stop a rollout only until half of its nodes have completed or
+  /// failed.
   private static final String SITUATIONS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -95,7 +96,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
       first.remove(DOWN);
       awaitFired(prometheus, first);
       queries = dashboard(prometheus);
-      // The DOWN alert also fired before the first scrape, so check that it is firing now.
+      // Check the DOWN alert's current state, not its history: it also fired at startup.
       scale(0);
       cluster.until(DOWN + " fires", TIMEOUT, () -> fires(prometheus));
       scale(targets.size());

@@ -41,7 +41,7 @@ public record AuditLog(SortedSet<RbacPermission> used, List<String> refused) {
     JsonNode object = event.path("objectRef");
     String verb = event.path("verb").asString("");
     if (event.path("responseStatus").path("code").asInt(0) == FORBIDDEN) {
-      // For up to 30 s after a CRD is created, the API server may reject owner references to it.
+      // Ignore rejected owner references to a new CRD: the API server can take 30 s to notice it.
       if (!event.at("/responseStatus/message").asString("").contains("cannot find RESTMapping")) {
         refused.add(verb + " " + event.path("requestURI").asString(""));
       }

@@ -93,7 +93,8 @@ public record ManualChangesScenario(RealCluster cluster) {
         && map.getData().equals(Map.of("kind", "none"));
   }
 
-  /// Deletes a running Job. The operator must confirm that with a live read and rerun the stage.
+  /// Deletes a running Job. The operator must confirm the deletion with an uncached read, then
+  /// rerun the stage.
   private void deletedJob() {
     await("the slow package's Job runs", () -> !slowJobs().isEmpty());
     String uid = slowJobs().getFirst().getMetadata().getUid();

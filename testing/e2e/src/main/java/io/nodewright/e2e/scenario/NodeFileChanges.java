@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /// The files in a node's `/etc` and `/usr` that differ from its original root file system.
 ///
-/// @param digests by path relative to `/`: a file's digest, or a description of a symlink or
+/// @param digests keyed by path relative to `/`: a file's digest, or a description of a symlink or
 ///   deleted file
 record NodeFileChanges(SortedMap<String, String> digests) {
   private static final List<String> DIRECTORIES = List.of("etc", "usr");

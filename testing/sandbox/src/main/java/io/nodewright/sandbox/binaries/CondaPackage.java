@@ -26,7 +26,7 @@ record CondaPackage(String name, String version) {
           case "kubelet", "kube-proxy" -> new CondaPackage("kubernetes-node", version);
           case "kubectl" -> new CondaPackage("kubernetes-client", version);
           case "helm", "helm4" -> new CondaPackage("kubernetes-helm", version);
-          // No version: conda-forge has only older releases than the ones in KubeProgram.
+          // conda-forge lacks the versions in KubeProgram, so use the older ones in the script.
           case "etcd" -> new CondaPackage("etcd", "");
           case "prometheus" -> new CondaPackage("prometheus", "");
           default -> null;

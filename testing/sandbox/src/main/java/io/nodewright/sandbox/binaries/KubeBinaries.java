@@ -29,8 +29,8 @@ public final class KubeBinaries {
                 .resolve(kubernetes.gitVersion() + (buildEtcd ? "-etcd3.6" : "")));
   }
 
-  /// Reads `XDG_CACHE_HOME`, `NODEWRIGHT_KUBERNETES` and `NODEWRIGHT_ETCD`. Setting the last to 3.6
-  /// builds etcd from source: conda-forge's 3.4 lacks the watch progress requests that the API
+  /// Reads `XDG_CACHE_HOME`, `NODEWRIGHT_KUBERNETES` and `NODEWRIGHT_ETCD`. `NODEWRIGHT_ETCD=3.6`
+  /// builds etcd from source. conda-forge's etcd 3.4 lacks the watch progress requests that the API
   /// server needs to serve consistent lists from its cache.
   ///
   /// @throws IllegalArgumentException if a version is not available

@@ -64,10 +64,10 @@ public record KubeProgram(String name, String module, String version, String mai
         name, KUBERNETES_MODULE, KUBERNETES_VERSION, KUBERNETES_MODULE + "/cmd/" + name);
   }
 
-  /// This program for a cluster of the given version.
+  /// The version of this program to use with the given Kubernetes version.
   KubeProgram at(KubernetesVersion kubernetes) {
-    // If Kubernetes is built from source, build the etcd version in its go.mod: most of those
-    // packages are already compiled for the API server.
+    // If Kubernetes is built from source, use the etcd version in Kubernetes' go.mod. That is
+    // faster, because the API server's build has already compiled most of etcd's Go packages.
     return partOfKubernetes() || (kubernetes.builtFromSource() && module.equals(ETCD_MODULE))
         ? new KubeProgram(name, KUBERNETES_MODULE, kubernetes.gitVersion(), mainPackage)
         : this;

@@ -74,7 +74,7 @@ public final class ControlPlane implements AutoCloseable {
     return etcdPort;
   }
 
-  /// TLS for a server on `localhost` that the API server trusts, and that trusts the cluster CA.
+  /// A TLS context for a `localhost` server. It trusts the cluster CA, which signs its certificate.
   public SSLContext serverTls() {
     return authority.localhostTls();
   }
