@@ -36,7 +36,7 @@ final class ClusterReset implements AutoCloseable {
 
   private final KubernetesClient client;
 
-  /// By UID, what reveals a change to an original object: a CRD's generation, or else the labels.
+  /// A fingerprint of each original object, keyed by UID: a CRD's generation, or else the labels.
   private final Map<String, String> original = new HashMap<>();
 
   private record Entry(ResourceDefinitionContext type, GenericKubernetesResource object) {
@@ -70,7 +70,7 @@ final class ClusterReset implements AutoCloseable {
   ///
   /// @return false if the cluster is not reusable, as when an original object changed or is gone
   boolean run() {
-    // A test's webhooks and admission policies could reject the requests below.
+    // Delete a test's webhooks and admission policies first, or they could block the cleanup.
     client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
     client.admissionRegistration().v1().mutatingWebhookConfigurations().delete();
     client.admissionRegistration().v1().validatingAdmissionPolicyBindings().delete();
@@ -109,7 +109,7 @@ final class ClusterReset implements AutoCloseable {
       }
       object.withGracePeriod(0).delete();
     } catch (KubernetesClientException _) {
-      // It is gone, or the next round finds it again.
+      // Either the object is already gone, or the next round retries the deletion.
     }
   }
 
@@ -129,7 +129,7 @@ final class ClusterReset implements AutoCloseable {
               .endSpec()
               .build());
     } catch (KubernetesClientException _) {
-      // It is gone, or the next round finds it again.
+      // Either the namespace is already gone, or the next round retries.
     }
   }
 

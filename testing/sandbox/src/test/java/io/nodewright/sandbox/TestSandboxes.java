@@ -40,8 +40,7 @@ public final class TestSandboxes {
 
   private TestSandboxes() {}
 
-  /// Like [Sandbox#start]. Starts a new control plane only if `options` need other flags or no
-  /// pooled one is idle.
+  /// Like [Sandbox#start], but reuses an idle control plane unless `options` need different flags.
   public static Sandbox start(SandboxOptions options) throws IOException {
     SandboxOptions plain = SandboxOptions.in(options.folder());
     if (options.audit()

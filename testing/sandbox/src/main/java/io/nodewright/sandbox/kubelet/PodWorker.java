@@ -190,7 +190,7 @@ final class PodWorker implements Runnable {
           case PHASES -> phase != PodPhase.PENDING || anythingRuns(facts);
           case END -> phase.terminal();
         };
-    // Except with EVERY_CHANGE, write the status once per phase, not once per container.
+    // PHASES and END write the status once per phase, not at every container change.
     String phaseKey = phase.text() + disposition.get();
     boolean fresh = !phaseKey.equals(reportedPhase.get());
     if (reportable && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {

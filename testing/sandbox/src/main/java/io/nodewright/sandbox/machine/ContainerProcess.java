@@ -77,7 +77,7 @@ public final class ContainerProcess {
     if (!problem.isEmpty()) {
       return CompletableFuture.completedFuture(new Termination.NotStarted(problem));
     }
-    // If a shutdown killed the container, `up()` is already false, so this is a normal exit.
+    // If `up()` is still true, no shutdown killed the container: a shutdown clears it first.
     if (machine.up()) {
       return CompletableFuture.completedFuture(new Termination.Exited(code));
     }
@@ -98,8 +98,8 @@ public final class ContainerProcess {
   /// Kills processes that the container left behind. They are found by mount namespace, because
   /// there is no cgroup.
   ///
-  /// The kernel reuses the ID of an empty namespace, so if a running container has this one's ID,
-  /// there is nothing to kill. Processes of running containers are always spared, because a
+  /// Does nothing if a running container has the same namespace ID: the kernel reuses an ID only
+  /// once its namespace is empty. Processes of running containers are always spared, because a
   /// container that is starting may not have recorded its ID yet.
   private void killLeftovers() {
     RUNNING.remove(this);

@@ -80,7 +80,7 @@ public final class Machine implements AutoCloseable {
     return outer.exitValue() == 0;
   }
 
-  /// False from the start of a shutdown, before the containers are killed.
+  /// Whether the node is up. Becomes false as soon as a shutdown starts, before any container dies.
   boolean up() {
     return outer.isAlive() && !init.ending();
   }

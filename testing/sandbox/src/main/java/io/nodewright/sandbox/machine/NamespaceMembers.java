@@ -23,7 +23,7 @@ final class NamespaceMembers {
                         && namespace(process.pid(), "uts").equals(machine));
   }
 
-  /// Empty if the process has exited or belongs to another user.
+  /// The process's namespace ID; empty if the process has exited or belongs to another user.
   private static String namespace(long pid, String kind) {
     try {
       return Files.readSymbolicLink(Path.of("/proc", Long.toString(pid), "ns", kind)).toString();

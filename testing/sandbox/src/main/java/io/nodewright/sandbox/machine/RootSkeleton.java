@@ -94,8 +94,7 @@ public final class RootSkeleton {
     }
   }
 
-  /// Copies the links through which commands such as awk resolve. Skips the many links to man
-  /// pages.
+  /// Copies the `/etc/alternatives` links that commands such as awk need. Skips man page links.
   private static void copyAlternatives(Path to) throws IOException {
     Path alternatives = Path.of("/etc/alternatives");
     if (!Files.isDirectory(alternatives)) {

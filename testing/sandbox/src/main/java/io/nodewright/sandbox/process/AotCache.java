@@ -84,7 +84,7 @@ public final class AotCache {
     return Integer.toHexString(all.toString().hashCode());
   }
 
-  /// Deletes caches not used recently. Another build's sandbox may be about to open a recent one.
+  /// Deletes only long-unused caches: another build's sandbox may be about to open a recent one.
   private static void removeUnused(Path keep) throws IOException {
     long cutoff = Instant.now().minus(KEEP_UNUSED).toEpochMilli();
     try (DirectoryStream<Path> caches = Files.newDirectoryStream(keep, "*.aot")) {

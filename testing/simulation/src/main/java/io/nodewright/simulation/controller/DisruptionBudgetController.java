@@ -58,8 +58,8 @@ public final class DisruptionBudgetController implements Evictor {
     budgets.put(app, new Budget(needed));
   }
 
-  /// Deletes all budgets, as a user would. If the last schedulable node is drained, its Pods cannot
-  /// be rescheduled and a budget would block the drain forever.
+  /// Deletes all budgets, as a user would to unblock a drain. A budget would block the drain of the
+  /// last schedulable node forever, because its Pods have nowhere to go.
   public void deleteAll() {
     budgets.clear();
   }

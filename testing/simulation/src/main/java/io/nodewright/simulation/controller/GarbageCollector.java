@@ -224,7 +224,7 @@ public final class GarbageCollector {
 
   private static List<OwnerReference> owners(
       @org.jspecify.annotations.Nullable HasMetadata object) {
-    // ReplicaSets and DaemonSets are not stored here, and are never deleted.
+    // Ignore ReplicaSet and DaemonSet owners: the simulation neither stores nor deletes them.
     return object == null
         ? List.of()
         : NullDefaults.list(object.getMetadata().getOwnerReferences()).stream()

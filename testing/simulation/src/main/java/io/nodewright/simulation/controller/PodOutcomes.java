@@ -66,8 +66,8 @@ final class PodOutcomes {
     return condition(pod, "Ready").map(each -> "True".equals(each.getStatus())).orElse(false);
   }
 
-  /// The time from which the back-off is measured: when the Pod's last container finished. If its
-  /// main containers never ran, it is when `Ready` became False, which was at the Pod's start.
+  /// When the Pod's last container finished, which starts the back-off. If its main containers
+  /// never ran, returns the time when `Ready` became False, which is the Pod's start.
   static Instant finishedAt(Pod pod) {
     return ofContainers(status(pod).getContainerStatuses())
         .or(

@@ -157,8 +157,8 @@ public final class WorkloadController {
     return faultsEnded && (workload.isProtected() || workload.type() == Workload.Type.BARE);
   }
 
-  /// Delays new Pods in proportion to the failed ones, so that a node that rejects them causes no
-  /// hot loop.
+  /// The delay before creating a Pod. It grows with the number of terminated Pods, to avoid a hot
+  /// loop when a node rejects them.
   private static Duration backOff(int over) {
     return Duration.ofMillis(Math.min(250L * over, 10_000));
   }

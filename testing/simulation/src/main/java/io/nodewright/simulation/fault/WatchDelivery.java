@@ -14,8 +14,8 @@ public sealed interface WatchDelivery {
   /// only the last is delivered.
   record Merged(Duration lag) implements WatchDelivery {}
 
-  /// The event is delivered twice. The second time, the object appears to revert, and then returns
-  /// to the latest version delivered.
+  /// The event is delivered twice. The second delivery briefly shows the subscriber the old
+  /// version, and is followed by the latest version that it had received.
   ///
   /// @param again the time from the first delivery to the second
   record Redelivered(Duration lag, Duration again) implements WatchDelivery {}

@@ -16,7 +16,7 @@ final class BatchMembershipInvariant implements Invariant {
   public void changed(CheckContext context, Change<?> change, Findings findings) {
     for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
       NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
-      // After a reset, an uninstall is recorded before its node joins a batch, so it is exempt.
+      // Skip uninstalls: after a reset, they are recorded before the node joins a batch.
       if (!entry.created()
           || entry.after().getFirst().inUninstallCycle()
           || nodeWright == null

@@ -100,7 +100,7 @@ final class BatchSizeInvariant implements Invariant {
     if (admitted.isEmpty()) {
       return;
     }
-    // The operator may not yet have seen a user's recent change.
+    // Skip the check if the operator may not have seen a user's recent change.
     if (!context.knewLatest(
             "DeploymentPolicy", NullDefaults.text(after.getSpec().deploymentPolicy()))
         || anyNodeTouched(context)
@@ -185,8 +185,8 @@ final class BatchSizeInvariant implements Invariant {
         && context.known(TrackedCondition.incomplete(view.name(), name));
   }
 
-  /// Whether the node may be waiting for a MaintenancePolicy's slot, because it has no `Working`
-  /// slot for this NodeWright. The next batch does not wait for such a node.
+  /// Whether a MaintenancePolicy selects the node but has not given it a `Working` slot for this
+  /// NodeWright. Such a node may be waiting for a slot, and does not delay the next batch.
   private static boolean mayAwaitMaintenance(ClusterState state, NodeWrightView view, Node node) {
     return state.server().list(Kind.MAINTENANCE_POLICY).stream()
         .map(MaintenancePolicies::view)

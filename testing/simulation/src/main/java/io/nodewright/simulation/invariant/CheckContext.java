@@ -32,8 +32,8 @@ record CheckContext(
     return !then.isBefore(decidedAt.minus(lag));
   }
 
-  /// Whether the operator may have seen an unfinished Job of the NodeWright on the node. It caches
-  /// a deleted Job until a live read confirms that it is gone.
+  /// Whether the operator may have seen an unfinished Job of the NodeWright on the node. A deleted
+  /// Job stays in the operator's cache until a read from the API server confirms that it is gone.
   boolean mayHaveWorked(String nodeWright, String node) {
     return !state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(liveReadLag));
   }

@@ -252,8 +252,8 @@ public final class ClusterState {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWright.deleting());
   }
 
-  /// Whether no stage or uninstall remains to be run on the node. A config edit that the node has
-  /// not started does not count.
+  /// Whether the node has no stage or uninstall left to run. Ignores config edits that the node has
+  /// not started to apply.
   boolean complete(NodeWrightView nodeWright, Node node) {
     if (!(record(node, nodeWright.name()) instanceof NodeState.Known(var entries))) {
       return false;

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/// The goal state for V-live: the nodes, statuses and hosts match the specs, and nothing is left
-/// over.
+/// Checks that rollouts have finished (V-live): the nodes, statuses and hosts match the specs, and
+/// nothing is left over.
 public final class ConvergenceCheck {
 
   private final ClusterState state;

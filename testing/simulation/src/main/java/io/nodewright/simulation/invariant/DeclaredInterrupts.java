@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Derives from the spec history which config key changes require an interrupt. A change does only
-/// if a `configInterrupts` entry matches the key at that edit and is still in the spec. Removing a
-/// key together with its entry, or adding the entry later, requires none.
+/// Derives from the spec history which config changes require an interrupt. A change to a key
+/// requires one only if a `configInterrupts` entry matched the key at the time of the edit and is
+/// still in the spec. An entry that was removed with its key, or added later, does not count.
 final class DeclaredInterrupts {
 
   /// A change of the key that reaches a host after `since` requires these interrupts.

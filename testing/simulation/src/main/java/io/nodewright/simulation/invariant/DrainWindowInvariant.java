@@ -28,7 +28,7 @@ final class DrainWindowInvariant implements Invariant {
     private final List<PodTermination> departures = new ArrayList<>();
     private boolean hadJob;
 
-    /// When the drain ended, if no window was open from then to the node's first Job; else `MAX`.
+    /// When the drain ended; `MAX` unless all windows stayed closed from then until the first Job.
     private Instant endedOutside = Instant.MAX;
 
     Drain(Instant cordoned) {

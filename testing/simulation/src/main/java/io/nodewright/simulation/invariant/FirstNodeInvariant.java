@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// 0, and it is the first to start. The numbers are read from the Jobs; [PackageRollouts] decides
 /// which rollout a Job belongs to.
 ///
-/// When several nodes start together, the Job with order 0 may be created just after another, or
-/// later under faults. It may be missing only if a user changes a Node or NodeWright meanwhile.
+/// When several nodes start together, another Job may precede the one with order 0: briefly, or for
+/// longer under faults. Order 0 may be missing only if a user changes a Node or NodeWright
+/// meanwhile.
 final class FirstNodeInvariant implements Invariant {
 
   private final JobCreationDelays delays;

@@ -12,9 +12,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Tracks the packages that the operator is allowed to have forgotten on a host. It need not
-/// uninstall them, and may treat their next installation as the first, which ends the exemption. A
-/// reset alone does not count. A package may be forgotten if:
+/// Tracks the packages that the operator is allowed to have forgotten on a host. Until such a
+/// package is installed again, the operator need not uninstall it and may treat it as new. A reset
+/// alone is no reason to forget a package. The valid reasons are:
 ///
 /// - the package is in no spec, and the Node has no record of it;
 /// - a user overwrote the Node's record with something unreadable;
@@ -28,8 +28,8 @@ final class ForgottenPackages {
   private final Set<PackageOnNode> reinstalling = new HashSet<>();
   private final Map<PackageOnNode, Instant> reinstalled = new HashMap<>();
 
-  /// The time from which the operator must remember changes to the package on that host:
-  /// [Instant#MIN] if it was never forgotten, and [Instant#MAX] while it is.
+  /// The time from which the operator must remember changes to the package on that host. Returns
+  /// [Instant#MIN] if the package was never forgotten, and [Instant#MAX] if it is forgotten now.
   Instant knownSince(String node, Installation installation) {
     PackageOnNode key = new PackageOnNode(node, installation);
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);

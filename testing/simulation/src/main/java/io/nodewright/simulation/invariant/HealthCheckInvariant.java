@@ -23,7 +23,7 @@ final class HealthCheckInvariant implements Invariant {
   private final MaintenanceSetup maintenance;
   private final SlotExemptNodes exempt;
 
-  /// By node, the UIDs of the NodeWrights that interrupted it while it was failing its check.
+  /// UIDs of the NodeWrights that interrupted a node while it was unhealthy, keyed by node name.
   private final Map<String, Set<String>> failing = new HashMap<>();
 
   HealthCheckInvariant(MaintenanceSetup maintenance, SlotExemptNodes exempt) {

@@ -190,7 +190,7 @@ final class HostAudit {
       return host.installed(installation());
     }
 
-    /// The files that were last loaded by whatever the package's `interrupt` restarts.
+    /// The files in effect since the last reboot or restart of the kind in the spec's `interrupt`.
     List<Installed> running() {
       return spec.interrupt() instanceof Interrupt.Of own
           ? host.inEffect(installation(), own)

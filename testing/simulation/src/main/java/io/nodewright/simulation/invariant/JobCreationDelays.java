@@ -14,7 +14,7 @@ record JobCreationDelays(Scenario scenario) {
   /// The delay without faults. The operator may have to delete an old Job first.
   static final Duration USUAL = Duration.ofSeconds(5);
 
-  /// Covers an operator restart, a Job name conflict, and the back-off after a fault has ended.
+  /// Extra time after a disturbance, for an operator restart, a Job name conflict or a back-off.
   private static final Duration RECOVERY = Duration.ofSeconds(90);
 
   /// Whether the delay may exceed [#USUAL] at any time in that period.

@@ -11,7 +11,7 @@ final class LagBounds {
 
   private static final Duration MINIMUM = Duration.ofMillis(500);
 
-  /// The time for the retry that succeeds after a fault has ended.
+  /// The time allowed for one successful retry after a fault has ended.
   private static final Duration ONE_REQUEST = Duration.ofSeconds(5);
 
   private LagBounds() {}
@@ -22,8 +22,8 @@ final class LagBounds {
         .reduce(MINIMUM, (one, other) -> one.compareTo(other) > 0 ? one : other);
   }
 
-  /// How late the operator may learn that an unfinished Job is gone. It confirms that with a live
-  /// read, so request faults add to the watch delay.
+  /// How late the operator may learn that an unfinished Job is gone. The operator confirms a
+  /// deletion with a read from the API server, so request faults add to the watch delay.
   static Duration liveRead(Scenario scenario) {
     Duration latest = of(scenario);
     for (Disturbance disturbance : scenario.disturbances()) {

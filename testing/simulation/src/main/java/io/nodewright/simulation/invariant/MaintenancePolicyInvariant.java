@@ -65,7 +65,7 @@ final class MaintenancePolicyInvariant implements Invariant {
       vanish(context, gone);
     }
     if (change.kind() == Kind.MAINTENANCE_POLICY && !CheckContext.byOperator(change)) {
-      // The slot of a deleted Node is recorded only in the status, which a user may have erased.
+      // Forget deleted Nodes: only the policy's status has their slots, and a user may erase it.
       vanished.clear();
     }
     if (!(change.after() instanceof Node stored)) {

@@ -72,7 +72,7 @@ final class NodeOrderInvariant implements Invariant {
           id(), context.at(), "%s gets %s, though it had %s".formatted(holder.node(), place, old));
     }
     Assignment other = holders.put(place, holder);
-    // A new leader's cache may lack the last writes of the leader before it.
+    // Two nodes may not share a number, unless a new leader had not seen the earlier assignment.
     if (other != null
         && !other.node().equals(holder.node())
         && place.order().equals(stored(context, other.node(), place.installation()))

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Divides the Jobs of one package into rollouts, and remembers which node had order 0 in the
-/// current one.
+/// Divides the Jobs of one package into rollouts, and remembers which node had order 0
+/// (`SKYHOOK_NODE_ORDER`) in the current one.
 ///
 /// A new rollout always begins after a reset, or when a node starts a different version from the
 /// one last started. One may also have begun, without any Job to show it, if the spec's version
@@ -19,8 +19,7 @@ final class PackageRollouts {
 
   /// The creation of a Job.
   ///
-  /// @param knew the operator had seen every change before this time when it decided to create the
-  ///   Job
+  /// @param knew the operator created the Job knowing every change made before this time
   record JobStart(String node, String version, int order, Instant at, Instant knew) {}
 
   /// The version of each node's last `apply` or `upgrade` Job.

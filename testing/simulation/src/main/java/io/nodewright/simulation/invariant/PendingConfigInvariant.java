@@ -14,7 +14,7 @@ import java.util.Map;
 /// NodeWrights install nothing (V-order), and the runtime-required taint stays (V-taint).
 final class PendingConfigInvariant implements Invariant {
 
-  /// A user's last write to a NodeWright, with the versions that it replaced.
+  /// A user's last write to a NodeWright, with the package versions from before that write.
   private record Edit(long number, Instant at, PackageVersions replaced) {}
 
   private final HostAudit audit;
@@ -55,7 +55,7 @@ final class PendingConfigInvariant implements Invariant {
 
   private void begins(CheckContext context, PackageRecordChange entry, Findings findings) {
     NodeWrightView subject = context.state().nodeWrights().get(entry.nodeWright());
-    // Work already under way may continue: a deferred config edit can be waiting for other nodes.
+    // Skip work already under way: the earlier NodeWright's edit may be waiting for other nodes.
     if (subject == null || PriorityOrderInvariant.passesBarriers(context, subject, entry.node())) {
       return;
     }

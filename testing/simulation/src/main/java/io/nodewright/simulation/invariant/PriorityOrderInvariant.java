@@ -114,7 +114,7 @@ final class PriorityOrderInvariant implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
-    // Work already under way need not wait for a deferred config edit, which waits for other nodes.
+    // Work already under way need not wait for `other`'s config edit, which may await other nodes.
     boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
     return waitsFor(context, other, subject, node)
         .filter(name -> context.known(TrackedCondition.holdsBack(other.name(), name)))
@@ -133,8 +133,8 @@ final class PriorityOrderInvariant implements Invariant {
         .filter(name -> context.knewLatest("Node", name));
   }
 
-  /// Whether `subject` may ignore `sequencing: all` on this node. Under a MaintenancePolicy,
-  /// started work continues, because the nodes that it would wait for may need this node's slot.
+  /// Whether `subject` may ignore `sequencing: all` on this node. Under a MaintenancePolicy, work
+  /// that has started may finish, because the other nodes may be waiting for this node's slot.
   static boolean passesBarriers(CheckContext context, NodeWrightView subject, Node node) {
     return !context.state().server().list(Kind.MAINTENANCE_POLICY).isEmpty()
         && context.state().begun().on(subject.name(), node);

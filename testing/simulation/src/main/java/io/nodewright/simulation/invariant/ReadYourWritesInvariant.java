@@ -77,7 +77,8 @@ final class ReadYourWritesInvariant implements Invariant {
       return;
     }
     findings.checked(id());
-    // An old resourceVersion is fine if a later Node is identical: the cache keeps its old copy.
+    // Allow an old resourceVersion if a later version has the same content, because the cache then
+    // keeps its old copy.
     if (Long.parseLong(seen.resourceVersion()) < last.version
         && last.laterVersions.stream().map(views::of).noneMatch(seen::sameAs)) {
       findings.violated(

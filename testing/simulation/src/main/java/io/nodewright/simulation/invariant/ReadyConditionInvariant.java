@@ -9,8 +9,8 @@ import io.nodewright.simulation.server.Change;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// V-ready: `Ready=True` or `observedGeneration` first claims a generation only when the disk of
-/// every selected host has that generation's versions and config.
+/// V-ready: `Ready` becomes True, or `observedGeneration` catches up with the generation, only when
+/// every selected host has the spec's package versions and config on disk.
 final class ReadyConditionInvariant implements Invariant {
   private final Function<String, Optional<Host>> hosts;
 

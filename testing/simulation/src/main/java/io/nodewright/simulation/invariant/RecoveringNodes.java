@@ -14,10 +14,10 @@ import java.util.Set;
 /// because they are soaking or unhealthy. When in doubt, a slot counts as free.
 final class RecoveringNodes {
 
-  /// A slot records its start in whole seconds.
+  /// Allows for a slot's start time being stored in whole seconds.
   private static final Duration ROUNDING = Duration.ofSeconds(1);
 
-  /// Longer than the operator caches the result of a health check.
+  /// An upper bound on how long the operator caches the result of a health check.
   private static final Duration RECHECK = Duration.ofSeconds(60);
 
   private final Duration skew;

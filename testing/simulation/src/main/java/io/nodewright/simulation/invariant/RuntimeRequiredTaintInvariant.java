@@ -84,7 +84,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
       return Optional.empty();
     }
     boolean unsure = context.mayBeUnknown(context.state().lastNodeWrightRemoval());
-    // If the operator added the taint, it may remove it once no NodeWright requires it any more.
+    // The operator may remove a taint that it added itself once no NodeWright requires the taint.
     boolean ours =
         NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;

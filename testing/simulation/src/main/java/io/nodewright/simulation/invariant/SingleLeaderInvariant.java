@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// one-leader: an operator process whose lease has expired decides on no further write. Writes that
-/// it decided on earlier may still arrive, and it gets the run's longest lag to notice the expiry.
+/// one-leader: an operator process plans no more writes once its lease has expired. It is allowed
+/// the run's longest lag to notice the expiry, and writes planned earlier may still arrive.
 final class SingleLeaderInvariant implements Invariant {
 
   /// The time of each process's first stored write, by process number. Processes lead in that

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The nodes that the operator may cordon without a MaintenancePolicy's slot, because they are not
-/// in service yet: they have the runtime-required taint and no workload Pod that it must know of.
+/// The nodes that are not in service yet, and so may be cordoned without a MaintenancePolicy slot.
+/// They have the runtime-required taint, and no workload Pod that the operator must have seen.
 final class SlotExemptNodes {
   private record RunningPod(String node, Instant since) {}
 

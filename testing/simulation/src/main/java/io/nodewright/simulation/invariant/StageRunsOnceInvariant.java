@@ -22,9 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// V-once: a stage that has completed on a host runs there again only for a reason. The reasons are
-/// a changed package spec or config, a user's edit of the node's state or of a Job that is not yet
-/// recorded, and a reboot under `REAPPLY_ON_REBOOT`.
+/// V-once: a stage that has completed on a host runs there again only if the package's spec or
+/// config changed, a user edited the node's state or a Job whose result was not yet recorded, or
+/// the host rebooted under `REAPPLY_ON_REBOOT`.
 final class StageRunsOnceInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -129,8 +129,8 @@ final class StageRunsOnceInvariant implements Invariant {
     }
     boolean deleted =
         change.after() == null || change.after().getMetadata().getDeletionTimestamp() != null;
-    // Deleting a Job before it is recorded, or removing its `state-recorded` annotation, reruns its
-    // stage.
+    // A stage runs again if a user deletes its Job before the result is recorded, or removes the
+    // Job's `state-recorded` annotation.
     if (!CheckContext.byOperator(change) && change.before() instanceof Job before) {
       boolean hadMark =
           NullDefaults.map(before.getMetadata().getAnnotations()).containsKey(Keys.STATE_RECORDED);
@@ -211,8 +211,8 @@ final class StageRunsOnceInvariant implements Invariant {
 
   /// A stage run that passed its checks.
   ///
-  /// @param knew the operator had seen everything before this time when it created the Job, so
-  ///   earlier changes justify no rerun
+  /// @param knew the operator created the Job knowing every change made before this time, so those
+  ///   changes do not justify a rerun
   private record FinishedRun(Host.StageRun run, Instant knew) {}
 
   private record RunKey(String node, String nodeWrightUid, String ref, String stage) {}

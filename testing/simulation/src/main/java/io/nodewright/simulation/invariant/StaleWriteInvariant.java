@@ -71,7 +71,8 @@ final class StaleWriteInvariant implements Invariant {
     Set<String> keys = new HashSet<>(old.keySet());
     keys.addAll(now.keySet());
     for (String key : keys) {
-      // The last two keys are written outside reconciles, so their decision time is unknown.
+      // Skip UNVERIFIED and BOOTSTRAPPED_AT: no reconcile writes them, so the time at which the
+      // write was decided is unknown.
       if (Objects.equals(old.get(key), now.get(key))
           || !key.startsWith(Keys.PREFIX)
           || key.equals(Keys.UNVERIFIED)

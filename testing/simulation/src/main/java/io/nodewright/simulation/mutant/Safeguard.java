@@ -16,7 +16,7 @@ public enum Safeguard {
   STATUS_VERSION("status-version"),
   /// Job names are deterministic, so a duplicate cannot be created.
   JOB_NAMES("job-names"),
-  /// A Job deletion has the UID that the decision saw as a precondition.
+  /// A Job is deleted only if it still has the UID that the reconcile saw.
   JOB_UID("job-uid"),
   /// The name of a deleted Job is free only after its Pods are gone.
   FOREGROUND_DELETION("foreground-deletion"),
@@ -26,9 +26,9 @@ public enum Safeguard {
   LEFT_PODS("left-pods"),
   /// A new leader lists the previous leader's Jobs from the API server.
   INITIAL_SYNC("first-look"),
-  /// A live read confirms that a node or pod is gone before anything relies on it.
+  /// The operator asks the API server whether a node or pod is really gone before relying on that.
   CONFIRMED_ABSENCE("confirmed-absence"),
-  /// A live read confirms a node's state before anything is deleted because of it.
+  /// The operator rereads a Node from the API server before it deletes anything based on its state.
   CONFIRMED_NODE("confirmed-node"),
 
   /// A Job's result is stored on the Node before the Job gets its `state-recorded` annotation.
@@ -68,7 +68,7 @@ public enum Safeguard {
   GATED_FIRST("gated-first"),
   /// A node's `SKYHOOK_NODE_ORDER` is stored on the Node.
   PINNED_ORDER("pinned-order"),
-  /// A node gets its order when its work starts, not when it joins a batch.
+  /// A node gets its `SKYHOOK_NODE_ORDER` when its work starts, not when it joins a batch.
   ORDER_AT_START("order-at-start"),
   /// The interrupts that a config edit requires are recorded on the Node, not only in the status.
   OWED_ON_NODE("owed-on-node"),
