@@ -31,7 +31,7 @@ final class AgentStage {
     this.mode = Mode.of(identity.packaged().stage().word()).orElseThrow();
   }
 
-  /// Runs up to the middle of a step, so that a failure or a kill leaves that step half done.
+  /// Starts the stage and stops in mid-step, so that a failure or a kill leaves a step half done.
   void start(Host.StageRun run) throws AgentFailure {
     StepProgress journal = journal(mode);
     if (!kubelet.faults().keepsStaleMarkers()) {
@@ -74,8 +74,8 @@ final class AgentStage {
     }
   }
 
-  /// Opens the step journal. The package is named after its image, so two packages with the same
-  /// image share their step markers.
+  /// Opens the agent's record of finished steps. The record is named after the package's image, so
+  /// two packages with the same image share their step markers.
   private StepProgress journal(Mode of) throws AgentFailure {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();

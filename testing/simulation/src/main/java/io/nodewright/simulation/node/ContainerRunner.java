@@ -122,7 +122,7 @@ final class ContainerRunner {
     }
   }
 
-  /// The agent runs an interrupt only once for each `SKYHOOK_RESOURCE_ID`.
+  /// Runs the interrupt, unless the agent has already run it for this `SKYHOOK_RESOURCE_ID`.
   private void interrupt(int index, StepInfo step, AgentInterrupt interrupt) {
     if (!AgentCall.get(interrupt::start)) {
       timer = kubelet.after(MAIN_TAKES, ENDS, () -> interrupted(index, step));
@@ -163,8 +163,8 @@ final class ContainerRunner {
                 });
       }
       case StepOutcome.Hangs _ -> {
-        // Power off at once: a delay could outlast the faults, and then nothing would power the
-        // machine on again.
+        // Power off at once. After a delay, the scenario's final repair might already have run, and
+        // nothing would power the machine on again.
         timer =
             kubelet.after(
                 Duration.ZERO,

@@ -3,7 +3,7 @@ package io.nodewright.simulation.node;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.value.NullDefaults;
 
-/// The only health check that simulated MaintenancePolicies have: a label marks a node as failing.
+/// The health check of simulated MaintenancePolicies: a node fails it while it has a given label.
 public final class HealthLabel {
 
   /// The label that fails the check.

@@ -63,8 +63,8 @@ public final class Host {
     return files == null ? Installed.NOTHING : files.contents();
   }
 
-  /// The package's files as last loaded by what this interrupt restarts: one element for each named
-  /// service, one for a reboot or a restart of all services, and none for a `noop`.
+  /// The package's files as last loaded by each target of the interrupt. The list has one element
+  /// per named service, one for a reboot or a restart of all services, and none for a `noop`.
   public List<Installed> inEffect(Installation installation, Interrupt.Of interrupt) {
     return running.of(installation, interrupt);
   }
@@ -156,8 +156,8 @@ public final class Host {
   /// One run of a stage on this host.
   ///
   /// @param at when the run reached the milestone being reported
-  /// @param generation the NodeWright's generation, as the Pod has it
-  /// @param config the contents of the config files mounted in the Pod, by key
+  /// @param generation the NodeWright's generation, read from the Pod's environment
+  /// @param config the contents of the config files mounted in the Pod, keyed by ConfigMap key
   /// @param pod the Pod's UID
   public record StageRun(
       Instant at,

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// The package files that a host's kernel and services loaded when they last started. A reboot also
-/// counts as a restart of all services, and that as a restart of each one.
+/// The package files that a host's kernel and services loaded when they last started. A reboot or a
+/// restart of all services also counts as a restart of each individual service.
 final class LoadedFiles {
 
   private Map<Installation, Installed> atBoot = new HashMap<>();
@@ -41,7 +41,7 @@ final class LoadedFiles {
     }
   }
 
-  /// The files that were last loaded by each service that the interrupt restarts, or at boot.
+  /// The package's files as loaded at the last boot or service restart, depending on `interrupt`.
   List<Installed> of(Installation installation, Interrupt.Of interrupt) {
     List<Map<Installation, Installed>> loaded =
         switch (interrupt.type()) {

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The files of one package on a host. A step damages what it writes when it starts and completes
-/// it when it succeeds, so a failed or killed step leaves partial files.
+/// The files of one package on a host. A step marks its files as partial when it starts and as
+/// complete when it succeeds, so a failed or killed step leaves partial files.
 final class PackageFiles {
 
   private static final String PARTIAL = "partial ";
@@ -99,7 +99,7 @@ final class PackageFiles {
     configChecked = true;
   }
 
-  /// Whether a config stage has yet to pass its checks in this installation.
+  /// Whether no `config` stage has passed its checks yet in this installation.
   boolean firstConfig() {
     return !configChecked;
   }

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The steps of every simulated package, in the order in which they run. [PackageFiles] has their
-/// effects. Check steps inspect nothing, so only the invariants can notice an incorrect host.
+/// The steps of every simulated package, in execution order. [PackageFiles] models their effects.
+/// Simulated check steps inspect nothing, so only the invariants can notice an incorrect host.
 enum PackageStep {
   /// Skipped if the agent has marked it as done.
   INSTALL_PAYLOAD(Mode.APPLY, false),

@@ -48,7 +48,7 @@ final class PodConfigMaps {
     return true;
   }
 
-  /// The package's mounted config files, by key.
+  /// The contents of the package's mounted config files, keyed by ConfigMap key.
   SortedMap<String, String> config() {
     return config;
   }

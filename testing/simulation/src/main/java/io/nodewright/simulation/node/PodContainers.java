@@ -128,8 +128,8 @@ final class PodContainers {
     main.replaceAll(end);
   }
 
-  /// For a terminated Pod, reports the containers that should have run, but have no exit code, as
-  /// `ContainerStatusUnknown`.
+  /// Called when the Pod is terminated. Marks each container that should have run but has no exit
+  /// code as `ContainerStatusUnknown`.
   void giveUp(Instant now) {
     init.replaceAll(each -> each.everRan() ? unseen(each, now) : each);
     if (initialized()) {

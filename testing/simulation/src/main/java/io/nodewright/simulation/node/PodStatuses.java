@@ -22,8 +22,8 @@ final class PodStatuses {
 
   /// The status of an admitted Pod.
   ///
-  /// @param stored the current Pod, whose unchanged conditions and those of other controllers are
-  ///   kept
+  /// @param stored the current Pod. Conditions that are unchanged or that other controllers set are
+  ///   copied from it.
   /// @param reason the Pod-level reason; empty for none
   static PodStatus of(
       Pod stored,

@@ -28,8 +28,8 @@ record StageIdentity(
         .map(packaged -> of(packaged, resourceId(pod)));
   }
 
-  /// Parses a resource ID, `<nodewright>-<uid>-<generation>_<package>_<version>`. That of an
-  /// interrupt may have an extra `-` part after the generation.
+  /// Parses a resource ID, `<nodewright>-<uid>-<generation>_<package>_<version>`. An interrupt's ID
+  /// may have an extra `-<suffix>` after the generation.
   private static StageIdentity of(PackageIdentity packaged, String resourceId) {
     Matcher owner = OWNER.matcher(resourceId);
     return owner.find()

@@ -29,7 +29,8 @@ final class OperatorProcess implements ReconcileHooks {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-  /// How many nodes may wait for the control plane; low enough for simulated clusters to reach.
+  /// No more nodes start while this many wait for the API server or the Job controller. Lower than
+  /// in production, so that small simulated clusters reach the limit.
   private static final int MAX_BACKLOG = 4;
 
   private final EventQueue queue;

@@ -71,7 +71,7 @@ final class SimulatedApi implements KubeApi {
   public <T extends HasMetadata> T create(T object) {
     fence.check();
     if (object instanceof Event event) {
-      // Events bypass the injected faults, so that a check can rely on every one being counted.
+      // Events bypass the injected faults, so that checks can rely on exact event counts.
       environment
           .server()
           .as(instance)

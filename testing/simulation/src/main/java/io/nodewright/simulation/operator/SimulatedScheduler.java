@@ -75,7 +75,7 @@ final class SimulatedScheduler implements Scheduler {
     }
   }
 
-  /// Suspends the calling task. `arrange` receives the callback that resumes it, and schedules it.
+  /// Suspends the calling task. `arrange` must schedule the given callback, which resumes the task.
   void block(Consumer<Runnable> arrange) {
     Coroutine task =
         Objects.requireNonNull(current, "a reconcile or watch callback tried to block");

@@ -14,7 +14,7 @@ public final class WriteDecisionTime {
     return decidedAt;
   }
 
-  /// When the write's NodeWright was last reconciled before it was sent. A deferred status write
+  /// The time of the NodeWright's last reconcile before the write was sent. A delayed status write
   /// may carry the result of any reconcile between [#decidedAt] and this time.
   public Instant lastDecidedAt() {
     return lastDecidedAt;

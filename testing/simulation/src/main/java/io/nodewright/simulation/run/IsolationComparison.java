@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// V-isolation: without budgets or `sequencing: all`, a node with failing steps and corrupt state
-/// delays no other node, and a NodeWright that fails everywhere delays no earlier one. Healthy
-/// nodes must complete at most 30 seconds later than in a run without faults.
+/// Checks the invariant V-isolation: without budgets or `sequencing: all`, a broken node delays no
+/// other node, and a NodeWright that fails everywhere delays no NodeWright ordered before it.
+/// Healthy nodes must complete at most 30 seconds later than in a run without faults.
 final class IsolationComparison {
 
   private static final String ID = "V-isolation";

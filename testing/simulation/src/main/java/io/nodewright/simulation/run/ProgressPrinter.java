@@ -17,7 +17,6 @@ final class ProgressPrinter implements AutoCloseable {
   private final AtomicLong failed = new AtomicLong();
   private final Thread printer;
 
-  /// @param all the total number of seeds
   ProgressPrinter(Consumer<String> lines, long all) {
     this.lines = lines;
     this.all = all;

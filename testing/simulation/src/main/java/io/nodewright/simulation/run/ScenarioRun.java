@@ -38,7 +38,7 @@ public final class ScenarioRun {
   /// Extra time for each node and NodeWright, since they may have to run one after another.
   private static final Duration TIMEOUT_PER_NODE = Duration.ofMinutes(3);
 
-  /// The time for earlier actions to finish after the faults end, such as reboots and back-offs.
+  /// The time allowed for reboots, back-offs and the like to finish after the faults end.
   private static final Duration PENDING = Duration.ofSeconds(100);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);

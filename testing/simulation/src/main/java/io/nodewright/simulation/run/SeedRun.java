@@ -28,7 +28,7 @@ public final class SeedRun {
     if (result.passed() && Math.floorMod(seed, CRASHES) == 0) {
       new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
     }
-    // Under a MaintenancePolicy, a broken node is meant to block the others.
+    // Skip scenarios with a MaintenancePolicy, where a broken node is meant to block the others.
     if (result.passed()
         && Math.floorMod(seed, ISOLATIONS) == 1
         && scenario.maintenance().limits().isEmpty()) {

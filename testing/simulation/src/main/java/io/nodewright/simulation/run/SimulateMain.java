@@ -16,7 +16,7 @@ public final class SimulateMain {
   private static final long REPORT_THRESHOLD = 5_000;
 
   /// With at least this many seeds, a coverage count of zero fails the run. Even the rarest fault
-  /// is expected about a dozen times in that many.
+  /// is expected about a dozen times in a run of this size.
   private static final long COVERAGE_THRESHOLD = 50_000;
 
   private static final int USAGE_ERROR = 2;
@@ -155,7 +155,7 @@ public final class SimulateMain {
     String same =
         (options.mix() == ScenarioKind.ALL ? "" : " --only " + options.mix().cliName())
             + (options.mutant() == null ? "" : " --mutant " + options.mutant().cliName());
-    // A single call, so that other threads' output is not interleaved.
+    // Print in a single call, so that other threads' output is not interleaved.
     out.print(
         "seed %d fails with these disturbances:%n%s  replay: ./nodewright simulate --seed %d%s%s%n"
             .formatted(result.seed(), needed, result.seed(), without, same));

@@ -8,11 +8,11 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.util.List;
 
-/// V-status: erasing statuses breaks no invariant and does not change the final state of the hosts.
+/// Checks V-status: erasing statuses breaks no invariant and changes no host's final state.
 ///
-/// Erasing a status may cost time, so later user actions can have different results: the webhook
-/// may reject one, or a deselected node may keep an older version. Hosts are therefore compared
-/// only where both runs end with the same spec for them.
+/// Erasing a status may delay the rollout, so later user actions can have different results: the
+/// webhook may reject one, or a deselected node may keep an older version. A host is therefore
+/// compared only if both runs end with the same spec for it.
 final class StatusComparison {
 
   static final String ID = "V-status";

@@ -43,7 +43,7 @@ final class ChangeSequence {
     this.nextId = Disturbance.nextId(all);
   }
 
-  /// The scenario with that many changes added, and extended to cover them.
+  /// The scenario with `changes` more changes, lengthened so that they all fit.
   Scenario with(int changes) {
     now = between(2, 90);
     for (int i = 0; i < changes; i++) {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/// Generates random faults for a scenario.
 final class FaultGenerator {
 
   private static final List<String> WATCHED =

@@ -3,7 +3,7 @@ package io.nodewright.simulation.scenario;
 import io.nodewright.simulation.random.SeededRandom;
 import java.util.List;
 
-/// The MaintenancePolicies of a scenario. `night` gives the windows that they all share.
+/// The MaintenancePolicies of a scenario. `night` is the calendar of windows that they all share.
 public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
   public static final MaintenanceSetup NONE =
       new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of());

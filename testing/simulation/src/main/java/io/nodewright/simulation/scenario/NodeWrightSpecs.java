@@ -28,7 +28,7 @@ public final class NodeWrightSpecs {
     return from.toBuilder().packages(packages).build();
   }
 
-  /// A copy with other `podNonInterruptLabels` and `drainConfig`.
+  /// A copy with the given `podNonInterruptLabels` and `drainConfig`.
   public static NodeWrightSpec withDrain(
       NodeWrightSpec from, @Nullable LabelSelector spared, DrainConfig drain) {
     return from.toBuilder().podNonInterruptLabels(spared).drainConfig(drain).build();

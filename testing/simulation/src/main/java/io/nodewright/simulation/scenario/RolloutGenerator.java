@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Adds DeploymentPolicies with compartments, more nodes, priorities and the runtime-required taint
-/// to a scenario, together with disturbances of them.
+/// to a scenario, and also the related [RolloutDisturbances].
 final class RolloutGenerator {
 
   /// The names of the scenario's DeploymentPolicies.

@@ -29,7 +29,7 @@ public final class ScenarioGenerator {
   /// One in this many small scenarios is of the kind [ScenarioKind#CHANGES].
   private static final int MOSTLY_CHANGES = 12;
 
-  /// One in this many other scenarios gets a short sequence of changes on top of its disturbances.
+  /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
 
   private final SeededRandom random;

@@ -202,8 +202,8 @@ public final class Kind<T extends HasMetadata> {
     return type;
   }
 
-  /// A copy whose metadata may be mutated. Everything else is shared with the original and must not
-  /// be.
+  /// A copy whose metadata may be mutated. Do not mutate its other fields, which are shared with
+  /// the original.
   public T copy(T object) {
     return copy.apply(Metadata.copy(object.getMetadata()), object);
   }

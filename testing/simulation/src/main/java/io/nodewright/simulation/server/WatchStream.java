@@ -130,8 +130,8 @@ public final class WatchStream<T extends HasMetadata> {
       return;
     }
     CoalescedEvent<T> waiting = merging.get(change.name());
-    // A deletion is never merged with the object's creation, or with a new object of the same name:
-    // a watch that reports a deletion has always reported the creation.
+    // Coalesce undelivered events of the same object (not just the same name). Keep a creation and
+    // its deletion separate, since a real watch never reports only the deletion.
     if (waiting != null
         && waiting.entry.pending()
         && sameObject(waiting.latest, change)

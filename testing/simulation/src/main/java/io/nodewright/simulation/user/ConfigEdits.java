@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// Edits of a package's `configMap`, and their reverts.
+/// Edits a package's `configMap`, and reverts those edits.
 final class ConfigEdits {
 
   private final SpecEdits specs;

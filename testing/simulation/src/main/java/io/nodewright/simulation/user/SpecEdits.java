@@ -198,7 +198,7 @@ final class SpecEdits {
   }
 
   /// Re-creates deleted policies, and cancels the uninstall of packages that others depend on.
-  /// Otherwise the operator would, correctly, wait for them forever.
+  /// Otherwise the operator would correctly wait forever for the missing policy or dependency.
   void recover() {
     for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
       Map<String, PackageDefinition> packages = NullDefaults.map(each.getSpec().packages());

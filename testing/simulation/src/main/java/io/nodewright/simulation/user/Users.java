@@ -76,7 +76,7 @@ public final class Users {
     commands.recover();
   }
 
-  /// Uncordons the nodes whose cordon no NodeWright holds.
+  /// Uncordons the nodes that no NodeWright is keeping cordoned.
   public void uncordon() {
     nodes.uncordon();
   }

@@ -103,7 +103,7 @@ final class JobUnderTest {
     cluster.until(name + " has Pods: " + count, TIMEOUT, () -> pods().size() >= count);
   }
 
-  /// A Job finishes when its Pods have stopped, which can be before the kubelet has deleted them.
+  /// Waits until the Pods are deleted. A Job can finish earlier, as soon as its Pods have stopped.
   void untilNoPods() {
     cluster.until(name + " has no Pods", TIMEOUT, () -> pods().isEmpty());
   }

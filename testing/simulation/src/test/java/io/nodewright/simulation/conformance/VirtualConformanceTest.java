@@ -4,7 +4,6 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Runs the conformance suite against the simulated cluster.
 class VirtualConformanceTest {
 
   static List<ConformanceCase> rows() {

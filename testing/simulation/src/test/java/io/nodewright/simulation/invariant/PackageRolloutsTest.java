@@ -8,7 +8,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Tests how Jobs are assigned to rollouts. In each test, `n0` has started 1.0.0 with order 0.
+/// Tests how Jobs are assigned to rollouts. In each test, the node `n0` has already started version
+/// 1.0.0 as the first node of the rollout (order 0).
 class PackageRolloutsTest {
 
   private final PackageRollouts rollouts = new PackageRollouts();

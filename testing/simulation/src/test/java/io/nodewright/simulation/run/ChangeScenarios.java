@@ -19,14 +19,15 @@ final class ChangeScenarios {
 
   private ChangeScenarios() {}
 
-  /// The config edit precedes the installation's reboot, so both reboots have the same generation.
+  /// The config is edited before the installation's reboot, so that reboot and the one that the
+  /// edit needs belong to the same NodeWright generation.
   static ScenarioBuilder heldEditRequiresAReboot() {
     return nodes(1)
         .aide(draft -> draft.interrupt("reboot").configInterrupt("a.conf", "reboot"))
         .at(2, EDIT);
   }
 
-  /// The webhook accepts the lower version only after an uninstall.
+  /// Uninstalls before the rollback, because otherwise the webhook rejects the lower version.
   static ScenarioBuilder rollbackAfterAFailedUpgrade() {
     return nodes(1)
         .from(0, fails("upgrade", Fault.StepFailure.CHECK_FAILS))
@@ -91,7 +92,7 @@ final class ChangeScenarios {
         .at(50, new UserAction.Taint("n1", false));
   }
 
-  /// `n0` joins the first batch while the window is closed, and is ignored by the time it opens.
+  /// `n0` joins the first batch while the window is closed, then gets the ignore label.
   static ScenarioBuilder firstNodeIsHeldByAPolicy() {
     return nodes(2)
         .interrupt("reboot")
@@ -102,7 +103,8 @@ final class ChangeScenarios {
         .at(20, OPEN);
   }
 
-  /// The nodes register with the taint, so they have no auto-taint annotation to survive the reset.
+  /// The nodes register already tainted. They therefore lack the operator's `autoTaint_`
+  /// annotation, which a reset would leave in place.
   static ScenarioBuilder resetOfServingNodes() {
     return nodes(0)
         .interrupt("reboot")
@@ -122,7 +124,7 @@ final class ChangeScenarios {
         .aide(draft -> draft.uninstall(false, false))
         .policy(0)
         // Pause at first, so that the workload's Pods exist well before the first cordon. Otherwise
-        // they would look as if they had been re-created.
+        // they would look like Pods that were re-created on the cordoned node.
         .at(0, new UserAction.Pause("alpha", true))
         .at(5, new UserAction.Pause("alpha", false))
         .from(0, new Fault.NodesFail("alpha", "1.1.0", 1))
@@ -133,7 +135,7 @@ final class ChangeScenarios {
         .at(260, CLOSE);
   }
 
-  /// The conflicts prolong the period in which the spec has the edit but the ConfigMap does not.
+  /// Injected conflicts delay the ConfigMap update, so that for a while only the spec has the edit.
   static ScenarioBuilder barrierAndSuccessorEditedTogether() {
     return nodes(2)
         .thenBeta("all")
@@ -142,7 +144,7 @@ final class ChangeScenarios {
         .at(60, new UserAction.ChangeVersion("beta", "aide", "2.0.0"));
   }
 
-  /// `n0` finishes the first config while the edit waits for `n1`.
+  /// `n0` finishes its initial `config` stage while a config edit is held back, waiting for `n1`.
   static ScenarioBuilder newNodeFinishesDuringAHeldEdit() {
     return nodes(2).budget(1).runtimeRequired().at(3, EDIT);
   }

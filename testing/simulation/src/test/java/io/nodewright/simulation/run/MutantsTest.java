@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Each safeguard is needed: a scenario passes with it, and violates an invariant without it.
+/// Tests that a scenario passes with each safeguard, and violates an invariant without it.
 class MutantsTest {
-  /// Many scenarios are races, so up to this many timings are tried.
+  /// Many scenarios depend on a race, so each is run with up to this many different timings.
   private static final int TIMINGS = 40;
 
   /// The columns are the safeguard, the invariant, the scenario, and any second safeguard that must

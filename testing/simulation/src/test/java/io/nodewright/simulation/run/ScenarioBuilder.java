@@ -60,7 +60,7 @@ final class ScenarioBuilder {
         spec -> NodeWrightSpecs.withRollout(spec, new InterruptionBudget(null, count), "", null));
   }
 
-  /// One node at a time, stopping at the first failure.
+  /// Adds a DeploymentPolicy that starts one node at a time and stops at the first failure.
   ScenarioBuilder canaryPolicy() {
     DeploymentPolicy policy = new DeploymentPolicy();
     policy.getMetadata().setName("canary");

@@ -27,7 +27,7 @@ class SeedsTest {
 
   private static final int SLICE = 110;
 
-  /// The number of seeds of [ScenarioKind#BOTH], each of which costs three ordinary ones.
+  /// How many [ScenarioKind#BOTH] seeds to run. Each costs as much as three ordinary seeds.
   private static final int RICH = 15;
 
   /// A seed that has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].

@@ -94,8 +94,8 @@ class ChartOnServerTest {
     "update, nodewrights.nodewright.nvidia.com, nodewright, no",
     "delete, nodewrights.nodewright.nvidia.com, nodewright, no",
     "get, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
-    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes", // to mirror legacy Skyhook
-    // policies
+    // Needed to mirror legacy Skyhook policies.
+    "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
     "delete, deploymentpolicies.nodewright.nvidia.com, nodewright, no",
     "update, jobs.batch, nodewright, no",
     "update, secrets/webhook-cert, nodewright, yes",

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/// Values whose effect depends on how Helm merges them, with Helm 3 and 4.
+/// Tests, with Helm 3 and 4, the chart values whose effect depends on how Helm merges them.
 @Tag("sandbox")
 class ChartValuesTest {
 

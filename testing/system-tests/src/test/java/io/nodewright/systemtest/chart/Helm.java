@@ -32,7 +32,6 @@ final class Helm {
         KubeBinaries.of(System.getenv()).provide(List.of(version)).resolve(version.name());
   }
 
-  /// The exit status and output of a command.
   record Result(int status, String out, String err) {}
 
   Result run(String... arguments) throws IOException {

@@ -77,7 +77,7 @@ final class HookRunner implements Watcher<Pod>, AutoCloseable {
                       """
       {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}""");
             } catch (KubernetesClientException e) {
-              // A rolling update deletes old pods as new ones become ready.
+              // Ignore a 404: a rolling update deletes old pods as new ones become ready.
               if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
               }

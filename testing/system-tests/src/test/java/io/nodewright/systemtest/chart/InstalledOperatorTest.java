@@ -273,8 +273,8 @@ class InstalledOperatorTest {
         .toList();
   }
 
-  /// Counts the events of each kind. Stage events on a NodeWright have no count, because one event
-  /// covers all nodes that change in the same reconcile.
+  /// Counts the events of each kind. Omits the count of stage events on a NodeWright: it varies,
+  /// because one event covers all nodes that change in the same reconcile.
   private static String summarize(List<Event> events) {
     SortedMap<String, Integer> counts = new TreeMap<>();
     for (Event event : events) {

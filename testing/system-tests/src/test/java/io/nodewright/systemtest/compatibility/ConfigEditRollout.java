@@ -151,7 +151,7 @@ final class ConfigEditRollout extends BlockedRollout {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  /// @param name the mode and the setting that the step received
+  /// @param name the agent's mode and the config value that the step saw, such as `config two`
   private record Step(String name, int order, String bootId) {
     static Step parse(String line) {
       String[] words = line.split(" ", -1);

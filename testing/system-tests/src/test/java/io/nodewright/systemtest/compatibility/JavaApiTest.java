@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks with japicmp that programs written against an earlier release still compile and link.
 class JavaApiTest {
-  /// `api`, `engine` except `engine.internal`, the sandbox launcher, and the types that the
-  /// launcher exposes.
+  /// Matches the public API: `api`, `engine` except `engine.internal`, the sandbox launcher, and
+  /// the types that the launcher exposes.
   private static final Pattern PUBLIC_API =
       Pattern.compile(
           """
@@ -83,7 +83,7 @@ class JavaApiTest {
             Stream.of(modules).map(Checkout::locationOf).toList(), folder.resolve("current.jar"));
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.setNoAnnotations(true);
-    // Internal sandbox types may have been removed.
+    // Ignore missing sandbox classes, since internal ones may have been removed.
     options
         .getIgnoreMissingClasses()
         .setIgnoreMissingClassRegularExpression(

@@ -59,7 +59,7 @@ record ReleaseBuild(Path root) {
   }
 
   private static void build(Path work) throws IOException {
-    // Static analysis takes most of the build time and does not affect the classes.
+    // Disable Error Prone, which takes most of the build time and does not affect the classes.
     Path pom = work.resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Secret scanners flag any committed private key, even one that protects nothing.
+/// Checks that the fixtures contain no private key, since secret scanners flag even unused ones.
 class ReleaseFixturesTest {
   @ParameterizedTest(name = "the fixtures of {0} contain no private key")
   @EnumSource

@@ -95,7 +95,7 @@ class UpgradeTest {
 
       assertEquals(rollout.maxUnavailable(), watch.maxCordoned(), "nodes cordoned at once");
       assertHonorsHostRecords();
-      // Webhook calls have succeeded by now, so an unchanged Secret is also the one being served.
+      // Webhook calls have succeeded, so if the Secret is unchanged, its certificate is in use.
       assertEquals(stored, webhookCertificate(), "the stored certificate is adopted");
       operator.kill();
     }

@@ -49,7 +49,7 @@ class RealConformanceTest {
     try {
       run.get();
     } catch (ExecutionException e) {
-      // Maven's summary shows only the message, and all cases share one test method.
+      // Name the case in the message, since all cases share one test method in Maven's summary.
       throw new AssertionError(row.text() + ": " + e.getCause(), e.getCause());
     }
   }

@@ -96,8 +96,8 @@ final class KillDrill implements AutoCloseable {
     return left;
   }
 
-  /// Runs a scenario, killing the operator before and after each write, except for kills already
-  /// made since the last [#runWithoutKills].
+  /// Runs a scenario, killing the operator before and after each write. Skips the kills that
+  /// earlier runs have made since the last [#runWithoutKills].
   ///
   /// @return the final state, as text
   String runWithKills(Scenario scenario) throws IOException, InterruptedException {

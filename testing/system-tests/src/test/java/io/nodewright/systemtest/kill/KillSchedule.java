@@ -49,7 +49,7 @@ final class KillSchedule implements WriteInterceptor {
     this.story = story;
   }
 
-  /// Starts recording writes during the run without kills. Later runs should kill at each of them.
+  /// Starts recording the writes of the run without kills, as the kill points for later runs.
   synchronized void expect() {
     expecting = true;
   }
@@ -106,9 +106,9 @@ final class KillSchedule implements WriteInterceptor {
     return Duration.ofNanos(System.nanoTime() - lastWrite);
   }
 
-  /// The recorded writes that still lack a kill before or after them, each with the kills it has
-  /// had. Excludes status updates, which depend on which node is faster, and writes that the API
-  /// server rejects.
+  /// The recorded writes at which the operator has not yet been killed both before and after, each
+  /// listed with its kills so far. Excludes status updates, which depend on which node is faster,
+  /// and writes that the API server rejects.
   synchronized List<String> survivors() {
     List<String> survivors = new ArrayList<>();
     for (String write : expected) {

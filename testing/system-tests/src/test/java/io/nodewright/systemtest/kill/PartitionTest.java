@@ -34,7 +34,7 @@ class PartitionTest {
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
   private static final Duration REQUEST = Duration.ofSeconds(4);
 
-  /// The allowed delay from the operator's check that it still leads to the write's arrival.
+  /// The time allowed between the operator's leadership check and the arrival of its write.
   private static final Duration IN_FLIGHT_TOLERANCE = Duration.ofMillis(500);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

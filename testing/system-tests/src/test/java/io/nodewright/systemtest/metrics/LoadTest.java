@@ -83,8 +83,8 @@ class LoadTest {
     }
   }
 
-  /// A separate client, because hollow nodes' heartbeats compete for the 100 concurrent requests
-  /// that the connection of the sandbox's client allows.
+  /// Creates a separate client. The sandbox's client allows only 100 concurrent requests, and the
+  /// hollow nodes' heartbeats compete for them.
   private static KubernetesClient ownClient(Sandbox sandbox) {
     return new KubernetesClientBuilder().withConfig(sandbox.client().getConfiguration()).build();
   }

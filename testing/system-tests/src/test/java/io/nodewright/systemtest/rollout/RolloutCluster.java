@@ -76,7 +76,7 @@ final class RolloutCluster implements AutoCloseable {
 
   /// Adds a package image with version 1.0.0.
   ///
-  /// @param files the content by path, relative to the package directory
+  /// @param files the file contents, keyed by path relative to the package directory
   RolloutCluster image(String name, Map<String, String> files) throws IOException {
     return image(name, "1.0.0", files);
   }

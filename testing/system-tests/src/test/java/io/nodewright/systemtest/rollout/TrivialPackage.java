@@ -10,7 +10,7 @@ final class TrivialPackage {
 
   private TrivialPackage() {}
 
-  /// The content by path, relative to the package directory.
+  /// The file contents, keyed by path relative to the package directory.
   static Map<String, String> files() {
     return files("1.0.0", "#!/bin/bash\nexit 0\n");
   }
