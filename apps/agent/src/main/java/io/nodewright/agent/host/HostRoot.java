@@ -96,14 +96,13 @@ public final class HostRoot {
   }
 
   private void createDirectory(Path directory) throws IOException {
-    if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
-      return;
-    }
-    if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+    // Check existence first: another agent may create the directory between the two checks.
+    if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+      newDirectory(directory);
+      TempFiles.sync(parent(directory));
+    } else if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException("\"" + hostPath(directory) + "\" is not a directory");
     }
-    newDirectory(directory);
-    TempFiles.sync(parent(directory));
   }
 
   /// Creates one directory with mode 0755 regardless of the umask. Tolerates another agent creating

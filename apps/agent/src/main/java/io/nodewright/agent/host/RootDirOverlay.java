@@ -96,8 +96,9 @@ public final class RootDirOverlay {
 
   private void put(Entry entry) throws IOException {
     Path target = root.resolve(entry.target());
-    boolean isDirectory = Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS);
+    // Check existence first: another agent may create the directory between the two checks.
     boolean exists = Files.exists(target, LinkOption.NOFOLLOW_LINKS);
+    boolean isDirectory = Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS);
     if (!entry.directory()) {
       if (isDirectory) {
         throw new IOException("\"" + root.hostPath(target) + "\" is not a regular file");

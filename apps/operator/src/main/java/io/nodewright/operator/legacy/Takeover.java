@@ -202,8 +202,8 @@ final class Takeover implements Runnable {
   }
 
   /// Whether the NodeWright is being deleted and uninstalls packages. If so, the Skyhook's state is
-  /// pruned early, so that a new NodeWright of this name cannot adopt state that still lists
-  /// the packages as installed.
+  /// pruned early, so that a new NodeWright of this name cannot adopt state that still lists the
+  /// packages as installed.
   private static boolean uninstalling(NodeWrightView nodeWright) {
     return nodeWright.deleting()
         && nodeWright.spec().packages().values().stream().anyMatch(PackageSpec::uninstallEnabled);
