@@ -6,8 +6,8 @@ import io.nodewright.agent.settings.ResourceId;
 import java.util.List;
 
 /// The settings summary that is printed to stdout before the host is changed. Other programs parse
-/// it, so its format is fixed. `flag_dir`, `log_dir` and `history_file` are printed with the
-/// package's key in `spec.packages`, although the real paths use `package_name`, which may differ.
+/// it, so its format is fixed. The `flag_dir`, `log_dir` and `history_file` lines use the package's
+/// key in `spec.packages`. The real paths use config.json's `package_name`, which may differ.
 final class Banner {
 
   private static final String DASHES = "-".repeat(20);

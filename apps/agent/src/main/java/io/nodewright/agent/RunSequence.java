@@ -84,7 +84,7 @@ record RunSequence(
       if (!run.shortForm()) {
         throw e;
       }
-      // The caller probably meant `interrupt ROOT COPY DATA` and forgot DATA.
+      // Three arguments were read as COPY and DATA, but the caller probably meant ROOT and COPY.
       throw AgentFailure.of(e.text() + " (three arguments mean COPY and DATA)");
     }
   }
@@ -110,7 +110,8 @@ record RunSequence(
     return result.config();
   }
 
-  /// Logs a name or version mismatch. It is not an error, because many existing packages have one.
+  /// Logs if config.json and the NodeWright disagree on the package's name or version. This is not
+  /// an error, because many existing packages have such a mismatch.
   private void logVersionMismatch(PackageConfig config) {
     ResourceId id = settings.resourceId();
     if (!config.name().equals(id.packageKey()) || !config.version().equals(id.version())) {

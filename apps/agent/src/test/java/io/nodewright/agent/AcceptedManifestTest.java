@@ -87,7 +87,7 @@ class AcceptedManifestTest {
     assertTrue(result.output().endsWith("ran\n"), result.output());
     boolean warned = result.warnings().stream().anyMatch(line -> line.contains(warning));
     assertTrue(warned, result.stderr());
-    // Running without chroot always logs one warning, so a clean config yields exactly one.
+    // The agent always warns that it runs without chroot, so a clean config yields one warning.
     assertEquals(warning.isEmpty(), result.warnings().size() == 1, result.stderr());
   }
 

@@ -107,7 +107,7 @@ final class AgentProcess implements AutoCloseable {
     private final CompletableFuture<Void> ended;
 
     StreamCollector(BufferedReader reader) {
-      // Use a dedicated thread, because the common pool may have only one.
+      // Use a dedicated thread: the read blocks, and the common pool may have only one thread.
       ended = CompletableFuture.runAsync(() -> read(reader), task -> new Thread(task).start());
     }
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests an exec failure inside the chroot, where the JVM cannot load classes. Needs a fresh JVM,
-/// because the shared test JVM has already loaded them all.
+/// because the shared test JVM has already loaded the classes involved.
 class ChrootExecFailureTest {
 
   @Test

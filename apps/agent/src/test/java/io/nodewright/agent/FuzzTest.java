@@ -169,7 +169,7 @@ class FuzzTest {
               new TextMutator(List.of("=", "@", "-", "_", " ", "A")).of(data, random),
               StandardCharsets.ISO_8859_1);
     }
-    // With no programs on PATH, a payload that is still valid cannot run anything.
+    // With no programs on PATH, a mutated payload that is still valid cannot run anything.
     String path = host.env.put("PATH", "/none");
     RunResult result = host.runArguments("interrupt", host.root.toString(), TestHost.COPY, data);
     host.set("PATH", String.valueOf(path));

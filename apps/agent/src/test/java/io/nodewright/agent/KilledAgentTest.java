@@ -71,7 +71,7 @@ class KilledAgentTest {
     }
   }
 
-  /// Compares only the differing entries, to keep a failure message readable.
+  /// Asserts that two host states are equal, and reports only the files that differ.
   private static void assertSameState(Map<String, String> wanted, Map<String, String> found) {
     Map<String, String> missing = new TreeMap<>(wanted);
     missing.entrySet().removeAll(found.entrySet());
@@ -80,7 +80,7 @@ class KilledAgentTest {
     assertEquals(missing, other);
   }
 
-  /// A host whose package has ten steps that each write a file, a `root_dir` and an expected file.
+  /// A host whose package has a `root_dir`, a required config file and ten steps that write files.
   private TestHost aHost(String name) throws IOException {
     TestHost host = new TestHost(Files.createDirectory(directory.resolve(name)));
     StepJson[] steps = new StepJson[STEPS];
@@ -132,8 +132,8 @@ class KilledAgentTest {
     }
   }
 
-  /// Allows duplicate entries: a check that is killed after recording the version is rerun and
-  /// records the version again.
+  /// Checks the version history. Duplicates are allowed: a check that is killed after recording the
+  /// version is rerun and records the version again.
   private static void assertHistory(TestHost host) throws IOException {
     try {
       Json.Obj ledger =
@@ -148,8 +148,8 @@ class KilledAgentTest {
     }
   }
 
-  /// The mode and content of every file on the host. Omits timestamps, logs and the history file,
-  /// which killed runs add to.
+  /// The permissions and content of every file on the host. Omits timestamps, logs and the history
+  /// file, because these differ after a killed run.
   private static Map<String, String> endState(TestHost host) throws IOException {
     Map<String, String> state = new TreeMap<>();
     List<Path> all = new ArrayList<>();

@@ -255,7 +255,7 @@ class MarkersTest {
         new Step("n", "a.sh", List.of(), List.of(0L), true, alwaysRuns, false, new TreeMap<>());
     assertEquals(expected, StepDecision.of(marker, always, mode, step));
 
-    // Check that a real run agrees.
+    // Check that running the agent leads to the same decision.
     StepJson json = alwaysRuns ? aStep("a.sh").alwaysRuns() : aStep("a.sh");
     host.config(aPackage().steps(mode.id(), json).steps(mode.check().orElseThrow().id(), aCheck()));
     if (marker) {

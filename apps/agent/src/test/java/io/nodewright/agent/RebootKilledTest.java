@@ -109,7 +109,7 @@ class RebootKilledTest {
         agent.awaitExit();
       }
     }
-    // Kill a third run before it requests the reboot. A FIFO makes it block on the boot ID.
+    // Kill a third run before it requests the reboot, while it blocks reading a boot ID FIFO.
     Files.delete(host.path("/proc/sys/kernel/random/boot_id"));
     fifo("/proc/sys/kernel/random/boot_id");
     try (AgentProcess agent = AgentProcess.interrupt(host, REBOOT)) {

@@ -99,7 +99,7 @@ final class TestHost {
     return this;
   }
 
-  /// Writes a step into the package image, from which a missing package directory is populated.
+  /// Writes a step into the container's files, which the agent copies if the host has no package.
   void imageScript(String path, String body) throws IOException {
     writeScript(data.resolve("skyhook_dir").resolve(path), body);
   }

@@ -26,7 +26,7 @@ public final class ConfigReader {
 
   /// Parses and validates a config. If a key is duplicated, the last value is used.
   ///
-  /// @throws AgentFailure listing every error of the first check that fails
+  /// @throws AgentFailure with all errors of the first failing phase: parsing, schema or rules
   public static Result read(byte[] text, StepFiles files) throws AgentFailure {
     return switch (examine(text, files)) {
       case ConfigValidation.Valid(var config, var warnings, var doubledKeys, _) -> {
@@ -94,9 +94,9 @@ public final class ConfigReader {
         lead, findings.all(), doubledKeys, ReferencedFiles.NONE, List.of());
   }
 
-  /// The result for a document that violates its schema. Runs [ConfigRules] only if every step
-  /// could be read, since they would report a misspelled step or mode as missing. Always checks the
-  /// referenced step files.
+  /// The result for a document that violates its schema. Still checks that the step files exist.
+  /// The other [ConfigRules] run only if every step could be read; otherwise they would report a
+  /// misspelled step or mode as missing.
   private static ConfigValidation schemaViolation(
       SchemaVersion version, Json.Obj document, StepFiles files, SchemaProblems problems) {
     ReferencedFiles named = version.newest() ? ReferencedFiles.of(document) : ReferencedFiles.NONE;

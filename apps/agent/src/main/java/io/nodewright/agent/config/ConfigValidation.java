@@ -26,9 +26,9 @@ public sealed interface ConfigValidation {
 
   /// A config with at least one error.
   ///
-  /// @param messagePrefix a message prefix that names the failed check; may be empty
-  /// @param findings the findings up to and including that check; a run reports only these
-  /// @param later the findings of the checks after the failed one; only `validate` reports these
+  /// @param messagePrefix names the validation phase that failed, such as the schema; may be empty
+  /// @param findings the findings up to and including that phase; a run reports only these
+  /// @param later the findings of the remaining phases; only `validate` reports these
   record Invalid(
       String messagePrefix,
       List<Finding> findings,

@@ -56,8 +56,8 @@ public enum Mode {
     };
   }
 
-  /// This mode's check mode. A package with steps in this mode must also have steps in that one.
-  /// Empty for check modes and `interrupt`.
+  /// The mode that verifies this one, such as `apply-check` for `apply`; empty for check modes and
+  /// `interrupt`. A package that has steps in a mode must also have steps in its check mode.
   public Optional<Mode> check() {
     return switch (this) {
       case UNINSTALL -> Optional.of(UNINSTALL_CHECK);
@@ -81,7 +81,7 @@ public enum Mode {
     return this == UPGRADE || this == UPGRADE_CHECK;
   }
 
-  /// Whether this mode skips steps with a completion marker. A step with `idempotence` still runs.
+  /// Whether this mode skips steps that have a completion marker, unless they set `idempotence`.
   public boolean skipsDoneSteps() {
     return this == APPLY || this == POST_INTERRUPT;
   }

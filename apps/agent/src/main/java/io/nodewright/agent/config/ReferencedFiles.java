@@ -58,7 +58,7 @@ public record ReferencedFiles(
     return every;
   }
 
-  /// Adds a string value and returns true, unless it contains NUL (already a schema error).
+  /// Adds the value if it is a string without NUL (a schema error). Returns whether it did.
   private static boolean add(String pointer, Json value, List<FileReference> to) {
     if (value instanceof Json.Text(String name) && name.indexOf('\0') < 0) {
       to.add(new FileReference(pointer, name));

@@ -33,7 +33,7 @@ final class SchemaV1 {
               + "(?:[.](?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*))*))?"
               + "(?:[+]([0-9a-zA-Z-]+(?:[.][0-9a-zA-Z-]+)*))?");
 
-  // Limits the version's length, because it becomes a file name. Also bounds the regex's cost.
+  // Limits the version's length, because it becomes a file name and is matched against a regex.
   private static final int MAX_NAME = 255;
 
   private SchemaV1() {}

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// @param onHost whether it runs chrooted into the host
 /// @param alwaysRuns the `idempotence` field: the script is idempotent, so the agent runs it even
 ///   if it has a completion marker
-/// @param upgradeStep whether its arguments are the previous and the current version
+/// @param upgradeStep whether it gets the previous and current package versions as arguments
 /// @param env variables for this step, which override the container's
 public record Step(
     String name,

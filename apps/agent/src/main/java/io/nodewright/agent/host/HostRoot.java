@@ -96,7 +96,8 @@ public final class HostRoot {
   }
 
   private void createDirectory(Path directory) throws IOException {
-    // Check existence first: another agent may create the directory between the two checks.
+    // Call exists before isDirectory. In the other order, a directory that another agent creates
+    // between the two calls would be mistaken for a file.
     if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       newDirectory(directory);
       TempFiles.sync(parent(directory));

@@ -119,8 +119,8 @@ public record PackageDirectory(HostRoot root, String hostPath) {
         });
   }
 
-  /// Copies a tree over the target, replacing existing files. Symlinks are copied as symlinks.
-  /// Those of a mounted ConfigMap are relative, so they still work in the copy.
+  /// Copies a tree over the target, replacing existing files. Symlinks are copied as symlinks. A
+  /// mounted ConfigMap's symlinks are relative, so they still work in the copy.
   private static final class CopyVisitor extends SimpleFileVisitor<Path> {
 
     private final Path source;

@@ -96,7 +96,8 @@ public final class RootDirOverlay {
 
   private void put(Entry entry) throws IOException {
     Path target = root.resolve(entry.target());
-    // Check existence first: another agent may create the directory between the two checks.
+    // Call exists before isDirectory. In the other order, a directory that another agent creates
+    // between the two calls would be mistaken for a file.
     boolean exists = Files.exists(target, LinkOption.NOFOLLOW_LINKS);
     boolean isDirectory = Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS);
     if (!entry.directory()) {

@@ -36,8 +36,8 @@ public record TempFiles(String owner) {
     return target.resolveSibling(ownerPrefix() + RUN + "-" + COUNTER.incrementAndGet());
   }
 
-  /// Creates a directory that has the given permissions from the moment it appears. A later chmod
-  /// could be lost if the run is killed, and later runs do not change an existing directory.
+  /// Creates a directory under a temporary name, sets its permissions, then renames it. With a
+  /// chmod afterwards, a killed run could leave wrong permissions that later runs never correct.
   void newDirectory(Path target, Set<PosixFilePermission> permissions) throws IOException {
     Path fresh = beside(target);
     try {

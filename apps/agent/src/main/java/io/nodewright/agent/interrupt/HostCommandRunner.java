@@ -43,8 +43,8 @@ record HostCommandRunner(String type, StepContext context, AgentLog messages) {
         .run(program, found.get().file(), place, LogField.of("command", command.line()), log);
   }
 
-  /// The path to execute. Without chroot (prefix mode), symlinks are resolved first, because an
-  /// absolute one would otherwise lead to the container's files.
+  /// The path to execute. In prefix mode (no chroot), symlinks are resolved first, because an
+  /// absolute symlink would otherwise lead to the container's files.
   private String programPath(HostExecutable found, StepRoot place) {
     return place.prefix().isEmpty()
         ? found.hostPath()

@@ -88,8 +88,7 @@ public record InterruptRun(
     }
   }
 
-  /// Only warns if the log cannot be closed, so that the command's failure is still the one
-  /// reported.
+  /// Closes the log. An error is only a warning, so that it does not hide the command's failure.
   private void closeQuietly(StepLog log) {
     try {
       log.close();

@@ -21,7 +21,7 @@ record Reboot(
     AgentLog messages,
     StopSignal stop) {
 
-  /// How long to wait for the host's shutdown to signal the agent.
+  /// How long to wait after `reboot` for the shutting-down host to send the agent a stop signal.
   private static final Duration SHUTDOWN = Duration.ofSeconds(10);
 
   private static final HostCommand COMMAND = HostCommand.of("reboot");
@@ -81,7 +81,7 @@ record Reboot(
     }
   }
 
-  /// Waits for the shutdown, then fails the run: only a later run can see the new boot ID.
+  /// Waits for the shutdown, then always fails: only a run after the reboot can confirm it.
   private void awaitShutdown() throws AgentFailure {
     if (stop.raisedWithin(SHUTDOWN)) {
       throw commands.failure("reboot was accepted; stopped by a signal during host shutdown");

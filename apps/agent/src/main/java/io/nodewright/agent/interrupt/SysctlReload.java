@@ -22,7 +22,7 @@ final class SysctlReload {
     if (installed.test("systemctl") && hasUnit(root, "systemd-sysctl")) {
       return HostCommand.restartOf("systemd-sysctl");
     }
-    // -e ignores settings that this kernel lacks, which matches the two services above.
+    // Like procps and systemd-sysctl above, -e ignores settings that this kernel lacks.
     return installed.test("sysctl") ? HostCommand.of("sysctl", "-e", "--system") : DEBIAN;
   }
 

@@ -5,8 +5,8 @@ public final class JsonStrings {
 
   private JsonStrings() {}
 
-  /// Quotes a string. Escapes quotes, backslashes and control characters, and also `<`, `>`, `&`,
-  /// U+2028 and U+2029, because the names of completion markers contain a hash of this exact form.
+  /// Quotes a string, escaping quotes, backslashes, control characters, `<`, `>`, `&`, U+2028 and
+  /// U+2029. Do not change the escaping: completion marker names contain a hash of this output.
   public static String quote(String text) {
     StringBuilder json = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {

@@ -22,7 +22,7 @@ public final class ChildLauncher {
   private final LibC libc;
   private final Command command;
 
-  // Allocated before the chroot, after which the JVM cannot load classes or link native code.
+  // Allocate all native memory up front: after the chroot, the JVM cannot load or link code.
   private final MemorySegment container;
   private final MemorySegment root;
   private final MemorySegment workingDirectory;
@@ -104,8 +104,8 @@ public final class ChildLauncher {
     }
   }
 
-  /// Chroots and spawns the command. A dummy spawn runs before the chroot, so that the JVM loads
-  /// and links what the real one needs while the JDK's files are still reachable.
+  /// Chroots and spawns the command. First makes a spawn call that fails on purpose, so that the
+  /// JVM loads and links the code for spawning while the JDK's files are still reachable.
   private void inChangedRoot() {
     if (recordIfFailed("unshare", libc.unshare(LibC.CLONE_FS))) {
       return;

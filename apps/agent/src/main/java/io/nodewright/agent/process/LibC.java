@@ -18,9 +18,10 @@ import java.nio.ByteOrder;
 ///
 /// All calls share one method handle that takes six 64-bit integers and returns one. This works on
 /// x86-64 and aarch64 Linux, where each argument has its own register, an `int` is the lower half
-/// of one, and unused registers are ignored. A handle per function would double the agent's run
-/// time, because the JVM generates a dozen classes for each signature, bound handle and memory
-/// access type. Native memory is accessed through byte buffers ([#view]) for the same reason.
+/// of one, and unused registers are ignored. Sharing the handle, and accessing native memory
+/// through byte buffers ([#view]), avoids the dozen classes that the JVM generates for each
+/// signature, bound handle and memory access type. A handle per function would double the agent's
+/// run time.
 ///
 /// The constants have the same values on both architectures.
 final class LibC {

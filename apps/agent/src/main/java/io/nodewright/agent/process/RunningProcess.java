@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// A running child process. A single thread polls both output pipes and periodically checks whether
-/// the child has exited, since a background process may keep the pipes open after that.
+/// the child has exited, since a background process may keep the pipes open after the exit.
 public final class RunningProcess {
 
   private static final int BUFFER = 16 * 1024;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Records that the agent was asked to stop. It is checked between steps and never aborts a running
-/// step.
+/// Records that the agent was asked to stop. The agent checks this between steps and never aborts a
+/// running step.
 public final class StopSignal {
 
   private final CountDownLatch raised = new CountDownLatch(1);

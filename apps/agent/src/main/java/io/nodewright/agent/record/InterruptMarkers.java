@@ -28,7 +28,7 @@ public record InterruptMarkers(
 
     record None() implements PendingReboot {}
 
-    /// A reboot was requested, or was about to be, while the host had this boot ID.
+    /// The host's boot ID when the marker was written, just before the agent calls `reboot`.
     record Requested(String bootId) implements PendingReboot {}
 
     /// The marker exists but contains no boot ID.
@@ -69,7 +69,7 @@ public record InterruptMarkers(
     set(name(n), "command \"" + command + "\"");
   }
 
-  /// Whether an interrupt without commands is recorded as done.
+  /// Whether an interrupt that runs no commands (a no-op) is recorded as done.
   public boolean complete() throws AgentFailure {
     return holds(type + ".complete");
   }

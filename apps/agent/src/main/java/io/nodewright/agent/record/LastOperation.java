@@ -13,8 +13,8 @@ import java.util.Optional;
 /// `spec.packages`. Stored in `started/<key>`, which older agents ignore.
 ///
 /// @param work the operation that the key's completion markers belong to
-/// @param otherWork when this key last ran another version or an uninstall, judged from the files
-///   left after [StaleMarkers] ran. If the next run finds a different time, it cleans up again.
+/// @param otherWork when this key last ran another version or an uninstall, as inferred from the
+///   host's files after the last cleanup. If that time changes, [StaleMarkers] cleans up again.
 /// @param ignoresUnowned whether to ignore markers that record no package key. Such markers are
 ///   stale for this key, but were not deleted because another key may need them.
 record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) {
@@ -30,7 +30,7 @@ record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) 
 
   /// The installation or removal of one version.
   ///
-  /// @param version the version in the NodeWright; `config.json` often lags behind it
+  /// @param version the version in the NodeWright; `config.json` often has an older one
   /// @param packageName from `config.json`
   /// @param packageVersion from `config.json`
   record Operation(String version, String packageName, String packageVersion, boolean uninstall) {}

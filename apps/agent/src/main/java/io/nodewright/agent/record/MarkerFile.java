@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /// A step's completion marker in `flags/<name>/<version>`, written by any version of the agent.
 ///
-/// @param file its path below that directory
+/// @param file the marker's path below `flags/<name>/<version>`
 /// @param owner the package key that wrote it; empty for upstream's agents, which record none
 /// @param written when the step succeeded
 record MarkerFile(String name, String version, String file, String owner, Instant written) {

@@ -12,8 +12,9 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The two file names of a step's completion marker, for upstream's 6.x and 7.x agents. Both are
-/// derived from the configured arguments, before `env:` references are resolved.
+/// A step's completion marker is written under two names, one that upstream's 6.x agent reads and
+/// one that 7.x reads. Both are derived from the configured arguments, before `env:` references are
+/// resolved.
 ///
 /// @param legacy the name used by upstream's 6.x agent; a `/` in its base64 part creates a
 ///   subdirectory

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A directory `<key>-<version>-<uid>-<generation>`, into which a Job copies the package before the
-/// agent starts. It is evidence of a past run: unlike upstream's markers and the history file, it
-/// names the package key, and it exists even if the first step failed.
+/// agent starts. It shows that this key of `spec.packages` ran, even if the first step failed.
+/// Upstream's markers and the history file cannot show that, because they record no key.
 ///
 /// @param copied when a Job last wrote its `config.json`
 record PackageCopy(String directory, String key, String version, Instant copied) {
@@ -28,7 +28,7 @@ record PackageCopy(String directory, String key, String version, Instant copied)
     List<PackageCopy> all = new ArrayList<>();
     for (String directory : state.directoryNames("")) {
       Matcher name = NAME.matcher(directory);
-      // Require config.json, because an interrupt creates an empty directory with such a name.
+      // Require config.json: an interrupt creates an empty directory with the same name pattern.
       if (name.matches() && state.fileNames(directory).contains("config.json")) {
         Instant copied = state.modified(directory + "/config.json");
         all.add(new PackageCopy(directory, name.group(1), name.group(2), copied));

@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Infers what one key of `spec.packages` ran before, from the host's markers, package copies and
-/// history. Older agents write no [LastOperation], so these are the only evidence of their runs.
+/// Infers which versions one key of `spec.packages` has run on this host, from markers, package
+/// copies and the version history. Needed because older agents write no [LastOperation].
 final class PastRunEvidence {
 
   private final PackageConfig config;
@@ -115,7 +115,7 @@ final class PastRunEvidence {
   }
 
   private boolean otherKeyCopied(StateTree state) {
-    // Each NodeWright generation leaves a package copy; read only one per key and version.
+    // Each NodeWright generation leaves a package copy. Read one config.json per key and version.
     Set<String> read = new HashSet<>();
     for (PackageCopy copy : copies) {
       String version = copy.key() + " " + copy.version();

@@ -41,7 +41,8 @@ public record StaleMarkers(
         LastOperation.read(state, id.packageKey())
             .orElse(new LastOperation(work, Instant.EPOCH, false));
     List<MarkerFile> markers = new ArrayList<>(MarkerFile.all(state));
-    // Delete oldest first: a newer marker may be the evidence that an older one is stale.
+    // Delete oldest first. If this run is killed, the next one may need a newer marker to tell that
+    // an older one is stale.
     markers.sort(Comparator.comparing(MarkerFile::written));
     PastRunEvidence traces = new PastRunEvidence(state, config, id, history, markers);
     Instant validFrom = validFrom(work, last, traces.otherWork(markers));
@@ -65,9 +66,10 @@ public record StaleMarkers(
     }
   }
 
-  /// The time before which this version's markers are stale. This is `otherWork` (when another
-  /// version or an uninstall last ran), but only for the first run that sees that time. If it were
-  /// reused after the clock was set back, new markers would look stale on every retry.
+  /// Returns a cutoff: this version's markers are stale if written before it. All are stale for an
+  /// uninstall or a changed operation. Otherwise the cutoff is `otherWork` (when another version or
+  /// an uninstall last ran), unless the previous run already applied it. Applying it again after
+  /// the clock was set back would make new markers look stale on every retry.
   private static Instant validFrom(
       LastOperation.Operation work, LastOperation last, Instant otherWork) {
     if (work.uninstall() || !last.work().equals(work)) {

@@ -58,7 +58,7 @@ public record StepLogs(
     }
   }
 
-  /// The suffix for a new log: 0 if no log has that timestamp, otherwise the highest in use plus 1.
+  /// The number that makes a new log's name unique: 0 for a new timestamp, else the highest plus 1.
   private static long numberAfter(LogRetention retention, String time) throws IOException {
     long next = 0;
     for (LogName name : retention.all()) {

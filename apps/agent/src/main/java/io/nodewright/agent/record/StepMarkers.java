@@ -51,7 +51,7 @@ public final class StepMarkers {
     }
   }
 
-  /// Records the step as done under both marker names, or under neither if a write fails.
+  /// Writes the step's legacy and fingerprint markers, or neither if a write fails.
   public void set(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);
     byte[] content = content(step, names).getBytes(StandardCharsets.UTF_8);
@@ -77,7 +77,7 @@ public final class StepMarkers {
     }
   }
 
-  /// Adds the step's second (fingerprint) marker if a run was killed after writing the first, so
+  /// Adds the step's fingerprint marker if a run was killed after writing only the legacy one, so
   /// that upstream's 7.x agent also sees the step as done. Older agents' markers are left alone.
   public void complete(Step step) throws AgentFailure {
     MarkerNames names = MarkerNames.of(step);

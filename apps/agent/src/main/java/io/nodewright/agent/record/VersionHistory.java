@@ -90,7 +90,7 @@ public final class VersionHistory {
     try {
       ledger = state.read(file).flatMap(VersionHistory::parse).orElse(HistoryFile.EMPTY);
     } catch (IOException e) {
-      // Treat an unreadable history as empty. The modes that depend on it report the error.
+      // Treat an unreadable history as empty here. currentVersion() and record() report the error.
       return List.of();
     }
     List<Instant> times = new ArrayList<>();

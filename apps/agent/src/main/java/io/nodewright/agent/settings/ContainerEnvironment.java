@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// Computes the base environment for steps and interrupt commands: the container's environment
 /// without the variables that belong to the agent's Java runtime.
 ///
-/// An image may list its own variables in `NODEWRIGHT_AGENT_OWN_ENV`, as `NAME=value` pairs
-/// separated by `;`. A variable is removed if it still has the listed value; any other value came
-/// from the package. Without that list, all Java runtime variables are removed. A `PATH` entry in
-/// the list names the directories to remove from `PATH`.
+/// The agent's image may list the variables that it sets in `NODEWRIGHT_AGENT_OWN_ENV`, as
+/// `NAME=value` pairs separated by `;`. A listed variable is removed unless the package changed its
+/// value. For `PATH`, only the listed directories are removed. Without the list, all Java runtime
+/// variables, such as `JAVA_HOME`, are removed.
 public final class ContainerEnvironment {
 
   private static final String OWN = "NODEWRIGHT_AGENT_OWN_ENV";

@@ -49,7 +49,7 @@ final class ExecFailureDiagnosis {
               ? "exec format error"
               : "no \"#!\" line and not a program for this machine"
                   + ByteOrderMark.describe(head).map(mark -> " (the file " + mark + ")").orElse("");
-      // Assumes that the execute bits are set: a non-executable file is then on a noexec mount.
+      // Assuming its execute bits are set, a file that is not executable is on a noexec mount.
       case Errno.EACCES -> Errno.text(number) + (Files.isExecutable(file) ? "" : NOEXEC);
       case Errno.ENOENT ->
           script

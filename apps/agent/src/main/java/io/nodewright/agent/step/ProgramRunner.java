@@ -14,7 +14,7 @@ import java.time.Duration;
 /// Runs one step or interrupt command and waits for it to exit.
 public record ProgramRunner(StepContext context, AgentLog messages) {
 
-  /// How long to wait for a background process to close the output of a program that has exited.
+  /// How long to wait after a program exits if its background process keeps stdout or stderr open.
   private static final Duration HELD_OUTPUT = Duration.ofSeconds(2);
 
   /// Runs the program.

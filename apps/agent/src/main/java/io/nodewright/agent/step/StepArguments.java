@@ -40,8 +40,8 @@ public sealed interface StepArguments {
     }
   }
 
-  /// The arguments for the step header: `env:` references stay unresolved, and an upgrade step
-  /// shows its two versions.
+  /// The arguments to print before a step runs: `env:` references stay unresolved, and an upgrade
+  /// step shows the previous and the current version.
   static List<String> shown(Step step, StepVersions versions) {
     if (step.upgradeStep() && versions instanceof StepVersions.Upgrade(var previous, var current)) {
       return List.of(previous, current);

@@ -2,7 +2,7 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.report.AgentFailure;
 
-/// A step failed. A check mode continues with its next step, whereas [AgentFailure] ends the run.
+/// A step failed. Unlike [AgentFailure], this lets a check mode continue with its next step.
 final class StepFailedException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -65,12 +65,12 @@ public record StepFile(String hostPath, Path file, Path copy) {
     return new StepFile(hostPath, file, copyDirectory);
   }
 
-  /// The executable's path as seen from the step's root.
+  /// The executable's path as the step sees it, inside or outside the chroot.
   String programPath(StepRoot place, HostRoot root) {
     return pathInRoot(hostPath, file, place, root);
   }
 
-  /// The package directory as seen from the step's root.
+  /// The package directory's path as the step sees it.
   ///
   /// @param hostPath the host path of that directory
   String packagePath(String hostPath, StepRoot place, HostRoot root) {

@@ -76,7 +76,7 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
     }
   }
 
-  /// Only warns if the log cannot be closed, so that the original failure stays the reported cause.
+  /// Closes the log. An error is only a warning, so that it does not hide the original failure.
   private void closeQuietly(StepLog log) {
     try {
       log.close();

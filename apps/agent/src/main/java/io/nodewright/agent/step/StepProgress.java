@@ -56,8 +56,8 @@ public final class StepProgress {
     markers.set(step);
   }
 
-  /// Records that all steps of a check mode passed. The version history is updated only now, once
-  /// the change has been verified.
+  /// Records that all steps of a check mode passed. The version history is updated here, so that it
+  /// lists only installs, upgrades and uninstalls that have been verified.
   public void checksPassed() throws AgentFailure {
     switch (mode) {
       case APPLY_CHECK, UPGRADE_CHECK -> history.record(config.version());

@@ -1,5 +1,6 @@
-/// Runs the steps of one mode of a package. Decides which steps run, with which arguments and
-/// environment, and whether they succeeded, and orders the writes of markers, logs and history.
+/// Runs the steps of one mode of a package. Decides which steps run, their arguments and
+/// environment, and whether they succeeded. Also sets the order in which markers, logs and history
+/// are written.
 @NullMarked
 package io.nodewright.agent.step;
 

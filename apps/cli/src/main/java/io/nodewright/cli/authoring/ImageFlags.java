@@ -49,7 +49,7 @@ final class ImageFlags {
         .fetch(platform.split("/", -1)[1], work);
   }
 
-  /// The package in `folder`. If the base image is itself a package, the two are merged.
+  /// Returns `folder`, or its merge with the base image if that image is itself a package.
   Path merge(AuthoringContext context, Path folder, Path work) throws IOException {
     return given() ? fetch(context, work).merge(folder, work) : folder;
   }

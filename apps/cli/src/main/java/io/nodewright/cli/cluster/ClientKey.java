@@ -95,8 +95,8 @@ final class ClientKey {
     throw new IOException("the client key is not an unencrypted private key in PEM");
   }
 
-  /// Converts the key, selecting its algorithm by OID rather than by name. Java's built-in security
-  /// providers know the OID; an unknown name would make Java load every other provider.
+  /// Converts the key, looking up its algorithm by OID. Java's built-in security providers know the
+  /// OID but may not know the name, and a failed lookup makes Java load every other provider.
   private static PrivateKey privateKey(PrivateKeyInfo info)
       throws IOException, GeneralSecurityException {
     return KeyFactory.getInstance(info.getPrivateKeyAlgorithm().getAlgorithm().getId())

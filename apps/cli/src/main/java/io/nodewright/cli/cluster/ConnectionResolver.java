@@ -227,7 +227,7 @@ final class ConnectionResolver {
         return address;
       }
     } catch (IllegalArgumentException e) {
-      // reported by the throw below
+      // An unparsable address is reported by the throw below.
     }
     throw new Failure(
         "cluster \"%s\": \"%s\" is not the address of a server; expected one like https://host:port"

@@ -12,12 +12,12 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lists one collection, then watches it. Converts each object with `view` and keeps the result.
+/// Lists one collection, then watches it. Caches each object as converted by the `view` function.
 final class ListWatch<V> implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  /// The server ends each watch after this time, so a longer silence means a dead connection.
+  /// The watch timeout sent to the server. If the server is silent longer, the connection is dead.
   private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(30);
 
   private static final int MAX_BACKOFF_SECONDS = 8;

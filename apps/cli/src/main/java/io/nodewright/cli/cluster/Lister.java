@@ -10,7 +10,7 @@ public interface Lister {
   /// Lists a collection, converts each object with `view`, and drops the empty results.
   ///
   /// @param path of the collection, with any selectors
-  /// @param view must be equivalent in every call with this path, since results may be cached
+  /// @param view must do the same conversion in every call for `path`, as results may be cached
   <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view);
 
   /// Whether listing a path also opens a watch on it, which stays open after the call.

@@ -21,7 +21,7 @@ public final class LogPrinter {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-  /// The number of polls to keep reading a deleted pod's log, so that its last lines can arrive.
+  /// For how many polls a deleted pod's log stays open, so that its last lines can arrive.
   private static final int GRACE_POLLS = 4;
 
   private final ApiClient api;

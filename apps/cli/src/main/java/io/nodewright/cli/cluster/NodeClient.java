@@ -98,9 +98,10 @@ public final class NodeClient {
     return NodeReader.one(api.merge(path(name), complete));
   }
 
-  /// If an earlier operator set the cordon annotation, extends the patch to also remove that
-  /// operator's ownership of `spec.unschedulable` from `managedFields`. Otherwise, once the
-  /// annotation is gone, other NodeWrights would see a third party's cordon and never lift it.
+  /// Extends a patch that removes a cordon annotation. If a previous operator (another field
+  /// manager) set the annotation, the patch also drops that manager's ownership of
+  /// `spec.unschedulable`. Otherwise other NodeWrights would take the cordon for a third party's
+  /// and never lift it.
   private void disownCordon(String name, String annotation, ObjectNode metadata) {
     byte[] stored = api.get(path(name));
     JsonNode node = JsonMapper.shared().readTree(stored);

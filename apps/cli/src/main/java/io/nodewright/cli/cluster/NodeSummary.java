@@ -39,7 +39,7 @@ public record NodeSummary(
     return text == null ? NodeState.EMPTY : NodeStates.read(text);
   }
 
-  /// This NodeWright's rollout annotation: the node's order, batch and last handled reboot.
+  /// Parses the node's `rollout_<nodeWright>` annotation: its order, batch and last handled reboot.
   public RolloutRecord rollout(String nodeWright) {
     return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }

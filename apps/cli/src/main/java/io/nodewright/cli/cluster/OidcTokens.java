@@ -21,9 +21,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Supplies tokens for a kubeconfig's `oidc` auth provider. Uses fabric8 only to send the refresh
-/// request, because its own provider misreads base64url claims, verifies the issuer with the
-/// cluster's CA, and saves tokens through a kubeconfig loader that cannot read every file.
+/// Supplies tokens for a kubeconfig's `oidc` auth provider. fabric8 only sends the refresh request.
+/// Its provider is not used: it misreads base64url claims, checks the issuer against the cluster's
+/// CA, and cannot save tokens to kubeconfigs that its loader fails to read.
 final class OidcTokens implements OAuthTokenProvider {
 
   private static final String ID_TOKEN = "id-token";

@@ -30,7 +30,7 @@ public final class OperatorDiscovery {
 
   private record Location(String namespace, List<OperatorDeployment> deployments) {}
 
-  /// The operator's namespace; `--namespace` or the default if no Deployment is found.
+  /// The operator's namespace. If no Deployment is found, `--namespace` or else the default.
   public String namespace() {
     return found().namespace();
   }

@@ -202,15 +202,15 @@ public final class PackagePods {
   }
 
   /// Why a container has not started; empty if it is just waiting for an earlier container.
-  /// `PodInitializing` counts as such a wait, except in the pod's first container.
+  /// `PodInitializing` means such a wait, except in the first container, which has none before it.
   private static String notStarted(JsonNode state, boolean first) {
     String reason = state.path("waiting").path("reason").stringValue("");
     boolean turn = reason.isEmpty() || (reason.equals("PodInitializing") && !first);
     return turn ? "" : "has not started: " + reason;
   }
 
-  /// Describes the failure of a container whose log is hidden. Without this, nothing would explain
-  /// why the following steps do not start.
+  /// Describes the failure of a container whose log is shown only with `-v`. Otherwise the user
+  /// could not tell why the following steps do not start.
   private static String failed(JsonNode state) {
     String waits = state.path("waiting").path("reason").stringValue("");
     if (!waits.isEmpty()) {

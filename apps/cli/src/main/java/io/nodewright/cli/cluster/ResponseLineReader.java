@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// Splits a streamed response into lines and queues them for the reading thread. The HTTP client's
-/// own thread must not process them: while it is blocked, no other response on the connection is
-/// delivered.
+/// own thread must not process lines: while that thread is blocked, no other response on the
+/// connection is delivered.
 final class ResponseLineReader implements AsyncBody.Consumer<List<ByteBuffer>> {
 
   static final Duration NO_TIMEOUT = Duration.ofMillis(Long.MAX_VALUE);

@@ -12,8 +12,8 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Decides which CAs to trust for the API server. As in kubectl, a CA in the kubeconfig is the only
-/// one trusted. fabric8 would add Java's default CAs, and load them twice.
+/// Decides which CAs to trust for the API server. As in kubectl, if the kubeconfig has a CA, no
+/// other CA is trusted. fabric8 would add Java's default CAs, and load them twice.
 final class ServerTrust {
 
   private ServerTrust() {}

@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /// Decodes the `Warning` headers in which the API server returns admission warnings.
 final class WarningHeaders {
-  /// Matches code 299, the only one Kubernetes uses. Proxies may add other codes or join headers.
+  /// Matches one warning with code 299, the only code Kubernetes uses. Proxies may add warnings
+  /// with other codes, or join several into one header.
   private static final Pattern WARNING = Pattern.compile("299 \\S+ \"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
   private WarningHeaders() {}

@@ -23,7 +23,7 @@ final class ClusterNameLookup {
   /// process is idle, because on a busy machine JVM startup alone could use up the timeout.
   private static final Duration IDLE_TIMEOUT = Duration.ofMillis(1800);
 
-  /// The wall-clock limit, idle or not, for connecting and for each query.
+  /// The wall-clock limit for connecting and for each query, even if this process is never idle.
   private static final Duration HARD_TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

@@ -47,7 +47,7 @@ final class Completion {
     }
     this.completeWords = List.copyOf(apart);
     this.partialWord = half;
-    // Once the first word is complete, only that command needs to be built.
+    // For speed, build only the subcommand that the first complete word names.
     this.root =
         CommandTree.of(
             session, name, completeWords.isEmpty() ? List.of() : completeWords.subList(0, 1));

@@ -14,7 +14,7 @@ import picocli.CommandLine.ScopeType;
 /// kubectl's connection flags. The less common ones are left out of each command's help.
 final class ConnectionFlags {
 
-  /// OkHttp's longest timeout.
+  /// Stands for "no timeout": the longest timeout that OkHttp accepts.
   private static final Duration UNLIMITED = Duration.ofMillis(Integer.MAX_VALUE);
 
   @Option(

@@ -117,7 +117,7 @@ final class MigrateCommand implements Callable<Integer> {
     }
   }
 
-  /// Joins files into one stream. Each gets a `---`, so kubectl parses even JSON files as YAML.
+  /// Joins files into one stream. Each starts with `---`, which makes kubectl parse JSON as YAML.
   private static String join(List<String> texts) {
     return texts.size() == 1
         ? texts.getFirst()

@@ -43,7 +43,7 @@ final class SelectorFlag {
     return nodes;
   }
 
-  /// Parses the node arguments of a command that changes nodes. Required without `--selector`.
+  /// Parses the node arguments. If there are none, `--selector` is required and chooses the nodes.
   NodePatterns patterns(List<String> arguments) {
     return new NodePatterns(
         given() && arguments.isEmpty() ? List.of(".*") : Session.requireAtLeastOne(arguments));

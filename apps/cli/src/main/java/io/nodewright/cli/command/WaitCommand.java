@@ -129,7 +129,7 @@ final class WaitCommand implements Callable<Integer> {
       boolean stale =
           condition.type().equals("Ready")
               && condition.observedGeneration() < nodeWright.generation();
-      // Older operators report complete too early, while the ConfigPending condition still exists.
+      // Older operators report `complete` while ConfigPending is still set, so keep waiting.
       boolean pending = status == Status.COMPLETE && condition.type().equals("ConfigPending");
       if (stale || pending) {
         return false;

@@ -56,7 +56,7 @@ public final class Console {
 
   /// Flushes stdout.
   ///
-  /// @return false if the pipe has been closed, as by `| head -1`
+  /// @return false if the reader has closed the pipe, as with `| head -1`
   public synchronized boolean stdoutOpen() {
     return !out.checkError();
   }

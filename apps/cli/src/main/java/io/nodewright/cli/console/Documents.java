@@ -52,7 +52,7 @@ public final class Documents {
     return new YAMLMapper(factory).writeValueAsString(document);
   }
 
-  /// Quotes more strings than Jackson does: Kubernetes reads `1_0` and `1:30` as numbers.
+  /// Quotes more strings than Jackson does, because Kubernetes reads `1_0` and `1:30` as numbers.
   private static final class Quoting extends StringQuotingChecker {
     private static final long serialVersionUID = 1L;
     private static final Pattern PLAIN =

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// An entry in the list of problems that need attention: the nodes of one NodeWright that wait for
 /// the same reason.
 ///
-/// @param cause the first node's cause
-/// @param example the first node's name if the nodes' messages differ, otherwise empty
+/// @param cause the wait reason of the first node, shown for the whole group
+/// @param example the node that `cause` comes from; empty if all nodes have the same message
 record AttentionItem(
     String nodeWright,
     Verdict.Severity rank,

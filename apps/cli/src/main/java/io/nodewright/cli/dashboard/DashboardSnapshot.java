@@ -29,8 +29,8 @@ record DashboardSnapshot(
     for (NodeWrightView view : snapshot.nodeWrights().values()) {
       List<Verdict> reasons =
           explanation.of(view.name(), now).stream().map(Explanation.Finding::verdict).toList();
-      // If some data could not be read, the computed reasons would be wrong. Use those in the
-      // NodeWright's status instead.
+      // If some data could not be read, the computed wait reasons would be wrong. Use the ones that
+      // the operator published in the NodeWright's status instead.
       rollouts.add(
           Rollout.of(
               view, snapshot, read.complete() ? reasons : HeldNodes.of(view.status()).waits()));

@@ -79,7 +79,7 @@ record NodeMap(
     return shown != total;
   }
 
-  /// Merges a node's entries from two rollouts: keeps the more urgent status and first compartment.
+  /// Merges a node that is in two rollouts. Keeps the more urgent status and the first compartment.
   private static Member merge(Member earlier, Member later) {
     return new Member(
         earlier.node(),

@@ -29,7 +29,7 @@ record Rollout(
     List<Verdict> reasons,
     Redaction redaction) {
 
-  /// Sorts wait reasons: problems first, worst on top, then running work, then routine waits.
+  /// Sorts wait reasons by severity, worst first, but puts routine waits last, after running work.
   static final Comparator<Verdict> MOST_RELEVANT_FIRST =
       Comparator.comparing(
               (Verdict each) -> each.reason().severity(),

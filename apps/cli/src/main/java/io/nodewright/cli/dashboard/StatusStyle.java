@@ -53,7 +53,7 @@ enum StatusStyle {
     return label;
   }
 
-  /// The CSS class and the value in URLs.
+  /// The status's name as a CSS class and as a URL parameter value.
   String key() {
     return key;
   }

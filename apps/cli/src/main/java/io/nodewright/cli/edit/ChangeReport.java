@@ -18,7 +18,7 @@ public final class ChangeReport {
 
   public ChangeReport() {}
 
-  /// Records an object that was changed, or would be without `--dry-run`.
+  /// Records an object as changed. In a dry run, this means that it would be changed.
   public void changed(String name) {
     changed.add(name);
   }

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Moves a package's entry back to an earlier stage, for `package rerun --stage`.
+/// Moves a package back to an earlier stage in a node's state, for `package rerun --stage`.
 public record EntryRerun(String nodeWright, PackageSpec spec, Stage stage) implements NodeChange {
 
   @Override

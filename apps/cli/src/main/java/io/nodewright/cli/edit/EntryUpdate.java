@@ -17,7 +17,8 @@ import java.util.TreeMap;
 
 /// Sets a package's stage and state on a node, for `update-state`.
 ///
-/// @param add true to add only missing entries, false to replace only existing ones
+/// @param add true to only add the package to nodes that lack it, false to only update nodes that
+///   have it
 public record EntryUpdate(
     String nodeWright,
     LabelSelector selector,
@@ -87,8 +88,8 @@ public record EntryUpdate(
   private PlannedEdit change(
       NodeSummary node, NodeState.Known known, PackageRecord next, String how) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(known.entries());
-    // A package has one entry per version, and the highest sequence number marks the current one.
-    // Give the updated entry the highest number, even if another version ran last.
+    // The node state has one entry per package version; the highest sequence number marks the
+    // current one. Give the updated entry the highest number, even if another version ran last.
     int latest =
         EntryRemoval.of(known.entries(), spec.name()).values().stream()
             .filter(other -> !other.ref().equals(spec.ref()))

@@ -52,8 +52,8 @@ public final class NodeReset implements NodeChange {
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);
-    // Ensure that a `managed_` annotation remains, even an empty one. Without it, the operator
-    // would treat the node as new, and taint and drain it.
+    // Leave a `managed_<nodewright>` annotation, even an empty one. Without it, the operator would
+    // treat the node as new, and taint and drain it.
     if (lookup instanceof Lookup.NotFound
         || !node.annotations().containsKey(Keys.managed(nodeWright))) {
       nulls.put(Keys.managed(nodeWright), EMPTY);

@@ -14,7 +14,7 @@ final class NodeStatePatches {
 
   private NodeStatePatches() {}
 
-  /// A patch that stores these entries, or removes the annotation if there are none.
+  /// A patch that stores these package records, or removes the annotation if there are none.
   static ObjectNode store(String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
     ObjectNode patch = Documents.object();
     ObjectNode annotations = annotations(patch);

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Prevents a reset or rerun from aborting an uninstall in progress. Both remove the package's
-/// entry from the node state, which the operator would read as a finished uninstall.
+/// Prevents a reset or rerun from aborting an uninstall in progress. Both remove the package from
+/// the node state, and the operator would then conclude that the uninstall had finished.
 public final class UninstallGuard {
 
   private final String nodeWright;

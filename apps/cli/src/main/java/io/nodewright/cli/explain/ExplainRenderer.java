@@ -49,8 +49,8 @@ public final class ExplainRenderer {
     return lines;
   }
 
-  /// Omits package findings that only repeat their node's reason. Findings about the whole
-  /// NodeWright come first, then failures.
+  /// Omits package findings that only repeat their node's reason. Also sorts: findings about the
+  /// whole NodeWright first, then failures, then the rest.
   private static List<Finding> withoutRepeats(List<Finding> findings) {
     Set<GroupKey> ofNodes = new HashSet<>();
     for (Finding each : findings) {

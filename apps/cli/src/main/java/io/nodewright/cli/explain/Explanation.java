@@ -115,13 +115,13 @@ public final class Explanation {
         .toList();
   }
 
-  /// Runs the engine as if no node were waiting for the control plane. The operator starts fewer
-  /// nodes when there is such a backlog, but the plugin cannot see it.
+  /// Runs the engine, assuming that no node is waiting for the API server or the Job controller.
+  /// The operator starts fewer nodes when some are, but the plugin cannot see that backlog.
   private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {
     return engine.decide(snapshot, nodeWright, now, new DecisionCache(), Engine.MAX_BACKLOG);
   }
 
-  /// Adds what only the operator saw: when the wait began, and any write the API server rejected.
+  /// Adds details from the NodeWright's status: when the wait began, and any rejected API write.
   private Verdict withStoredDetails(String nodeWright, Verdict wait, HeldNodes stored) {
     Verdict dated = stored.dated(wait, WaitStart.of(wait, nodeWright, seen));
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
