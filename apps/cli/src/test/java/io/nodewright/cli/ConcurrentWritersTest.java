@@ -70,7 +70,7 @@ class ConcurrentWritersTest {
         all.addAll(one.get());
       }
 
-      // A command may give up after five conflicts, but rarely, and its error must name the node.
+      // A command may fail after five conflicts, but only rarely, and the error must name the node.
       long failed = all.stream().filter(ran -> ran.code() != 0).count();
       assertTrue(
           all.stream()
@@ -84,8 +84,8 @@ class ConcurrentWritersTest {
     }
   }
 
-  /// One user's commands. Each round adds and removes the user's own package entry on the disabled
-  /// NodeWright, and disturbs the rollout of the active one.
+  /// Runs one user's commands. Each round adds and removes that user's package entry on the
+  /// disabled NodeWright, and edits and resets a node's state on the one that is rolling out.
   private static List<CommandResult> loop(OperatorSandbox cluster, String own) {
     String[] add = {
       "update-state", DISABLED, own, "1.0.0", "config", "complete", "-l", "pool=gpu", "--add", "-y"

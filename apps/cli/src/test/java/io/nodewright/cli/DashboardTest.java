@@ -186,7 +186,7 @@ class DashboardTest {
         requests.stream()
             .filter(line -> !line.matches(".*\"verb\":\"(get|list|watch)\".*"))
             .toList());
-    // Nodes are listed once by the dashboard and once by explain.
+    // Expect two lists of nodes: one from the dashboard and one from `explain`.
     assertEquals(
         2, requests.stream().filter(line -> line.contains("/api/v1/nodes?limit=")).count());
   }
@@ -202,8 +202,8 @@ class DashboardTest {
       apply("viewer.yaml");
       browser.awaitText(KERNEL_TUNE, "3 of 5 complete");
       browser.awaitText("#attention", "DrainBlocked");
-      // Open the URL directly. A click could miss, because the banner shrinks as each watch
-      // reconnects.
+      // Open the URL instead of clicking the node: the page shifts as each watch reconnects and the
+      // error banner shrinks, so a click could miss.
       browser.open(restricted.url() + "?node=node-0");
       browser.awaitText("#activity", "Cannot read the log");
       browser.awaitText("#events", "forbidden");

@@ -35,7 +35,7 @@ final class ObservedRollout implements AutoCloseable {
             client.resources(NodeWright.class).watch(new Events<>(this::onStatus)));
   }
 
-  /// Stages by `node package:version`, and interrupt types by node.
+  /// The stages run, keyed by `node package:version`, and the interrupt types, keyed by node.
   synchronized Map<String, List<String>> steps() {
     return new TreeMap<>(steps);
   }

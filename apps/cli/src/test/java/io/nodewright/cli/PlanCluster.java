@@ -77,8 +77,8 @@ final class PlanCluster implements AutoCloseable {
         container.getImage().equals("example/app") ? Duration.ofHours(1) : Duration.ZERO, 0);
   }
 
-  /// A NodeWright manifest that selects the nodes with these IDs, such as `1 2`, plus extra spec
-  /// lines. Use a unique `name` in each test: package state stays on the nodes after a deletion.
+  /// A NodeWright manifest that selects the nodes with these IDs, such as `1 2`. Use a unique
+  /// `name` in each test, because a deleted NodeWright's package state stays on the nodes.
   static String nodeWright(String name, String ids, String... spec) {
     return """
         ---

@@ -96,7 +96,7 @@ class ProxyAndKubeconfigMergeTest {
     CommandResult result =
         run(Map.of(), String.join(File.pathSeparator, other, "/none", first, second));
     assertEquals(0, result.code(), result::err);
-    // An unknown current-context must fail. The next file's context could be the wrong cluster.
+    // An unknown current-context must fail: falling back could pick the wrong cluster.
     String lost = folder.resolve("lost").toString();
     Files.writeString(Path.of(lost), "{\"current-context\":\"gone\"}");
     CommandResult gone = run(Map.of(), lost + File.pathSeparator + first);

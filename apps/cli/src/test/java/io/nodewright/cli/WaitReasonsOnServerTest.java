@@ -41,9 +41,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks that the condition, the event, the metric and `explain` report the same wait reason. The
-/// operator waits two minutes for a Job's pod to be created, so all cases run during that time,
-/// each on its own nodes.
+/// Checks that the condition, the event, the metric and `explain` report the same wait reason. One
+/// case takes two minutes, the time before the operator reports a Job that has no pod. The other
+/// cases run meanwhile, each on its own nodes.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -5,8 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.time.Duration;
 
-/// Keeps resident memory in proportion to the live heap. The serial collector grows its old
-/// generation to the maximum before collecting it, which takes the pod past its memory request.
+/// Keeps resident memory close to the live heap's size. Left alone, the serial collector fills its
+/// old generation before collecting it, and the pod would exceed its memory request.
 final class HeapTrimmer {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);

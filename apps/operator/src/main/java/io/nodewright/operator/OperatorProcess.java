@@ -54,7 +54,7 @@ final class OperatorProcess {
   /// How long admission requests are still served after shutdown begins.
   private static final Duration WEBHOOK_DRAIN_TIME = Duration.ofSeconds(3);
 
-  /// Shorter than the kubelet's 3 s probe timeout, so that the probe can report which check failed.
+  /// Below the kubelet's 3 s probe timeout, so that our response can still name the failed check.
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(OperatorProcess.class);
@@ -268,7 +268,7 @@ final class OperatorProcess {
     }
   }
 
-  /// Connects the migration and the metrics to reconciles.
+  /// Lets the migration delay reconciles and exclude nodes, and feeds results to the metrics.
   private final class Hooks implements ReconcileHooks {
     @Override
     public Optional<Duration> delay(String nodeWright) {

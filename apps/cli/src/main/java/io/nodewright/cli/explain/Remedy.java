@@ -2,7 +2,7 @@ package io.nodewright.cli.explain;
 
 import io.nodewright.engine.status.Verdict;
 
-/// Tells the user how to resolve a wait reason, as a plugin command where there is one.
+/// Suggests how the user can end a wait, giving a plugin command where there is one.
 public final class Remedy {
 
   private static final String PLUGIN = "kubectl nodewright ";

@@ -56,7 +56,7 @@ import java.util.stream.Stream;
 /// Builds the same cluster snapshot that the operator decides on.
 final class SnapshotReader {
 
-  /// Above this many nodes, one watch of all pods replaces one watch per node.
+  /// When watching pods on more nodes than this, use one cluster-wide watch, not one per node.
   private static final int MAX_POD_WATCHES = 200;
 
   private static final int CONCURRENT_LISTS = 8;
@@ -65,7 +65,7 @@ final class SnapshotReader {
   private final String namespace;
   private final Function<String, EngineSettings> settings;
 
-  /// @param settings builds the engine's settings from a fallback agent image
+  /// @param settings given a fallback agent image, returns the engine's settings
   SnapshotReader(Lister api, String namespace, Function<String, EngineSettings> settings) {
     this.api = api;
     this.namespace = namespace;
@@ -91,8 +91,8 @@ final class SnapshotReader {
         maintenancePolicies(nodeWrights.values()));
   }
 
-  /// The agent image of the newest Job, used when the operator's setting is unknown. Given a wrong
-  /// image, the engine would treat every failed Job as outdated and about to be retried.
+  /// The agent image of the newest Job, as a guess when the operator's setting is unknown. A wrong
+  /// image would make the engine report every failed Job as outdated and about to be retried.
   private static String latestAgentImage(
       Map<String, List<JobFacts>> jobs, Map<String, NodeWrightView> nodeWrights) {
     List<String> overrides =
@@ -243,9 +243,9 @@ final class SnapshotReader {
     return path + "?labelSelector=" + ApiClient.encoded(label);
   }
 
-  /// Lists the MaintenancePolicies; none if the CRD or the RBAC permission is missing, as on older
-  /// installations. Throws for a missing permission if a node is waiting on a policy, because the
-  /// explanation would be wrong without that policy.
+  /// Lists the MaintenancePolicies. Older installations lack the CRD or the RBAC permission, and
+  /// get an empty result. A missing permission is an error only while a node waits on a policy,
+  /// because that wait cannot be explained without the policy.
   private SortedMap<String, MaintenancePolicyView> maintenancePolicies(
       Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();

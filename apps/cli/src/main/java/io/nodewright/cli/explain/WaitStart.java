@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Estimates from existing timestamps when a routine wait began, such as the wait for a batch. The
-/// operator does not store that time, because doing so would cost a write for every queued node.
+/// Estimates when a routine wait, such as the wait for a batch, began. It uses related timestamps,
+/// because storing the start time would cost the operator a write for every queued node.
 final class WaitStart {
   private WaitStart() {}
 

@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/// Finds where this operator treats existing resources differently from the one it replaces.
+/// Finds resources that this operator would handle differently from the Skyhook operator.
 final class BehaviorChanges {
 
   private final List<ReviewedResource> subjects = new ArrayList<>();
@@ -39,7 +39,7 @@ final class BehaviorChanges {
 
   private record ReviewedResource(String title, NodeWrightView view) {}
 
-  /// Reviews a Skyhook. `target` is the NodeWright that it migrates to, or a `MissingNode`.
+  /// Records the behavior changes for a Skyhook. `target` is its NodeWright, or a `MissingNode`.
   void skyhook(JsonNode skyhook, JsonNode target) {
     String name = Conversion.name(skyhook);
     String title = "Skyhook " + name;
@@ -71,7 +71,7 @@ final class BehaviorChanges {
     review("NodeWright " + name, nodeWright);
   }
 
-  /// Reviews a node against the Skyhooks and NodeWrights that were reviewed earlier.
+  /// Records the behavior changes for a node. Pass in all Skyhooks and NodeWrights first.
   void node(Node node) {
     String name = node.getMetadata().getName();
     Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());

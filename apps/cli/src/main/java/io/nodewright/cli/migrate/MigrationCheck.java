@@ -108,8 +108,8 @@ public final class MigrationCheck {
         });
   }
 
-  /// Why a legacy object cannot be converted. For a valid object, returns its `MirrorFailed` event,
-  /// if any: that is the only sign that an admission policy denied the converted copy.
+  /// Why a legacy object cannot be converted. If it passes validation, returns its `MirrorFailed`
+  /// event, if any: only that event shows that an admission policy denied the converted object.
   private List<String> problems(LegacyRules rules, JsonNode source) {
     List<String> problems = rules.problems(source);
     String event = mirrorFailuresByUid.get(source.at("/metadata/uid").stringValue(""));
@@ -184,7 +184,7 @@ public final class MigrationCheck {
     return warnings;
   }
 
-  /// Objects by name; none if their CRD is not installed.
+  /// The objects at an API path, keyed by name; none if their CRD is not installed.
   private SortedMap<String, JsonNode> list(String path) {
     SortedMap<String, JsonNode> objects = new TreeMap<>();
     try {

@@ -90,7 +90,7 @@ final class YamlEditor {
               .formatted(old, value));
     }
     String source = slice(start(scalar), end(scalar));
-    // If escapes in a double-quoted scalar hide the old value, replace the whole scalar.
+    // Edit in place, unless escapes make the source text differ from the value.
     edits.put(
         new Span(start(scalar), end(scalar)),
         source.contains(old) ? source.replace(old, value) : '"' + value + '"');
@@ -170,7 +170,7 @@ final class YamlEditor {
       } else if (keptLater) {
         edits.put(new Span(span.start(), skip(span.end(), ", \t\r\n")), "");
       } else {
-        // JSON allows no trailing comma, so remove the comma before the last member.
+        // Last member: also remove the preceding comma, because JSON allows no trailing comma.
         edits.put(new Span(skipBack(span.start(), ", \t\r\n"), span.end()), "");
       }
     }

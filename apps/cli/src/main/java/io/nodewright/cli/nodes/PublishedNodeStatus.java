@@ -12,7 +12,7 @@ public final class PublishedNodeStatus {
 
   private PublishedNodeStatus() {}
 
-  /// The status in the node's annotation. A `complete` from an older spec is returned as `waiting`.
+  /// The status in the node's annotation, but `waiting` if it was `complete` for an older spec.
   public static Status of(NodeWrightView nodeWright, String annotation, NodeState state) {
     Status status = Status.of(annotation).orElse(Status.WAITING);
     return status == Status.COMPLETE && !complete(nodeWright, state) ? Status.WAITING : status;

@@ -38,8 +38,8 @@ final class ApplyPatch {
     return result;
   }
 
-  /// The manifest that was last applied. Helm and server-side apply do not record one; the stored
-  /// spec is then used, so that the new manifest replaces all of it.
+  /// The last applied manifest. Helm and server-side apply do not record one, so this falls back to
+  /// the stored spec, which makes the new manifest replace the whole spec.
   private static ObjectNode lastApplied(JsonNode stored) {
     ObjectNode wholeSpec = Documents.object();
     if (stored.has("spec")) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads the cluster into a [ClusterModel], with the same code as `explain`. Nodes and NodeWrights
-/// must be readable; any other forbidden list counts as empty and is reported as unchecked.
+/// must be readable; any other resource that RBAC forbids is treated as empty, with a warning.
 final class ClusterReader implements Lister {
   private final ApiClient api;
   private final StoredResources stored;

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Predicts the Eviction API's response from the PodDisruptionBudgets' current status. A budget
-/// that allows one disruption allows all evictions, assuming each pod is replaced before the next.
+/// Predicts the Eviction API's response from the PodDisruptionBudgets' current status. It assumes
+/// that each evicted pod is replaced at once, so a budget above zero never runs out.
 final class DisruptionBudgets {
   private final Map<String, List<Entry>> byNamespace = new HashMap<>();
 

@@ -29,7 +29,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
               ? api.dryRunCreate(kind.path(), merged)
               : api.dryRunMerge(kind.path() + "/" + Conversion.name(stored), patch);
       admitted.warnings().stream()
-          // Drop the control-plane warning. Planner recomputes it, including the input's policies.
+          // Drop the control-plane warning: Planner redoes it with the manifests' own policies.
           .filter(warning -> !warning.startsWith(ControlPlaneWarning.PREFIX))
           .forEach(warning -> notices.relay(Conversion.name(merged) + ": " + warning));
       return (ObjectNode) admitted.object();

@@ -23,10 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Speeds up a [Forecast] in the middle of a batch. A reconcile takes time in proportion to the
-/// cluster's size, but while the batch's nodes only move from stage to stage, no other node
-/// matters. Such rounds run on a snapshot of those nodes alone. If a round does anything else, its
-/// result is discarded and it is repeated on the whole cluster.
+/// Speeds up a [Forecast] in the middle of a batch. A reconcile's cost grows with the cluster, so
+/// while the batch's nodes only advance through stages, the engine is shown just those nodes. If a
+/// round (one reconcile of each NodeWright) turns out to affect other nodes, it is discarded and
+/// repeated on the whole cluster.
 final class FastForward {
   private final Engine engine = new Engine();
   private final ClusterModel cluster;
@@ -35,8 +35,8 @@ final class FastForward {
     this.cluster = cluster;
   }
 
-  /// Whether the round after this decision may be fast-forwarded. True if the decision only
-  /// advances nodes that are already running, because no other node has to react to that.
+  /// Whether the next round may be fast-forwarded. True if this decision only advances nodes that
+  /// have already started, which cannot affect any other node.
   static boolean mayFollow(NodeWrightView view, Decision decision) {
     return decision.status().nodePriority().equals(view.status().nodePriority())
         && decision.own().stream()
@@ -47,8 +47,8 @@ final class FastForward {
         && nodes(decision).containsAll(decision.podsWanted());
   }
 
-  /// Decides the round after `previous`; empty if that needs the whole cluster. Only the node
-  /// actions of the returned decisions are valid.
+  /// Runs the next round on only the nodes that `previous` acted on; empty if the round needs the
+  /// whole cluster. Use only the node actions of the result: the rest reflects a partial cluster.
   List<Decision> next(Collection<Decision> previous, Instant now) {
     List<Decision> decisions = new ArrayList<>();
     Set<String> taken = new HashSet<>();

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 /// is reconciled once and every running Job then succeeds. Work takes no time: the clock moves only
 /// to wait for a MaintenancePolicy.
 final class Forecast {
-  /// A forecast that goes this many rounds without a Job is stuck. Real rollouts need far fewer.
+  /// The forecast counts as stuck after this many rounds with no Job, far more than is normal.
   private static final int MAX_ROUNDS_WITHOUT_JOB = 1_000;
 
-  /// A forecast that runs one stage on a node this often is looping. Real rollouts stay far below.
+  /// The forecast counts as looping if a stage runs this often on one node, far above normal.
   private static final int MAX_RUNS_OF_A_STAGE = 50;
 
   /// Limits the search for a time at which the maintenance windows of several policies overlap.
@@ -209,8 +209,8 @@ final class Forecast {
         reportedWaits.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class));
     Set<Reason> found = EnumSet.noneOf(Reason.class);
     boolean unblocked = false;
-    // Skip routine waits, which apply to nearly every node, once a stage has run. The only routine
-    // wait worth reporting, the wait for an earlier NodeWright, appears before that.
+    // Once a stage has run, skip routine waits: nearly every node has one. The only one worth
+    // reporting, the wait for an earlier NodeWright, occurs before the first stage.
     Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE;
     Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum);
     windows.add(view.name(), current, now);

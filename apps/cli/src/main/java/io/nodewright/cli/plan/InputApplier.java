@@ -77,8 +77,8 @@ final class InputApplier {
     return resources;
   }
 
-  /// Applies a Skyhook or legacy DeploymentPolicy as the operator would: the first apply creates
-  /// the converted object, and later ones cannot change it.
+  /// Migrates a Skyhook or legacy DeploymentPolicy as the operator would: creates the converted
+  /// object if it is missing, and otherwise leaves that object unchanged.
   private Change migrate(PlanKind kind, ManifestObject object) {
     LegacyKind legacy = LegacyKind.named(object.kind()).orElseThrow();
     boolean migrated = !stored.get(kind, object.name()).isMissingNode();
@@ -126,7 +126,7 @@ final class InputApplier {
     }
     MaintenancePolicyView old = cluster.maintenance().all().get(policy.name());
     cluster.maintenance().apply(policy);
-    // Compare the raw specs: views hold their schedules as functions, which are never equal.
+    // Compare the raw specs, because a view's parsed schedules never compare equal.
     return old == null
         || !old.override().equals(policy.override())
         || !Objects.equals(
@@ -154,7 +154,7 @@ final class InputApplier {
     return cluster.nodeWrights().apply(NodeWrightViews.of(after));
   }
 
-  /// Dry-runs without `deploymentPolicy` if that policy is new: the webhook would not find it.
+  /// Omits `deploymentPolicy` from the dry run if the policy does not exist in the cluster yet.
   private NodeWright dryRunNodeWright(ManifestObject object, JsonNode before) {
     String policy = object.json().path("spec").path(POLICY_FIELD).stringValue("");
     if (!inputPolicies.contains(policy)

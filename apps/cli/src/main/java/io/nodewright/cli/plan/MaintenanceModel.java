@@ -31,8 +31,8 @@ final class MaintenanceModel {
     policies.put(wanted.name(), wanted.withStatus(before.status()));
   }
 
-  /// Runs the engine's allocation of maintenance slots and stores the result. Returns whether
-  /// anything changed.
+  /// Has the engine assign slots (permits to disrupt a node) from the policies' budgets, and stores
+  /// the result. Returns whether anything changed.
   boolean allocate(
       FleetSnapshot snapshot, NodeModel nodes, Collection<Decision> decisions, Instant now) {
     Map<String, List<String>> wanted =

@@ -136,7 +136,7 @@ final class NodeModel {
       case PatchOperation.Remove(String path) when path.startsWith("/spec/taints/") ->
           node.getSpec().getTaints().remove(Integer.parseInt(key(path)));
       case PatchOperation.Remove(String path) -> map(node, path).remove(key(path));
-      // No-ops: `test` operations guard against concurrent writers, and the model has none. Its
+      // Nothing to do: the model has no concurrent writers for `test` operations to detect, and its
       // label and annotation maps always exist.
       case PatchOperation.Test _,
           PatchOperation.TestOn _,

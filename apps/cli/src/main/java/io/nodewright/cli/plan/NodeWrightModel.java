@@ -18,8 +18,8 @@ final class NodeWrightModel {
     return views.all();
   }
 
-  /// Applies the spec and the pause and disable flags, and returns whether they changed. Keeps the
-  /// model's status, not that of `wanted`: it was read with the nodes and so matches their state.
+  /// Applies the spec and the pause and disable flags, and returns whether they changed. Ignores
+  /// the status of `wanted`, because only the model's own status matches the model's nodes.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
     return store(

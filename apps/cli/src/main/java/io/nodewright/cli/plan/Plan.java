@@ -6,7 +6,7 @@ import java.util.Map;
 
 /// The result of `plan`. Component names are the keys of its JSON output.
 ///
-/// @param blockers waits that end only when a person or a workload acts
+/// @param blockers waits that need a user to act or a workload to finish
 /// @param waits delays that end by themselves
 /// @param windows the MaintenancePolicies whose windows a rollout waits for
 /// @param unchecked anything that could not be read or predicted
@@ -64,7 +64,7 @@ public record Plan(
 
   /// Nodes that run the same stages and interrupts.
   ///
-  /// @param stages in order, by `package:version`
+  /// @param stages each package's stages in order, keyed by `package:version`
   /// @param interrupts in order; packages that share one interrupt count once
   public record Group(
       List<String> nodes, Map<String, List<String>> stages, List<Disruption> interrupts) {}

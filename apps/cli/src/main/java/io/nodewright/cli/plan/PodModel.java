@@ -59,8 +59,7 @@ final class PodModel {
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
     for (NodeWrightView each : nodeWrights) {
-      // The list of protected pods can stay empty, because the engine also looks for them in
-      // `onNodes`.
+      // Pass no protected pods (`podNonInterruptLabels`): the engine also finds them in `onNodes`.
       guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
     }
     return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));

@@ -76,7 +76,7 @@ final class RolloutLog {
     return !work.isEmpty();
   }
 
-  /// The batches that run at least one stage, which excludes a batch of already failed nodes.
+  /// The batches in which a stage ran. This omits a batch whose nodes had all failed already.
   List<Plan.Batch> batches() {
     return batches.stream()
         .filter(batch -> batch.nodes().stream().anyMatch(work::containsKey))
@@ -113,8 +113,8 @@ final class RolloutLog {
     previous = status;
   }
 
-  /// Whether the node joined a batch in this status. A skipped node can move to the next batch
-  /// without leaving `nodePriority`; only its higher `nodeOrder` then shows the move.
+  /// Whether the node has just joined a batch (`nodePriority` lists the members). A skipped node
+  /// can stay listed while it moves to the next batch, so a higher `nodeOrder` also counts.
   private boolean newlyAdmitted(String node, PublishedStatus status) {
     return !previous.nodePriority().containsKey(node)
         || (awaitingWork.containsKey(node)

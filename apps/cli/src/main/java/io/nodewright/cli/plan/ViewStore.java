@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Objects by name. Returns the same immutable map until something changes, which lets the engine
-/// reuse its caches.
+/// Objects keyed by name. Returns the same immutable map until something changes, so that the
+/// engine can reuse its caches.
 final class ViewStore<V> {
   private final SortedMap<String, V> views = new TreeMap<>();
   private @Nullable ByName<V> snapshot;

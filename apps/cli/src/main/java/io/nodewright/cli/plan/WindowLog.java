@@ -40,7 +40,7 @@ final class WindowLog {
     }
   }
 
-  /// The next openings of the policies that made any of these NodeWrights wait, by policy name.
+  /// The next window openings of each policy that delayed these NodeWrights, in name order.
   List<Plan.NextWindows> of(List<String> nodeWrights, Instant now) {
     return cluster.maintenance().all().values().stream()
         .filter(

@@ -14,7 +14,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Renders a CRD's schema as one table per object.
 final class CrdReference {
-  /// Names of Kubernetes' own types, keyed by a field that identifies each. They get no table.
+  /// Kubernetes' own types, which get no table. Each is keyed by a field name that identifies it.
   private static final Map<String, String> BUILT_IN =
       Map.of(
           "matchLabels",

@@ -43,7 +43,7 @@ final class HostCheck {
 
   private void replay(Step step) {
     replayInterrupts(step.bootId(), step.calls());
-    // A first install triggers no config interrupt, so its config counts as in effect.
+    // A first install triggers no config interrupt, so treat its config as in effect at once.
     if (last.files().keySet().stream().noneMatch(HostCheck::declaresInterrupt)) {
       takeEffect(step.files(), HostCheck::declaresInterrupt);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Shows that the host checks detect faults, since a correct operator never makes them fail.
+/// Feeds faulty hosts to [HostCheck], because a correct operator never exercises its failures.
 class HostCheckTest {
   private static final Spec INSTALLED =
       Spec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));

@@ -56,7 +56,7 @@ record HostState(
     Path journal = node.file(TestPackage.JOURNAL);
     try {
       String text = Files.exists(journal) ? Files.readString(journal) : "";
-      // A step may be writing the last line.
+      // Ignore an unterminated last line, which a step may still be writing.
       return text.substring(0, text.lastIndexOf('\n') + 1).lines().map(Step::parse).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,6 +1,6 @@
 package io.nodewright.cli.sequence;
 
-/// The point in a rollout, after the previous user action, at which the next action is performed.
+/// A point in a rollout that the test waits for before it performs the next user action.
 ///
 /// The constants are in the order in which a node reaches them. Reaching a later one also ends the
 /// wait for an earlier one, because not every change passes through all of them.
@@ -13,6 +13,6 @@ enum Milestone {
   /// A host received a reboot or service restart command.
   HOST_INTERRUPTED,
   NODE_UNCORDONED,
-  /// The NodeWright is Ready, or is stopped by a closed window or a failing version.
+  /// The NodeWright is Ready, or blocked by a closed maintenance window or a failing upgrade.
   SETTLED
 }

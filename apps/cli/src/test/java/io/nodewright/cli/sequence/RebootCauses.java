@@ -41,8 +41,8 @@ final class RebootCauses {
     return differences;
   }
 
-  /// Counts a change if it declares a reboot or follows one that did. A later change may cancel the
-  /// reboot's Job before its result is recorded, which makes the host reboot again.
+  /// Allows one more reboot if the change declares one, or if an earlier change did. A later change
+  /// may cancel the reboot's Job before its result is recorded, so the host reboots again.
   private void add(boolean declaresReboot) {
     if (declaresReboot || causes > 0) {
       causes++;

@@ -31,8 +31,7 @@ public record Sequence(
     return "seed-" + seed;
   }
 
-  /// One less than the node count, so that every rollout has a phase in which only some nodes are
-  /// updated.
+  /// One less than the node count, so that no rollout can update all nodes at once.
   int maxUnavailable() {
     return nodes - 1;
   }

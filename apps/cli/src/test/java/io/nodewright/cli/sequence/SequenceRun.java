@@ -21,13 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Runs one sequence, and compares the hosts with the spec each time it sees the NodeWright Ready.
+/// Runs one [Sequence], and compares the hosts with the spec whenever the NodeWright is Ready.
 final class SequenceRun implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /// How long to wait without activity when the rollout is expected to be blocked. If this is too
-  /// short, the next action merely happens earlier.
+  /// Idle time after which a rollout that should be blocked counts as blocked. Too short a value is
+  /// harmless: the next action only happens earlier.
   private static final Duration HELD = Duration.ofSeconds(3);
 
   /// Idle time after which a rollout is stalled. The operator's longest timers here take 30 s.
@@ -47,8 +47,8 @@ final class SequenceRun implements AutoCloseable {
   private final RolloutObserver observer;
   private final Map<SandboxNode, RebootCauses> rebootCauses = new LinkedHashMap<>();
 
-  /// The journal length of each host at its last rerun or reset. These commands do not change the
-  /// generation, so Ready is stale until the host has run another step.
+  /// Each host's step count at its last rerun or reset. These commands do not change the
+  /// generation, so the Ready condition cannot be trusted until the host has run another step.
   private final Map<SandboxNode, Integer> reruns = new LinkedHashMap<>();
 
   private final List<String> log = new ArrayList<>();
@@ -89,7 +89,7 @@ final class SequenceRun implements AutoCloseable {
 
   private void perform(Step step) throws IOException {
     await(step.moment());
-    // Rerun the whole package unless Ready: mid-install, `--stage config` would skip `apply`.
+    // Mid-install, `rerun --stage config` would skip `apply`, so rerun the whole package instead.
     UserAction action =
         step.action() instanceof RerunConfig(int node) && !ready()
             ? new Rerun(node)

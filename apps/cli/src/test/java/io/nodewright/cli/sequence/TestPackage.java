@@ -97,8 +97,8 @@ final class TestPackage {
     sandbox.images().addPackage(IMAGE + ":" + version, source);
   }
 
-  /// Every step sets `idempotence` to false, so the agent skips an `apply` that has already
-  /// succeeded.
+  /// The step's JSON. It sets `idempotence` to false, which tells the agent to skip an `apply` that
+  /// has already succeeded.
   private static String steps(String mode, PackageVersion version) {
     return """
         "%1$s": [{"name": "%1$s", "path": "step.sh", "arguments": ["%1$s", "%2$s"], "returncodes": [0],

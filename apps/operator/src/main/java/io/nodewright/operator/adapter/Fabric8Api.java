@@ -104,7 +104,7 @@ public final class Fabric8Api implements KubeApi {
     return scope.withLabelSelector(Selectors.write(query.labels())).withFields(query.fields());
   }
 
-  /// Reports each completed list. Ignores other events: the informer updates the store itself.
+  /// Passes on the resourceVersion of each completed list. The informer stores the objects itself.
   private record ListCompletionListener<T>(Consumer<String> listed)
       implements ResourceEventHandler<T> {
     @Override

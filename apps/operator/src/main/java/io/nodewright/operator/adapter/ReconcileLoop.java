@@ -48,7 +48,7 @@ public final class ReconcileLoop {
                 // The SDK needs these two settings to deliver annotation edits and deletions.
                 .withGenerationAware(false)
                 .withTriggerReconcilerOnAllEvents(true)
-                // Ignore updates: our cache enqueues them, and can recognize our own writes.
+                // Ignore updates here. Our cache enqueues them, as it can recognize our own writes.
                 .withOnUpdateFilter((_, _) -> false)
                 .withItemStore(controller.caches().nodeWrights())
                 .withInformerListLimit(KubeApi.PAGE_SIZE));

@@ -18,7 +18,7 @@ final class AdmissionServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionServer.class);
 
-  /// Fits an update's old and new object at etcd's size limit, plus the AdmissionReview envelope.
+  /// Room for an update's old and new object, each at etcd's size limit, plus the envelope.
   private static final int MAX_BODY_BYTES = 8 << 20;
 
   private static final int SHUTDOWN_GRACE_SECONDS = 2;
@@ -46,7 +46,7 @@ final class AdmissionServer implements AutoCloseable {
     server = HttpsServer.create(at.address(), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(tls));
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    // Read the request before a 404. The JDK's default handler does not, and resets the connection.
+    // Serve 404s ourselves: the JDK's handler leaves the body unread, which resets the connection.
     server.createContext("/", AdmissionServer::serveNotFound);
     answerers.forEach(
         (path, answerer) -> server.createContext(path, exchange -> serve(exchange, answerer)));

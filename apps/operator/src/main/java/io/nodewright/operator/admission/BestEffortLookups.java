@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param timeout for all tasks together
 record BestEffortLookups(Duration timeout) {
-  /// Fits within the API server's 10 s webhook timeout, even after a validation lookup has timed
-  /// out.
+  /// Short enough to meet the API server's 10 s webhook timeout, even if [LiveLookups] has already
+  /// used up its 5 s.
   static final BestEffortLookups IN_ADMISSION = new BestEffortLookups(Duration.ofSeconds(3));
 
   private static final Logger LOG = LoggerFactory.getLogger(BestEffortLookups.class);

@@ -22,7 +22,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Live reads for the admission rules. A cache could miss an object that was created a moment ago.
+/// Uncached reads for the webhooks, because a cache could miss a newly created object.
 final class LiveLookups {
 
   /// Well within the API server's 10 s webhook timeout.

@@ -65,9 +65,9 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
 
   private record ExpressionErrors(List<String> rejected, List<String> tolerated) {}
 
-  /// Checks the CEL expressions, but tolerates type errors in one that is already stored or that
-  /// passes on a node. Such an expression may predate type checking, and rejecting it during a
-  /// restore from backup would leave the nodes without their policy.
+  /// Checks the CEL expressions. A type error is tolerated if the expression is already stored or
+  /// passes on a node: it may be older than the type check. Otherwise, restoring such a policy from
+  /// a backup would fail and leave its nodes without a policy.
   private ExpressionErrors expressionErrors(Guardrails spec, JsonNode old) {
     List<String> stored =
         old.at("/spec/healthChecks")

@@ -16,14 +16,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Tries a MaintenancePolicy's `node` health checks on a sample of its nodes. A check that fails on
-/// all of them is often a mistake, and would keep nodes from ever releasing their slots.
+/// all of them is often a mistake, and nodes would then never stop counting against the budget.
 ///
 /// @param liveNode reads a full Node, because the cache keeps too few fields for a check
 record NodeCheckWarnings(
     Function<String, Optional<Node>> liveNode, HealthProbe probe, BestEffortLookups lookups) {
   private static final int SAMPLE_SIZE = 5;
 
-  /// @param failures by check name
+  /// @param failures why each check failed, keyed by check name
   private record NodeResult(String node, Map<String, String> failures) {}
 
   /// One warning for each check that fails on every sampled node.

@@ -12,7 +12,7 @@ import java.util.function.Function;
 /// The validating webhook for NodeWrights.
 ///
 /// @param recorded finds the nodes that have state for the stored object's packages
-/// @param policies whether a DeploymentPolicy exists, by name
+/// @param policies given a name, tells whether that DeploymentPolicy exists
 /// @param clusterWarnings the warnings about a new, valid spec that depend on the cluster's nodes
 record NodeWrightValidation(
     Function<NodeWright, RecordedPackages> recorded,

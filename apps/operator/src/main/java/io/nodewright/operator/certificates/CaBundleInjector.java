@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
-/// Reads and injects the `caBundle` of the operator's webhooks: those that call its Service, in a
-/// configuration with its label. Other webhooks are never changed.
+/// Reads and injects the `caBundle` of our webhooks, and of no others. A webhook is ours if it
+/// calls our Service and its configuration has the `nodewright.nvidia.com/webhook-config` label.
 final class CaBundleInjector {
 
   private final KubernetesClient client;
@@ -39,9 +39,9 @@ final class CaBundleInjector {
       bundles = List.copyOf(bundles);
     }
 
-    /// Whether we may issue a certificate. False if the webhooks call only another Service in this
-    /// namespace, because that Service's pods and ours would keep replacing each other's
-    /// certificate.
+    /// Whether we may issue a certificate. False if the labeled webhooks call another Service in
+    /// this namespace and none calls ours: the two Services' pods would keep overwriting each
+    /// other's certificate.
     boolean mayIssue() {
       return !bundles.isEmpty() || !callsOtherService;
     }

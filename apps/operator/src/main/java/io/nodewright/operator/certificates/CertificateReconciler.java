@@ -185,8 +185,8 @@ public final class CertificateReconciler implements AutoCloseable {
     return webhooksExisted && seen.bundles().isEmpty();
   }
 
-  /// Issues a certificate. Its bundle keeps the currently trusted CAs for the overlap period, even
-  /// if the Secret was lost, because replicas still serve certificates from those CAs.
+  /// Issues a certificate. The new CA bundle also keeps every CA that the webhooks now trust, even
+  /// if the Secret was lost, because replicas still serve certificates signed by those CAs.
   private ServingCertificate issue(CaBundleInjector.CaBundles seen, Instant now) {
     ServingCertificate made = issuer.issue(identity.names(), now, times.lifetime());
     SequencedSet<X509Certificate> authorities = new LinkedHashSet<>(made.authorities());

@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 final class EvaluationCost {
   static final long LIMIT = 1_000_000;
 
-  /// Character comparisons per unit of cost. They are cheap, because they allocate nothing.
+  /// How many character comparisons cost one unit. They are cheap, as they allocate nothing.
   private static final long COMPARISONS = 100;
 
-  /// List element comparisons per unit of cost. They are slower than character comparisons.
+  /// How many list element comparisons cost one unit. They are slower than comparing characters.
   private static final long ELEMENT_COMPARISONS = 10;
 
   /// The most characters that one `format()` placeholder prints for a number, at 100 decimals.
   private static final long LONGEST_CLAUSE = 410;
 
-  /// Calls that return an existing value, whose cost has already been counted.
+  /// Calls that cost one unit, because they return a value whose size was already counted.
   private static final Set<String> LOOKUPS =
       Set.of("_[_]", "_[?_]", "_?._", "or", "orValue", "value", "cel.@mapInsert");
 

@@ -100,7 +100,7 @@ final class EvaluationTracer implements CelEvaluationListener {
   }
 
   private void beforeCall(CelCall call) {
-    // Skip operands without a value, such as the namespace in sets.contains().
+    // Skip operands that were never evaluated, such as the `sets` in sets.contains().
     List<Object> operands =
         operands(call).map(operand -> results.get(operand.id())).filter(Objects::nonNull).toList();
     charge(EvaluationCost.ofCall(call.function(), operands));
@@ -167,7 +167,7 @@ final class EvaluationTracer implements CelEvaluationListener {
     }
   }
 
-  /// Throws a type mismatch. `||` and `&&` may ignore it if their other operand decides the result.
+  /// Throws a type error, which `||` and `&&` may ignore if their other operand decides the result.
   private void mismatch(String reason) {
     mismatch = reason;
     throw new EvaluationAbortedException(reason);

@@ -45,8 +45,8 @@ final class ListFunctions {
     to.bind("max", list, args -> extreme((List<?>) args[0], 1));
   }
 
-  /// Binds the list versions of `indexOf` and `lastIndexOf` under other names, because CEL's string
-  /// extension already binds these.
+  /// Registers the list functions `indexOf` and `lastIndexOf` with an `@` prefix, because CEL's
+  /// string extension has taken the plain names.
   static void addSearchesTo(CelBuilder cel) {
     List<Class<?>> parameters = List.of(List.class, Object.class);
     cel.addFunctionBindings(
@@ -56,8 +56,8 @@ final class ListFunctions {
             "@lastIndexOf", parameters, args -> (long) ((List<?>) args[0]).lastIndexOf(args[1])));
   }
 
-  /// Returns the parsed tree with `indexOf` and `lastIndexOf` calls on lists renamed to the names
-  /// that [#addSearchesTo] binds.
+  /// Renames each `indexOf` and `lastIndexOf` call on a list to the `@` name that [#addSearchesTo]
+  /// registers.
   static CelAbstractSyntaxTree bindSearches(
       CelAbstractSyntaxTree parsed, CelAbstractSyntaxTree checked) {
     CelMutableAst tree = CelMutableAst.fromCelAst(parsed);

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Compiles and evaluates CEL expressions over a Node. CEL is loaded on first use of this class.
 public final class NodeExpressions {
-  /// Limits an error's length, so that a failure message has room for the values that were read.
+  /// Truncates CEL errors, so that a failure message has room for the Node's field values.
   private static final int MAX_ERROR = 150;
 
   private static final int MAX_CACHED = 256;
@@ -20,7 +20,7 @@ public final class NodeExpressions {
 
   private sealed interface Compilation {}
 
-  /// @param typeError the type check's error, if the expression runs untyped; otherwise empty
+  /// @param typeError why the type check failed, though the expression can run; empty if it passed
   private record Valid(
       CelRuntime.Program program,
       EvaluationTracer.InterceptionPoints plan,
@@ -32,7 +32,7 @@ public final class NodeExpressions {
 
   private NodeExpressions() {}
 
-  /// Why a new expression is rejected; empty if it is not.
+  /// Why the webhook should reject a new expression; empty if it is valid.
   public static Optional<String> validate(String expression) {
     return switch (compilation(expression)) {
       case Valid valid -> Optional.of(valid.typeError()).filter(error -> !error.isEmpty());

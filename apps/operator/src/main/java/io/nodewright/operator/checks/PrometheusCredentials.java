@@ -27,7 +27,7 @@ final class PrometheusCredentials {
   static PrometheusCredentials read(Path directory) throws IOException {
     PrometheusCredentials credentials = new PrometheusCredentials(directory);
     if (!credentials.token.matches("\\p{Graph}*")) {
-      // Reject it here, because the HTTP client's own error message would reveal the token.
+      // Check the token here, because the HTTP client's own error message would reveal it.
       throw new IOException("the token contains spaces or non-ASCII characters");
     }
     return credentials;

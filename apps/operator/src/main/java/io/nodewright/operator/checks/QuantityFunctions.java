@@ -17,7 +17,7 @@ final class QuantityFunctions {
   static final FunctionRegistry.Type<Amount> QUANTITY =
       new FunctionRegistry.Type<>(OpaqueType.create("Quantity"), Amount.class);
 
-  /// Bounds the size of numbers in arithmetic, together with the three-digit exponent in [#SYNTAX].
+  /// Limits a quantity's text so that arithmetic stays cheap. [#SYNTAX] limits its exponent too.
   private static final int MAX_LENGTH = 128;
 
   private static final Pattern SYNTAX =

@@ -35,8 +35,8 @@ final class ReadTracker {
   /// Fields whose values are not shown: each heartbeat would then change the policy's status.
   private static final List<String> VOLATILE = List.of(".lastHeartbeatTime", ".resourceVersion");
 
-  /// The values read, by path, oldest first; null for a missing value. An object's entry is dropped
-  /// when one of its fields is read.
+  /// The values read, keyed by path, oldest first; null if missing. Reading a field replaces the
+  /// entry of its parent object.
   private final SequencedMap<String, @Nullable Object> values = new LinkedHashMap<>();
 
   /// The node's JSON, as maps that record each lookup.
@@ -44,7 +44,7 @@ final class ReadTracker {
     return track(JSON.readValue(JSON.writeValueAsBytes(node), Map.class), List.of("node"), "");
   }
 
-  /// Records a CEL macro's loop variable if it is a scalar. Objects record their own field reads.
+  /// Records the loop variable of a macro such as `all`. Only scalars need this; see [TrackedMap].
   void noteVariable(String name, @Nullable Object value) {
     if (value instanceof String || value instanceof Number || value instanceof Boolean) {
       values.putLast(name, value);
@@ -176,8 +176,8 @@ final class ReadTracker {
       return get(key) != null;
     }
 
-    /// Records the entry at which a CEL macro stopped. If `key` is null because the macro never
-    /// read it, records the first entry that has `value`.
+    /// Records the map entry at which `all` or `exists` stopped. `key` is null if the loop used
+    /// only values; the first entry with `value` is then recorded.
     void noteEntry(@Nullable Object key, Object value) {
       entries.entrySet().stream()
           .filter(

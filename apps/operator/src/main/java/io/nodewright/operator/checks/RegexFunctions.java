@@ -67,7 +67,7 @@ final class RegexFunctions {
   }
 
   /// Estimates a pattern's size with repetitions such as `a{9}` expanded, up to [#MAX_EXPANDED].
-  /// RE2/J expands them before we can check the size, and nested ones would fill the heap.
+  /// This must precede compiling: RE2/J expands repetitions, and nested ones could fill the heap.
   static long expandedSize(String regex) {
     Deque<Long> outer = new ArrayDeque<>();
     long size = 0;

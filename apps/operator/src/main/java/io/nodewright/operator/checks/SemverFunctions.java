@@ -18,7 +18,7 @@ final class SemverFunctions {
 
   private static final int MAX_LENGTH = 256;
 
-  /// Up to 18 digits always fit CEL's int.
+  /// Each number has at most 18 digits, so that it fits CEL's 64-bit int.
   private static final Pattern STRICT =
       Pattern.compile("(\\d{1,18})\\.(\\d{1,18})\\.(\\d{1,18})([-+].*)?");
 

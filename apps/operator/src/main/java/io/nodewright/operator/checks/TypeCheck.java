@@ -84,9 +84,9 @@ final class TypeCheck {
     return error instanceof TypeCheckException mistake && mistake.misspelling;
   }
 
-  /// Whether the expression compiles with `node` as an untyped map, which is all that earlier
-  /// releases checked. A stored policy may contain such an expression, so it must still run.
-  /// [EvaluationTracer] then catches comparisons of different types.
+  /// Whether the expression compiles with `node` as an untyped map. Earlier releases checked only
+  /// this, so such expressions exist in stored policies and must still run. [EvaluationTracer]
+  /// catches their type mismatches at run time.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
         CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {
@@ -130,7 +130,7 @@ final class TypeCheck {
     }
   }
 
-  /// Parses a literal argument now. Otherwise an error would show only after a node was disrupted.
+  /// Rejects a malformed literal now, or it would fail only after a node had been disrupted.
   private static void checkLiteral(CelCall call, String text) throws CelException {
     switch (call.function()) {
       case "quantity" -> QuantityFunctions.quantity(text);

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 /// `node['status']` and `size(node.spec)` work, but the checker knows field types only for structs
 /// and would reject both. The rewritten tree keeps the original's IDs.
 final class TypeCheckRewriter {
-  /// Replaces `==` and `!=` with a call that takes anything, for [TypeCheck] to examine.
+  /// The stand-in for `==` and `!=`. It accepts any types, so that [TypeCheck] can judge them.
   static final String EQUALITY = "@equality";
 
-  /// Replaces the `in` operator with a call that takes anything, for [TypeCheck] to examine.
+  /// The stand-in for `in`. It accepts any types, so that [TypeCheck] can judge them.
   static final String MEMBERSHIP = "@membership";
 
   /// Wraps the list, map or object that a CEL macro iterates over.
@@ -132,7 +132,7 @@ final class TypeCheckRewriter {
     }
   }
 
-  /// Lets the branches in `int(has(x) ? x : 0)` differ in type, because either one is converted.
+  /// Lets the branches in `int(has(x) ? x : 0)` differ in type, since `int()` converts either.
   private void untypeBranches(CelMutableExpr expr) {
     if (expr.getKind() == Kind.CALL && expr.call().function().equals("_?_:_")) {
       for (int branch = 1; branch <= 2; branch++) {

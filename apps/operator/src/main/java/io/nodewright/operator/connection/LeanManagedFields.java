@@ -15,8 +15,8 @@ import tools.jackson.databind.ValueDeserializer;
 /// every object, and is skipped without being built.
 final class LeanManagedFields extends ValueDeserializer<List<ManagedFieldsEntry>> {
 
-  /// Returns all entries in stored order, or none if no entry owns `spec.unschedulable`. Only Nodes
-  /// have that field, so an update of any other object never writes trimmed entries back.
+  /// Returns all entries, trimmed, if one owns `spec.unschedulable`; otherwise none. Only Nodes
+  /// have that field, so updating another kind of object cannot write trimmed entries back.
   @Override
   public List<ManagedFieldsEntry> deserialize(JsonParser json, DeserializationContext context) {
     List<ManagedFieldsEntry> entries = new ArrayList<>();

@@ -8,7 +8,7 @@ import io.nodewright.operator.connection.Connection;
 import java.time.Duration;
 
 /// The client for all of the leader's writes. A write starts only while the [WriteFence] is open,
-/// and is aborted if the fence closes, which is 5 s before another replica can acquire the lease.
+/// and is aborted when it closes. The fence closes 5 s before another replica can take the lease.
 public final class FencedClient {
 
   /// Outlasts the API server's own 34 s limit on a write, so that slow admission webhooks delay our

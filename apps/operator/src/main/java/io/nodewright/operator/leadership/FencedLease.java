@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A leader election lock that opens the [WriteFence] on each successful renewal. Another holder's
-/// lease is timed from when we first observed its renewal, so clock skew cannot expire it early.
+/// A leader election lock that opens the [WriteFence] on each successful renewal. It times another
+/// holder's lease from when we first saw the renewal, not from `renewTime`, to ignore clock skew.
 final class FencedLease implements Lock {
 
   private final Lock lease;

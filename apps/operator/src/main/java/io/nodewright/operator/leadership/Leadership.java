@@ -115,8 +115,8 @@ public final class Leadership implements LeaderElection {
         CompletableFuture<?> running =
             new LeaderElector(client, config(ended::countDown), threads).start();
         election.set(running);
-        // Wait for this future or the stopped-leading callback, whichever comes first: the future
-        // may never complete if the elector fails while stopping.
+        // Wait for `running` or the stopped-leading callback, whichever comes first, because
+        // `running` may never complete if the elector fails while stopping.
         CompletableFuture<?> endSignal = running.whenComplete((_, _) -> ended.countDown());
         ended.await();
         endSignal.cancel(true);

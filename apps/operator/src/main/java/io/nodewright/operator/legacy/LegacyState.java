@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /// Hands a Skyhook's node state and ConfigMaps over to its NodeWright (adopt), and later removes
-/// the old keys and pods (prune). Both are idempotent, so the next leader repeats an interrupted
+/// the old keys and pods (prune). Both are idempotent, so a new leader can repeat an interrupted
 /// run. One Skyhook is processed at a time, to bound memory and the load on the API server.
 final class LegacyState {
 
@@ -64,8 +64,8 @@ final class LegacyState {
   }
 
   synchronized void adoptConfigMaps(NodeWrightView owner) {
-    // Also search by Keys.NAME: NVIDIA's operator may have relabeled a ConfigMap already, without
-    // adding the new annotations yet.
+    // Also search by the new label, Keys.NAME: NVIDIA's operator may have relabeled a ConfigMap
+    // without adding the new annotations yet.
     for (String label : List.of(Keys.LEGACY_NAME, Keys.LEGACY_NODE_METADATA, Keys.NAME)) {
       patchConfigMaps(label, owner.name(), each -> LegacyConfigMaps.adopt(each, owner));
     }
@@ -102,8 +102,8 @@ final class LegacyState {
     packagePods(name).forEach(pod -> context.writes().forWrite().resource(pod).delete());
   }
 
-  /// The Skyhook operator's package pods, in any namespace. Outside ours, a pod must also have the
-  /// package label, so that no workload is mistaken for a package pod.
+  /// The Skyhook's package pods in all namespaces. Outside the operator's namespace, a pod must
+  /// also have the package label, so that no workload is mistaken for one.
   List<Pod> packagePods(String name) {
     return client
         .pods()

@@ -34,7 +34,7 @@ public final class Migration implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("migration").factory());
 
-  /// Null while it is unknown which legacy objects exist.
+  /// Null until API discovery and the first list have shown which legacy objects exist.
   private volatile @Nullable Mirrors mirrors;
 
   private volatile boolean occupiedNodesKnown;
@@ -61,8 +61,8 @@ public final class Migration implements AutoCloseable {
 
   /// Whether a NodeWright may be reconciled now. Call this before taking the cluster snapshot.
   ///
-  /// Ordering and the runtime-required taint depend on all NodeWrights, so each one also waits
-  /// while any Skyhook is being mirrored or adopted, unless that step has failed.
+  /// All NodeWrights wait while any Skyhook is being migrated, because ordering and the
+  /// runtime-required taint need the complete set. They do not wait for a step that keeps failing.
   public boolean mayReconcile(String nodeWright) {
     return context.caches().nodeWrights().view(nodeWright).map(this::mayReconcile).orElse(true);
   }
@@ -78,8 +78,8 @@ public final class Migration implements AutoCloseable {
             && !adopting(current));
   }
 
-  /// Returns `busy` (the nodes that the engine must skip) with the nodes added on which Skyhook
-  /// package pods still run.
+  /// Returns `busy`, the nodes that the engine must skip, plus the nodes that still run Skyhook
+  /// package pods.
   public SortedMap<String, String> withOccupiedNodes(SortedMap<String, String> busy) {
     SortedMap<String, String> all = new TreeMap<>(busy);
     for (Takeover takeover : takeoversByUid.values()) {
@@ -105,8 +105,8 @@ public final class Migration implements AutoCloseable {
         .anyMatch(nodeWright -> takeover(nodeWright).adopting());
   }
 
-  /// Whether all nodes with running Skyhook pods are known. Only adoption lists those pods, which
-  /// can outlive their Skyhook, so every NodeWright's adoption must have finished or failed once.
+  /// Whether all nodes with running Skyhook pods are known. Such pods can outlive their Skyhook and
+  /// are found only during adoption, so this waits until no NodeWright is still adopting.
   private boolean occupiedNodesKnown() {
     if (!occupiedNodesKnown) {
       List<Takeover> started =

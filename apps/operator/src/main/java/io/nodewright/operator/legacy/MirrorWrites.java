@@ -29,7 +29,7 @@ record MirrorWrites(MigrationContext context) {
 
   /// Creates or updates the mirror of the legacy object with this name, if that object exists.
   ///
-  /// @return false if the source has changed but the target keeps its own, different spec
+  /// @return false if the legacy object has a spec change that will not be copied to its mirror
   boolean sync(LegacyKind kind, String name) {
     Optional<JsonNode> source = context.read(kind.path() + "/" + name);
     if (source.isEmpty() || Conversion.terminating(source.get())) {
@@ -66,8 +66,8 @@ record MirrorWrites(MigrationContext context) {
     }
   }
 
-  /// A Skyhook's status and ConfigMaps are deleted with it, so adopt them now, even during a
-  /// migration hold.
+  /// Copies the Skyhook's pending config changes and takes over its ConfigMaps, even while the
+  /// migration is on hold, because both would be deleted with the Skyhook.
   private void adoptBeforeDeletion(NodeWrightView nodeWright) {
     LegacyState state = new LegacyState(context);
     state.adoptConfigMaps(nodeWright);
@@ -77,7 +77,7 @@ record MirrorWrites(MigrationContext context) {
   private void create(LegacyKind kind, JsonNode source) {
     String policy = source.at("/spec/deploymentPolicy").stringValue("");
     if (kind == LegacyKind.SKYHOOK && !policy.isEmpty()) {
-      // Admission rejects a NodeWright whose policy does not exist yet.
+      // Mirror the policy first: the webhook rejects a NodeWright whose policy does not exist.
       sync(LegacyKind.POLICY, URLEncoder.encode(policy, StandardCharsets.UTF_8));
     }
     cache(kind, context.writes().send("POST", kind.targetPath(), Conversion.target(kind, source)));

@@ -7,8 +7,8 @@ import java.time.Duration;
 /// The retry policy of all migration steps.
 final class Retries {
 
-  /// Failures to tolerate before reporting one. They take about 30 s, enough for the operator's own
-  /// webhooks to become ready after an upgrade.
+  /// Failures to tolerate before reporting. The retries span about 30 s, enough for the operator's
+  /// own webhooks to become ready after an upgrade.
   private static final int TRANSIENT_FAILURES = 5;
 
   private static final int MAX_DOUBLINGS = 6;

@@ -163,8 +163,8 @@ final class Takeover implements Runnable {
       phase = Phase.DONE;
       return;
     }
-    // List pods first: if a write below is denied, other NodeWrights proceed, and must avoid the
-    // nodes where these pods run.
+    // List pods before writing. If a write is denied, other NodeWrights stop waiting for this one,
+    // and must know which nodes to avoid.
     setUnfinishedPods(state.packagePods(name).stream().filter(LegacyPods::unfinished).toList());
     state.adoptConfigMaps(nodeWright);
     // Copy node state only once. Copying it again after a user's reset would undo that reset.
@@ -190,8 +190,8 @@ final class Takeover implements Runnable {
     phase = Phase.ROLLBACK_WINDOW;
   }
 
-  /// Whether the NodeWright replaces a Skyhook of the same name. A hand-written NodeWright counts
-  /// too, because it must not rerun the Skyhook's packages any more than a mirrored one.
+  /// Whether the NodeWright replaces a Skyhook of the same name. This includes a hand-written
+  /// NodeWright, which would otherwise rerun the packages that the Skyhook installed.
   private boolean replacesSkyhook(Map<String, String> annotations) {
     String label = LegacyKeys.of(Keys.status(name));
     return annotations.containsKey(Keys.MIRRORED_FROM)

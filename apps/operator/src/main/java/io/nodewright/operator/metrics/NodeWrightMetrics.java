@@ -62,7 +62,7 @@ final class NodeWrightMetrics implements MultiCollector {
       forget();
       return new MetricSnapshots();
     }
-    // Drop deleted NodeWrights at scrape time: a reconcile may report one after its delete event.
+    // Prune at scrape time: a reconcile still running at a deletion can add the series back.
     byName.keySet().removeIf(exists.negate());
     Map<MetricFamily, List<Sample>> byFamily = new EnumMap<>(MetricFamily.class);
     for (MetricSamples each : byName.values()) {

@@ -40,7 +40,7 @@ final class SelfAccessReviews {
     return answer.getStatus() != null && Boolean.TRUE.equals(answer.getStatus().getAllowed());
   }
 
-  /// Names of the labeled ValidatingWebhookConfigurations that call the Service.
+  /// Names of the ValidatingWebhookConfigurations that have our label and call the Service.
   List<String> validating(String namespace, String service) {
     return client
         .admissionRegistration()
@@ -58,7 +58,7 @@ final class SelfAccessReviews {
         .toList();
   }
 
-  /// Names of the labeled MutatingWebhookConfigurations that call the Service.
+  /// Names of the MutatingWebhookConfigurations that have our label and call the Service.
   List<String> mutating(String namespace, String service) {
     return client
         .admissionRegistration()

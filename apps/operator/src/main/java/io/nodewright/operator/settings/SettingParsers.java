@@ -108,7 +108,7 @@ final class SettingParsers {
     return text.isEmpty() ? text : objectName(text);
   }
 
-  /// Any number of names, separated by commas. The result has no spaces.
+  /// Parses a comma-separated list of object names, and returns it without spaces.
   static String objectNames(String text) throws InvalidValueException {
     List<String> names = new ArrayList<>();
     for (String name : text.isEmpty() ? new String[0] : text.split(",", -1)) {
