@@ -81,8 +81,8 @@ public final class Keys {
   /// Annotation: the autoscaler annotations that the operator added, separated by commas.
   public static final String SCALE_DOWN_GUARDS = PREFIX + "scaleDownGuards";
 
-  /// Annotation: JSON, keyed by MaintenancePolicy, with the node's progress through the health
-  /// checks and soak time that it has yet to pass.
+  /// Annotation: JSON, keyed by MaintenancePolicy, with the state of the node's pending health
+  /// checks and soak time.
   public static final String UNVERIFIED = PREFIX + "unverified";
 
   /// Label of the ConfigMaps that record which MaintenancePolicies the operator has seen.
@@ -171,7 +171,7 @@ public final class Keys {
   /// Annotation of package ConfigMaps: the package's version.
   public static final String PACKAGE_VERSION = PREFIX + "Package.Version";
 
-  /// Annotation of package ConfigMaps: the node that has `SKYHOOK_NODE_ORDER` 0.
+  /// Annotation of package ConfigMaps: the node that goes first (`SKYHOOK_NODE_ORDER` 0).
   public static final String FIRST_NODE = PREFIX + "first-node";
 
   /// Annotation of package ConfigMaps, set only by earlier operator releases: its value
@@ -229,7 +229,7 @@ public final class Keys {
     return STATUS + nodeWright;
   }
 
-  /// Node annotation: the upstream API version of the operator that last wrote [#nodeState].
+  /// Node annotation: the NVIDIA NodeWright API level of the last operator to write [#nodeState].
   public static String version(String nodeWright) {
     return VERSION + nodeWright;
   }
@@ -249,8 +249,8 @@ public final class Keys {
     return DRAIN_BLOCKED + nodeWright;
   }
 
-  /// Node annotation: the package versions and configs that the host has booted with, so that
-  /// `REAPPLY_ON_REBOOT` reapplies them without another reboot.
+  /// Node annotation: the package versions and configs that the host has already booted with. When
+  /// `REAPPLY_ON_REBOOT` reruns these packages, their reboot is skipped.
   public static String rebooted(String nodeWright) {
     return REBOOTED + nodeWright;
   }

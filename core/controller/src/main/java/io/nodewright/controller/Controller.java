@@ -61,7 +61,7 @@ public final class Controller {
 
   /// Creates the components. Starts no task and sends no request.
   ///
-  /// @param fence open while this replica is the leader; the same instance that `api` checks
+  /// @param fence allows writes only while this replica leads; the same instance that `api` checks
   public Controller(
       KubeApi api,
       Scheduler scheduler,

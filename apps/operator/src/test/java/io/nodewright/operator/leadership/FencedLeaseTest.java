@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/// Renewing the leader lease allows writes. Another holder's lease ages from when it is first seen.
+/// Writes are allowed only after this replica has acquired or renewed the leader lease. Another
+/// holder's lease is timed from when this replica first read it, not from its `renewTime`.
 class FencedLeaseTest {
 
   private final KubernetesClient client = new KubernetesClientBuilder().build();

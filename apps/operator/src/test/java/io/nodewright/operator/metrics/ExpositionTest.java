@@ -91,7 +91,7 @@ class ExpositionTest {
     assertEquals(14, scrape.metrics("skyhook_").size());
   }
 
-  /// `-Dgolden.update` rewrites the file.
+  /// Compares the metrics with the golden file. `-Dgolden.update` rewrites that file.
   @Test
   @DisplayName("the scrape output matches the golden file")
   void golden() throws IOException {

@@ -153,7 +153,7 @@ final class ReconcileFixture {
     return this;
   }
 
-  /// A compartment of 8 nodes with a ceiling of 2: 1 in progress and 5 complete.
+  /// A compartment of 8 nodes with a budget of 2 nodes; 1 is in progress and 5 are complete.
   static CompartmentStatus aCompartment(BatchState batch) {
     return new CompartmentStatus(8, 2, 1, 5, 62, batch);
   }

@@ -117,8 +117,8 @@ public record ControlPlaneWarning(
     return together >= 2;
   }
 
-  /// The largest batch that the compartment can reach. With a strategy, the budget limits the batch
-  /// only if it is 0.
+  /// The largest batch that the compartment can reach. A strategy overrides the budget, except that
+  /// a budget of 0 allows no nodes at all.
   private static int largestBatch(CompartmentSpec compartment, int population) {
     if (compartment.budget().equals(new Budget.Count(0))) {
       return 0;

@@ -20,7 +20,7 @@ final class NameRules {
         ? switch (write.context().policies().apply(policy)) {
           case PRESENT -> List.of();
           case MISSING -> violation("deploymentPolicy \"%s\" not found", policy);
-          // Fail closed, because the policy may not exist.
+          // The lookup failed. Reject the write, because the policy might not exist.
           case UNKNOWN ->
               violation("deploymentPolicy \"%s\" could not be looked up; try again", policy);
         }

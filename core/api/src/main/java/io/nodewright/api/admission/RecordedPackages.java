@@ -53,7 +53,7 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     byNode = Collections.unmodifiableSortedMap(new TreeMap<>(byNode));
   }
 
-  /// Reads `status.nodeState`, which may be truncated, stale or lost.
+  /// Reads the copy of the package states in `status.nodeState`, which may be stale or incomplete.
   public static RecordedPackages inStatus(NodeWright stored) {
     NodeWrightStatus status = stored.getStatus();
     SortedMap<String, OnNode> byNode = new TreeMap<>();
@@ -94,7 +94,7 @@ public record RecordedPackages(SortedMap<String, OnNode> byNode) {
     return onNodes(states);
   }
 
-  /// Merges two sources. For a node that is in both, this one takes precedence over `others`.
+  /// Merges with `others`. For a node that is in both, this object's entry wins.
   public RecordedPackages and(RecordedPackages others) {
     SortedMap<String, OnNode> all = new TreeMap<>(others.byNode);
     all.putAll(byNode);

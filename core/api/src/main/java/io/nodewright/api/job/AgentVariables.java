@@ -17,8 +17,8 @@ record AgentVariables(
 
   static AgentVariables of(JobSettings settings, StageJob stage) {
     JobKey key = stage.key();
-    // If the node still runs the config from before an edit, use a separate directory. Copying
-    // never deletes files, so a shared directory would keep the files that the edit removed.
+    // While a `configMap` edit is held back, the stage runs the old config from its own directory.
+    // Copying never deletes, so a shared directory would keep files that the edit removed.
     String config = stage.heldConfig() ? "-" + stage.spec().checksum().hash() : "";
     return new AgentVariables(
         settings,

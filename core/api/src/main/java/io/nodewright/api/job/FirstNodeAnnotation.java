@@ -15,7 +15,8 @@ final class FirstNodeAnnotation {
 
   private FirstNodeAnnotation() {}
 
-  /// A malformed value can count as absent, because the Nodes also show whether order 0 is taken.
+  /// Parses the annotation. Treating a malformed value as absent is safe, because the Nodes' own
+  /// annotations also show whether order 0 is taken.
   static FirstNode read(String text) {
     try {
       JsonNode json = JSON.readTree(text);

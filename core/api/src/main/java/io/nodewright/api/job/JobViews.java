@@ -98,8 +98,8 @@ public final class JobViews {
         .orElse("");
   }
 
-  /// Reads the package and stage from the Job's annotation, falling back to the Pod template's and
-  /// then to labels. The NodeWright always comes from the label that Jobs are listed by.
+  /// Reads the package and stage from the Job's annotation, falling back to the Pod template's
+  /// annotation and then to labels. The NodeWright always comes from the [Keys#NAME] label.
   private static Optional<JobKey> key(ObjectMeta meta, PodTemplateSpec template, PodSpec pod) {
     Map<String, String> labels = NullDefaults.map(meta.getLabels());
     String nodeWright = NullDefaults.text(labels.get(Keys.NAME));

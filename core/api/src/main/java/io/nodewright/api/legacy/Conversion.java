@@ -19,8 +19,8 @@ public final class Conversion {
 
   private Conversion() {}
 
-  /// The target to create for a source. Labels and other annotations are not copied: a GitOps tool
-  /// would prune an object that has its tracking label but is not in Git.
+  /// Builds the target for a source. Of the source's labels and annotations, only pause and disable
+  /// are copied: a GitOps tool would prune a target that has its tracking label but is not in Git.
   public static ObjectNode target(LegacyKind kind, JsonNode source) {
     ObjectNode target = JsonNodeFactory.instance.objectNode();
     target.put("apiVersion", Keys.GROUP_VERSION).put("kind", kind.targetKind());
@@ -93,9 +93,9 @@ public final class Conversion {
     operation(patch, "add", "/metadata/annotations/" + key.replace("/", "~1")).put("value", value);
   }
 
-  /// A merge patch of the status subresource that copies the Skyhook's `configUpdates`, which
-  /// determine the `configInterrupts` that nodes still have to run. Empty once the NodeWright
-  /// tracks them itself.
+  /// A merge patch of the status subresource that copies the Skyhook's `configUpdates`. That field
+  /// determines which `configInterrupts` the nodes still have to run. Empty once the NodeWright
+  /// maintains the field itself.
   public static Optional<String> configUpdates(JsonNode skyhook, JsonNode target) {
     JsonNode updates = skyhook.at("/status/configUpdates");
     if (updates.isEmpty()

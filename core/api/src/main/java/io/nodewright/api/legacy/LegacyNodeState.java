@@ -24,7 +24,8 @@ public record LegacyNodeState(String name) {
     return NullDefaults.map(node.getAnnotations()).containsKey(LegacyKeys.of(Keys.nodeState(name)));
   }
 
-  /// Copies the conditions. Apply it before [#copyMetadata], which marks the node as adopted.
+  /// Copies the conditions. Call it before [#copyMetadata]: once that patch is applied, the node
+  /// counts as migrated and this method returns empty.
   public Optional<String> copyConditions(Node node) {
     if (adopted(node)) {
       return Optional.empty();

@@ -76,7 +76,7 @@ final class CronExpression {
     bothDayFieldsRestricted = DAY_OF_MONTH.restrictedBy(days) && DAY_OF_WEEK.restrictedBy(weekly);
   }
 
-  /// Whether a date needs to match only one of the two day fields.
+  /// Whether both day fields are restricted, so that a date needs to match only one of them.
   boolean bothDayFieldsRestricted() {
     return bothDayFieldsRestricted;
   }

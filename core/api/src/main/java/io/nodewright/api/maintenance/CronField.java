@@ -52,7 +52,8 @@ enum CronField {
     return values;
   }
 
-  /// Whether the list restricts the field. As in CronJob, `*/1` does not, but `*/2` and `1-31` do.
+  /// Whether the list counts as a restriction rather than a wildcard. As in CronJob, `*/1` is a
+  /// wildcard, but `*/2` and `1-31` are restrictions.
   boolean restrictedBy(List<String> items) {
     return items.stream().noneMatch(item -> isWildcard(item) && step(item) == 1);
   }

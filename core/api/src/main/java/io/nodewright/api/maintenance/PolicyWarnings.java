@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// Finds the parts of a valid MaintenancePolicy that protect less than they seem to. Each warning
-/// begins with the path of its field. The CLI detects duplicates by the text before the first
-/// semicolon, so that text must not depend on the current time.
+/// Warns where a valid MaintenancePolicy gives less protection than its author may expect. Each
+/// warning begins with the path of its field. The CLI detects duplicates by the text before the
+/// first semicolon, so that text must not depend on the current time.
 public final class PolicyWarnings {
   private static final DateTimeFormatter OPENING =
       DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm", Locale.ENGLISH);

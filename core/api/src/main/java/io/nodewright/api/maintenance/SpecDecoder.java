@@ -68,8 +68,8 @@ final class SpecDecoder {
         limit(spec.maxUnavailable()),
         topology == null ? "" : NullDefaults.text(topology.key()),
         topology == null ? 1 : Math.max(0, NullDefaults.number(topology.maxDomains(), 1)),
-        // Drop all windows if any is invalid. Otherwise a drain that the invalid window was meant
-        // to allow could be stopped.
+        // If any window is invalid, drop them all, which means "always open". Keeping only the
+        // valid ones could stop a running drain that the invalid window was meant to allow.
         windows.size() == storedWindows.size() ? windows : List.of(),
         duration("soak", NullDefaults.text(spec.soak())),
         expressions,

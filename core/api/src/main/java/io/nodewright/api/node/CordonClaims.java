@@ -39,10 +39,10 @@ public final class CordonClaims {
         .toList();
   }
 
-  /// Extends a `patch` that ends a NodeWright's cordon but leaves the node unschedulable, so that
-  /// it also drops our ownership of `spec.unschedulable`. Otherwise the node would stay cordoned
-  /// after the other field manager uncordons it. If this operator still needs the cordon for
-  /// another reason, only an earlier operator's ownership is dropped: see [#beforeRemoving].
+  /// If `patch` ends a NodeWright's cordon but leaves the node unschedulable, extends it to give up
+  /// our ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after the other
+  /// field manager uncordons it. If this operator still needs the cordon for another reason, it
+  /// keeps its ownership and drops only an earlier operator's: see [#beforeRemoving].
   ///
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {

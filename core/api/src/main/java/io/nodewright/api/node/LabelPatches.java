@@ -20,7 +20,7 @@ public final class LabelPatches {
     List<PatchOperation> tests = new ArrayList<>();
     List<PatchOperation> changes = new ArrayList<>();
     tests.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
-    // An untouched node may have no annotations map, which would fail these tests, so skip them.
+    // Skip these tests on a node without operator annotations: it may have no annotations map.
     for (String name : seen.untouched() ? List.<String>of() : nodeWrights) {
       NodeRecord record = seen.record(name);
       tests.add(NodePatches.test(annotation(Keys.status(name)), record.statusText()));
@@ -31,8 +31,8 @@ public final class LabelPatches {
     return new JsonPatch(tests);
   }
 
-  /// Adds the label changes to a patch. Only `bootstrapped` has its old value tested, so that a
-  /// background correction of another label cannot fail a rollout's patch.
+  /// Adds the label changes to a patch. Only the old value of `bootstrapped` is tested. Testing the
+  /// other labels would fail a rollout's patch whenever the background loop corrects one of them.
   static void add(
       NodeEdit.Relabel edit,
       NodeView seen,

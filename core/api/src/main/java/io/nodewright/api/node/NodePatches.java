@@ -38,8 +38,8 @@ public final class NodePatches {
     return patch(action, false);
   }
 
-  /// The patch for a node with no annotations: it tests for that and creates the map. On any other
-  /// node it fails.
+  /// The patch for a node with no annotations: it tests that the annotations map is absent, then
+  /// creates the map. It fails on any other node.
   ///
   /// @return empty if the node had operator annotations when the action was decided: someone has
   ///   removed them since, and they must not be restored
@@ -109,9 +109,9 @@ public final class NodePatches {
     return new JsonPatch(tests);
   }
 
-  /// Whether the patch is valid only while certain other keys are absent. Such a patch tests the
-  /// node's resourceVersion, so reread the node first: a heartbeat may have made the cached version
-  /// stale.
+  /// Whether the patch releases a cordon or allows scale-down, which depends on no other NodeWright
+  /// having added a cordon annotation. Such a patch tests the node's resourceVersion, so reread the
+  /// node first: a heartbeat may have made the cached version stale.
   public static boolean restsOnAbsentKeys(PatchNode action) {
     return action.edits().stream()
         .anyMatch(

@@ -27,7 +27,7 @@ final class NodeValueInterner {
     return first == null ? text : first;
   }
 
-  /// Parses a timestamp; the epoch if it is malformed.
+  /// Parses a timestamp. Returns `Instant.EPOCH` if it is malformed.
   Instant time(String text) {
     Instant known = times.get(text);
     if (known != null) {

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
 /// does in upstream's tools.
 final class PackageRecordReader {
 
-  /// Not in upstream's format. Of a package's entries, the one with the highest value is current.
+  /// An addition to upstream's format: a package's entry with the highest sequence is current.
   static final String SEQUENCE = "sequence";
 
   /// An addition to upstream's format: identifies the `configMap` that the node ran.
@@ -169,7 +169,8 @@ final class PackageRecordReader {
     return Math.max(0, json.getIntValue());
   }
 
-  /// Reads `sequence`. Upstream does not define it, so an unexpected value is kept, not rejected.
+  /// Reads `sequence`. Anything but a positive integer is preserved as an unknown field, because
+  /// upstream's format does not define this one.
   private void sequence(JsonParser json) {
     boolean ours =
         json.currentToken() == JsonToken.VALUE_NUMBER_INT

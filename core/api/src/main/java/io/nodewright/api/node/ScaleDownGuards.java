@@ -15,7 +15,7 @@ public final class ScaleDownGuards {
 
   private ScaleDownGuards() {}
 
-  /// Separates the annotations that the operator added from everybody else's.
+  /// Reads which of [#KEYS] the operator added to the node, and which someone else did.
   public static NodeMarks.ScaleDown read(Map<String, String> annotations) {
     String record = annotations.get(Keys.SCALE_DOWN_GUARDS);
     List<String> recorded = record == null ? List.of() : List.of(record.split(",", -1));

@@ -7,7 +7,8 @@ import io.nodewright.engine.status.Condition;
 import java.time.Instant;
 
 /// Converts between stored conditions and the engine's. A condition type with the API group's
-/// prefix is a deprecated alias of the unprefixed type. Only `Transition` has no unprefixed form.
+/// prefix is a deprecated alias of the unprefixed type, except `Transition`, which is always
+/// prefixed.
 public final class Conditions {
 
   private Conditions() {}

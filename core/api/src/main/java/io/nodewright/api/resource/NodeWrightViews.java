@@ -42,11 +42,11 @@ public final class NodeWrightViews {
     return of(stored, read(spec == null ? EMPTY_SPEC : spec, problems), problems.found());
   }
 
-  /// Builds the view, reusing the parsed spec of another version of the object if both share the
-  /// same spec instance.
+  /// Builds the view of `stored`. If `stored` and `other` share the same spec instance, reuses the
+  /// spec already parsed in `seen`.
   ///
-  /// @param other the other version
-  /// @param seen its view
+  /// @param other another version of the same NodeWright
+  /// @param seen the view of `other`
   @SuppressWarnings("ReferenceEquality") // comparing specs would cost as much as parsing
   public static NodeWrightView of(NodeWright stored, NodeWright other, NodeWrightView seen) {
     return stored.getSpec() == other.getSpec()

@@ -13,7 +13,7 @@ public final class StatusSize {
 
   private final StatusLimit limit;
 
-  /// @param limit bytes of the per-node fields as JSON
+  /// @param limit the maximum size of the per-node fields, in bytes of JSON
   public StatusSize(int limit) {
     this.limit = new StatusLimit(limit);
   }

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Finds the Pods left behind by a Job that was deleted while running. Until such a Pod is cached,
-/// the operator could start its stage a second time. The cache may lack the Pod because the Pod
-/// watch lags behind the Job watch or is broken.
+/// Finds the Pods left behind by a Job that was deleted while running. If the Pod watch lags or is
+/// broken, the cache lacks such a Pod, and the operator could start the Pod's stage a second time.
 public final class LeftPods {
 
   /// The label that identifies a Job's Pods, including orphaned ones.

@@ -23,7 +23,7 @@ public interface LiveReadRequests {
   }
 
   /// Whether the Pod may leave the cache without a live read. An unfinished Pod may not: once its
-  /// Job is deleted, only the Pod keeps new work from starting.
+  /// Job is deleted, only the cached Pod tells the operator that the stage is still running.
   static boolean mayVanish(OwnedAttempt seen) {
     return !seen.alive();
   }

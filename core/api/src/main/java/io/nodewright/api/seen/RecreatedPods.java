@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 /// Notices controllers that put each replacement of an evicted pod on the same cordoned node, as
 /// they do when the pod template sets `nodeName`. One instance serves one node's drain.
 final class RecreatedPods {
-  /// Allows a few replacements, which the scheduler may have bound before it saw the cordon.
+  /// Rounds of evictions before they pause. More than one, because the scheduler may bind a
+  /// replacement to the node before it sees the cordon.
   private static final int MAX_ROUNDS = 3;
 
   private static final String MESSAGE =
@@ -27,7 +28,7 @@ final class RecreatedPods {
   /// next round.
   private record EvictionRound(int number, Instant at) {}
 
-  /// @param round how many rounds of evictions preceded the pod
+  /// @param round how many eviction rounds its controller had been through when the pod appeared
   private record ObservedPod(String controller, int round) {}
 
   /// Records the node's current pods, before a decision uses them.

@@ -28,7 +28,8 @@ public class Tombstones {
     byName.put(name, new Tombstone(uid, version, confirmed));
   }
 
-  /// Whether this object predates the last recorded deletion of its name, and should be ignored.
+  /// Whether this object is older than the last recorded deletion of an object with that name. If
+  /// so, the caller should ignore it.
   public boolean supersede(String name, String uid, long version) {
     Tombstone tombstone = byName.get(name);
     return tombstone != null

@@ -113,8 +113,8 @@ public final class WatchedPods implements AutoCloseable {
         .removeIf(name -> nodeWrights.stream().noneMatch(each -> each.name().equals(name)));
   }
 
-  /// Records an accepted eviction or deletion. The pod counts as terminating, and is not evicted
-  /// again, until the watch confirms it or 15 s have passed.
+  /// Records an accepted eviction or deletion. Until the watch shows the change, or for at most 15
+  /// s, the pod counts as terminating and is not evicted again.
   public synchronized void goes(PodRef pod) {
     evictedAt.put(pod.uid(), clock.instant());
     refused.remove(pod);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Replaces the null fields of Kubernetes objects with defaults, so that null does not spread.
+/// Replaces the null fields of Kubernetes objects with defaults, so callers need no null checks.
 public class NullDefaults {
 
   NullDefaults() {}

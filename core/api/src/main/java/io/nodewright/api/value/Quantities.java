@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Parses Kubernetes quantities exactly, whereas fabric8 rounds large ones. `1Ei` must equal the
-/// same amount written in digits, or a stored Job would never match its package's spec.
+/// same amount written in digits, or a stored Job's resources would never match the package's spec.
 public final class Quantities {
 
   private static final Pattern QUANTITY =

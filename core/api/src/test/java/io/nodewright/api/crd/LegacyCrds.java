@@ -30,7 +30,7 @@ final class LegacyCrds {
       allowTags(
           (ObjectNode)
               schema.requiredAt("/properties/spec/properties/packages/additionalProperties"));
-      // Nothing writes a Skyhook's status, so a default would report it as in progress forever.
+      // Nothing writes a Skyhook's status, so a default status would show "in progress" forever.
       schema.withObject("/properties/status").remove("default");
     }
     return crd;

@@ -130,7 +130,7 @@ class CronScheduleTest {
     assertEquals(problem, List.of(String.valueOf(error.getMessage()).split(";", -1)).getFirst());
   }
 
-  /// The days of the month of the first six starts in 2027.
+  /// The day of the month on which the schedule fires, for its first six runs in 2027.
   private static String days(String expression) {
     CronSchedule schedule = new CronSchedule(expression, ZoneOffset.UTC);
     return Stream.iterate(schedule.nextAfter(FRIDAY_1_JANUARY), schedule::nextAfter)

@@ -20,7 +20,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Groups pods under their Jobs. If an unfinished pod's Job is gone, a `Lost` Job stands in for it.
+/// Groups pods under their Jobs. An unfinished pod whose Job was deleted is listed under a
+/// placeholder Job in the phase `Lost`.
 class JobsByNodeTest {
 
   private static final Instant THEN = Instant.parse("2026-03-04T10:15:00Z");

@@ -107,8 +107,8 @@ public final class ActionRunner {
     return true;
   }
 
-  /// Whether running actions on the NodeWright object are changing something that decisions depend
-  /// on. If any of its actions are running, this call also arranges a reconcile for when they end.
+  /// Whether a reconcile must wait, because actions on the NodeWright object are changing what it
+  /// would read. Like [#ownSequenceRunning], also arranges a reconcile for when the actions end.
   public synchronized boolean blocksReconcile(String nodeWright) {
     return ownSequenceRunning(nodeWright)
         && !reporting.contains(new Target.OfNodeWright(nodeWright));
@@ -212,7 +212,8 @@ public final class ActionRunner {
     return Duration.ZERO;
   }
 
-  /// Counts a failure and returns the back-off: none the first time, as the object was just reread.
+  /// Counts a failure and returns the back-off. The first retry is immediate, because the object
+  /// was just reread.
   private synchronized Duration backOff(Target target, boolean overload) {
     int count = failures.merge(target, 1, Integer::sum);
     if (!overload || count >= STUCK_AFTER) {

@@ -37,7 +37,7 @@ final class ActionSequence {
     this.actions = actions;
   }
 
-  /// Returns only when the caches reflect whatever the sequence wrote.
+  /// Runs the actions, and returns only once the caches reflect whatever they wrote.
   Result run() throws InterruptedException {
     SequenceContext context = new SequenceContext(actions);
     boolean changed = false;

@@ -84,8 +84,8 @@ final class ConfigMapWrites {
     return patch(action.seen(), PatchType.JSON, ConfigMapPatches.replace(action));
   }
 
-  /// Sends a patch. If it is rejected, for example as too large, it is reported and retried like a
-  /// rejected create.
+  /// Sends a patch. A rejection, for example of an oversized ConfigMap, is recorded in
+  /// [RejectedCreates], so that it is reported and retried later.
   private Outcome patch(ConfigMapView seen, PatchType type, String body) {
     JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
     try {
@@ -123,7 +123,7 @@ final class ConfigMapWrites {
       JobKey claim,
       String object,
       KubernetesClientException exists) {
-    // If the ConfigMap was deleted since the create, rethrow the 409 so that the create is retried.
+    // If the conflicting ConfigMap is gone by now, rethrow the 409 to retry the create.
     ConfigMap found =
         api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     return switch (owner.claimOn(found)) {

@@ -17,8 +17,8 @@ final class Deletions {
     this.api = api;
   }
 
-  /// Returns the object while finalizers hold it, and empty once it is gone. Fails with 409 if
-  /// another object has the name.
+  /// Deletes the object. Returns it if finalizers delay the deletion, or empty if it is gone. Fails
+  /// with 409 if the name now belongs to an object with another UID.
   <T extends HasMetadata> Optional<T> delete(Ref<T> ref, String uid) {
     return send(ref, options(uid).build());
   }

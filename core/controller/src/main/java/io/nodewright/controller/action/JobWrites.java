@@ -155,7 +155,7 @@ final class JobWrites {
   /// reconcile decides whether to keep it.
   private Outcome existing(
       JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
-    // If the Job was deleted since the create, rethrow the 409 so that the create is retried.
+    // If the conflicting Job is gone by now, rethrow the 409 to retry the create.
     Job found =
         api.get(Ref.job(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     boolean recognised = JobViews.of(found).isPresent();

@@ -118,7 +118,7 @@ final class NodeMetadataWrites {
       ConfigMap wanted,
       SequenceContext context,
       KubernetesClientException exists) {
-    // If the ConfigMap was deleted since the create, rethrow the 409 so that the create is retried.
+    // If the conflicting ConfigMap is gone by now, rethrow the 409 to retry the create.
     ConfigMap found =
         api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
     String label = NullDefaults.map(found.getMetadata().getLabels()).get(Keys.NODE_METADATA);
@@ -140,8 +140,8 @@ final class NodeMetadataWrites {
     return refused(context, Refusal.Kind.NAME_TAKEN, wanted, "the name belongs to another owner");
   }
 
-  /// Records the rejection under the key of the sequence's Job, which cannot start without the
-  /// ConfigMap.
+  /// Records the ConfigMap's rejection against the sequence's first stage Job, because that Job
+  /// cannot start without the ConfigMap.
   private Outcome refused(
       SequenceContext context, Refusal.Kind kind, ConfigMap wanted, String message) {
     context

@@ -101,16 +101,16 @@ final class NodeWrites {
       if (e.getCode() != UNPROCESSABLE || Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
         throw e;
       }
-      // A test failed: either our keys changed, or the node has no annotations map. Retry with the
-      // patch for a node without annotations.
+      // A JSON Patch `test` failed: either our keys changed, or the node has no annotations map. In
+      // case it is the latter, retry with the patch that creates the map.
       response = send(seen, unannotated.get().orElseThrow(() -> e));
     }
     caches.nodes().putResponse(response);
     context.node(response);
   }
 
-  /// Rebases the patch on the node's live resourceVersion. A heartbeat since the decision is
-  /// tolerated; a change in who owns the cordon is a conflict.
+  /// Rebases the patch on the node's live resourceVersion, so that a heartbeat does not fail it.
+  /// Throws a conflict if the node's UID, cordon or this NodeWright's keys have changed.
   private Action.PatchNode rebased(Action.PatchNode decided, Node now) {
     String nodeWright = decided.nodeWright();
     NodeView seen = decided.seen();

@@ -71,7 +71,7 @@ final class PodWrites {
                 Evictions.deletion(delete.pod(), delete.grace())));
   }
 
-  /// Sends a dry-run eviction. If it is denied, the sequence stops before the reboot.
+  /// Checks with a dry-run eviction that the pod may be disrupted. A denial ends the sequence.
   Outcome check(Action.CheckEviction check) {
     PodRef pod = check.pod();
     try {

@@ -55,7 +55,7 @@ public final class RejectedCreates {
     refusals.remove(key);
   }
 
-  /// Waits as long as the create has been failing, which doubles the back-off: 1, 2, 4 … 30 s.
+  /// The back-off equals the time since the first failure, so it doubles: 1, 2, 4 … 30 s.
   private static Duration nextBackOff(Refusal before, Instant now) {
     Duration lasted = Duration.between(before.since(), now);
     if (lasted.compareTo(MIN_BACK_OFF) < 0) {

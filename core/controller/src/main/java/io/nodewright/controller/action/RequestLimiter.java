@@ -8,14 +8,14 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the concurrency and rate of requests, and admits them by [Priority].
+/// Limits the concurrency and rate of requests. Waiting requests are sent in [Priority] order.
 final class RequestLimiter {
 
-  /// Maximum concurrent requests. One connection carries them, well within the server's default.
+  /// Maximum concurrent requests; well below the API server's default limit for one connection.
   static final int IN_FLIGHT = 32;
 
-  /// At this rate, a stage on 1,000 nodes (6 requests each) needs 20 s of requests. Its pods take
-  /// longer than that anyway.
+  /// At this rate, the requests for a stage on 1,000 nodes (6 per node) take 20 s. That is no
+  /// bottleneck, because the stage's pods take longer.
   static final double PER_SECOND = 300;
 
   /// Lets 100 nodes start a stage without waiting.

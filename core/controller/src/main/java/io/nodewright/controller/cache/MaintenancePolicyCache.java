@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /// Caches MaintenancePolicies. Their CRD and RBAC rules may be missing if only the operator's image
 /// was upgraded, so the watch starts once a list has succeeded. The list is then repeated, because
-/// a running watch does not notice a revoked permission. While listing is forbidden, any policy
-/// known to exist blocks disruptions on every node.
+/// a running watch does not notice a revoked permission. If listing is forbidden while a policy is
+/// known to exist, the operator disrupts no node.
 public final class MaintenancePolicyCache {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenancePolicyCache.class);
   private static final Query<MaintenancePolicy> ALL = Query.all(MaintenancePolicy.class);
@@ -102,7 +102,7 @@ public final class MaintenancePolicyCache {
     }
     SortedMap<String, MaintenancePolicyView> before = unreadable;
     try {
-      // Once the watch fills the cache, list only to check that the permission still exists.
+      // After the first sync the watch updates the cache, and a list only checks the permission.
       boolean watched = synced() && watching.get() && before.isEmpty();
       if (!watched || !cache.views().isEmpty()) {
         listAndWatch(!watched);

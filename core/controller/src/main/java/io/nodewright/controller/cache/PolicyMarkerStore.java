@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Remembers across restarts which MaintenancePolicies exist, so that losing the permission to list
-/// them does not look like having none.
+/// Remembers across restarts which MaintenancePolicies exist. Otherwise an operator that loses the
+/// permission to list them would assume that there are none.
 final class PolicyMarkerStore {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyMarkerStore.class);
   private static final int ALREADY_EXISTS = 409;
@@ -66,8 +66,8 @@ final class PolicyMarkerStore {
     return new TreeSet<>(owners.values());
   }
 
-  /// Whether the policy has ever had a marker ConfigMap. If it had one that is now missing, the
-  /// policy was deleted.
+  /// Whether this process has ever created or listed a marker ConfigMap for the policy. If so, and
+  /// the marker is now missing, the policy was deleted.
   boolean wasMarked(MaintenancePolicyView policy) {
     return marked.contains(policy.uid());
   }

@@ -105,7 +105,7 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
       return;
     }
     if (before.watched() && !before.missing()) {
-      // Events in flight may still show the object, so keep the entry until the watch catches up.
+      // Watch events in flight may still show the object, so keep its entry, marked as deleted.
       entries.put(name, before.gone());
     } else {
       removeEntry(name, before.gone());
@@ -122,8 +122,8 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return live;
   }
 
-  /// Call when a list has completed at this resourceVersion. An older object that was cached from
-  /// an API response, but that the list omitted, is treated as having left the watch.
+  /// Call when a list has completed at this resourceVersion. An object that is cached only from an
+  /// earlier API response and is missing from the list is treated as having left the watch.
   public void listed(String version) {
     dropUnlisted(version);
     notifyListener();

@@ -114,8 +114,8 @@ public final class NodeLabelLoop {
     return succeeded;
   }
 
-  /// Recomputes the labels from a new snapshot before writing, because `first` goes stale while a
-  /// large cluster is checked.
+  /// Corrects one node's labels. If `first` shows that they need it, recomputes them from a new
+  /// snapshot, because `first` goes stale while a large cluster is checked.
   private boolean summarize(FleetSnapshot first, String name) {
     if (summary(first, name).isEmpty()) {
       return true;

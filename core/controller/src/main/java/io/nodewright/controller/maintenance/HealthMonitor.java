@@ -96,7 +96,8 @@ public final class HealthMonitor {
     return policies.stream().collect(Collectors.toMap(MaintenancePolicyView::name, this::facts));
   }
 
-  /// Rereads and checks the nodes. Returns false if their availability differs from the snapshot.
+  /// Rereads the nodes and runs their health checks. Returns false if a node's UID, readiness,
+  /// cordon, boot ID or `unverified` annotation differs from the snapshot.
   boolean confirm(List<String> nodes, FleetSnapshot seen) throws InterruptedException {
 
     ParallelCalls.forEach(

@@ -123,8 +123,8 @@ public final class MaintenanceLoop {
     }
     SortedMap<String, MaintenancePolicyView> checked = before.get().maintenancePolicies();
     health.poll(before.get());
-    // Copy the slot requests before taking the snapshot. A node stops requesting a slot once it is
-    // cordoned, and this order ensures that the snapshot shows that cordon.
+    // Copy the slot requests before taking the snapshot. A node withdraws its request once it is
+    // cordoned, so in the opposite order both the request and the cordon could be missed.
     Map<String, List<String>> requested = new TreeMap<>(wanted);
     FleetSnapshot snapshot = snapshots.get().orElse(null);
     if (snapshot == null || !snapshot.maintenancePolicies().equals(checked)) {
@@ -167,9 +167,9 @@ public final class MaintenanceLoop {
     return failures.get() == 0;
   }
 
-  /// Allocates slots and confirms the result with live reads; empty if the snapshot is outdated. If
-  /// the reads change a health result, as is common just after maintenance, allocates again without
-  /// reading any node twice.
+  /// Allocates slots, then confirms the result by rereading the affected nodes. Returns empty if
+  /// the snapshot is outdated. If a read changes a health result, as is common just after
+  /// maintenance, the allocation is repeated. No node is read twice.
   private Optional<Allocation> confirmed(
       FleetSnapshot snapshot, Map<String, List<String>> requested) throws InterruptedException {
     var all = snapshot.maintenancePolicies().values();

@@ -49,7 +49,7 @@ final class PolicyEvents {
     return policy.status().condition(MaintenanceStatus.OVERRIDDEN).map(Condition::message);
   }
 
-  /// Adds an event of this type if the condition's reason has just changed to the type's reason.
+  /// Adds an event of this type if the condition's reason has just become `type.reason()`.
   private void gainedReason(String condition, EventType type) {
     Predicate<Condition> matches = each -> each.reason().equals(type.reason());
     if (before.status().condition(condition).filter(matches).isEmpty()) {

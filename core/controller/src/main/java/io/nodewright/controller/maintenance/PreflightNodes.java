@@ -47,7 +47,7 @@ public final class PreflightNodes {
         .build();
   }
 
-  /// The node's name for a failure message, noting if it was checked as if cordoned.
+  /// The node's name for a failure message, plus ", as if cordoned" if [#asChecked] cordons it.
   public static String shown(Guardrails policy, String name) {
     return policy.uncordonAfterHealthy() ? name + ", as if cordoned" : name;
   }
