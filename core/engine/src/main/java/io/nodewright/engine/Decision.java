@@ -28,9 +28,9 @@ import java.util.TreeSet;
 /// @param logs deprecated and always empty
 /// @param requeueAt when to reconcile again if nothing changes earlier
 /// @param podsWanted the nodes whose pods must be watched from now on
-/// @param emittedEvents the ongoing situations for which an event was emitted. Pass it back in the
-///   next snapshot, so that each event is emitted once. It is not persisted, so a restart repeats
-///   the events.
+/// @param emittedEvents the events already emitted for problems or waits that still last. Pass it
+///   back in the next snapshot, so that each is emitted once. It is not persisted, so a restart
+///   repeats the events.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -116,8 +116,8 @@ public record Decision(
         .build();
   }
 
-  /// The events in [#own] that announce the stages started by [#nodes]. Emit them even if `own` is
-  /// skipped: the next decision repeats the other actions, but not these.
+  /// The events in [#own] that announce the stages started by [#nodes]. Emit them even when
+  /// skipping `own`: unlike its other actions, they will not be in the next decision.
   public List<Action.Event> stageEvents() {
     List<Action.Event> events = new ArrayList<>();
     for (Action action : own) {

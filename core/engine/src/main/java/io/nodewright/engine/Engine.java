@@ -21,13 +21,13 @@ import java.util.function.Function;
 /// A pure function from a cluster snapshot and a time to the actions and status of one NodeWright.
 /// [Reconcile#run] lists the steps.
 public final class Engine {
-  /// Back-pressure: the operator starts no more of a NodeWright's nodes while this many wait for
-  /// the API server or the Job controller.
+  /// Back-pressure: once this many of a NodeWright's nodes are waiting for the API server or the
+  /// Job controller, the operator starts work on no further nodes.
   public static final int MAX_BACKLOG = 64;
 
   private final Checks.Factory checkFactory;
 
-  /// An engine with the standard admission checks.
+  /// An engine with the standard checks for whether work may start on a node.
   public Engine() {
     this(AdmissionChecks::nodeChecks);
   }

@@ -5,7 +5,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A cordon annotation whose NodeWright no longer exists, so that no reconcile will release it. The
+/// A cordon left by a NodeWright that no longer exists, so no reconcile will release it. The
 /// operator reports it but leaves the node cordoned, because it cannot know whether uncordoning is
 /// safe.
 ///

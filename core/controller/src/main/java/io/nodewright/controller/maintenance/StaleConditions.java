@@ -16,8 +16,8 @@ final class StaleConditions {
 
   private StaleConditions() {}
 
-  /// A message if the expression reads a node condition that has had no heartbeat since the reboot,
-  /// and so cannot be trusted yet; otherwise empty.
+  /// Returns a failure message if `expression` reads a node condition whose last heartbeat predates
+  /// the reboot, because its value may be outdated. Otherwise returns empty.
   static Optional<String> readBy(String expression, Node node, Verification.Reboot reboot) {
     if (!reboot.completed() || node.getStatus() == null) {
       return Optional.empty();

@@ -60,9 +60,9 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
     };
   }
 
-  /// Whether a 422 is a failed precondition rather than a rejection by validation or admission. The
-  /// response to a failed JSON Patch `test` names no object, and the response to a merge patch with
-  /// an outdated UID names the field `metadata.uid`.
+  /// Whether a 422 means a failed precondition, not a rejection by validation or a webhook. There
+  /// are two cases: a failed JSON Patch `test`, whose response names no object, and a merge patch
+  /// with an outdated UID, whose response names the field `metadata.uid`.
   private static boolean changedSince(String message, @Nullable Status status) {
     StatusDetails details = status == null ? null : status.getDetails();
     if (details == null) {

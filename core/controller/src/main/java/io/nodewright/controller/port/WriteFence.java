@@ -3,8 +3,8 @@ package io.nodewright.controller.port;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Allows writes only while this replica is the leader. Each lease renewal opens the fence for a
-/// limited monotonic time, so it closes even if the renewing thread hangs or the wall clock jumps.
+/// Allows writes only while this replica is the leader. Each lease renewal permits writes until a
+/// deadline on the monotonic clock, so they stop even if renewal hangs or the wall clock jumps.
 public final class WriteFence {
 
   private final LongSupplier nanoTime;

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Events that wait to be written, warnings first. Identical warnings share an entry, so their
-/// number is bounded by the size of the fleet and none has to be dropped.
+/// The queue of events to write, warnings first. No warning is dropped: identical ones share an
+/// entry, so the size of the fleet bounds their number.
 final class EventBuffer {
 
-  /// The limit on queued Normal events. Floods are aggregated first, so only an outage reaches it.
+  /// Limits queued Normal events. Bursts are aggregated first, so only an API outage fills it.
   static final int MAX_NORMAL = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(EventBuffer.class);

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Suppresses repeated warnings. An event series would count them instead, but needs RBAC
-/// permission to patch events. Not thread-safe.
+/// Suppresses repeated warnings. Counting them in a Kubernetes `EventSeries` instead would need
+/// RBAC permission to patch events. Not thread-safe.
 final class EventDeduplicator {
 
-  /// How often a lasting warning is written again, well before the previous event's one-hour TTL.
+  /// How often an ongoing warning is repeated. Well below the one hour for which events are kept.
   private static final Duration PAUSE = Duration.ofMinutes(10);
 
   /// A warning that has not been seen for this long is written again when it recurs.

@@ -15,8 +15,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Emits one event for each cordon whose NodeWright no longer exists. No reconcile of that
-/// NodeWright could report it.
+/// Emits one event for each node that is still cordoned by a deleted NodeWright. This is a separate
+/// scan because a deleted NodeWright is no longer reconciled.
 public final class OrphanedCordonEvents {
 
   private final Consumer<Action.Event> events;
@@ -54,7 +54,7 @@ public final class OrphanedCordonEvents {
     reported.retainAll(current);
   }
 
-  /// Cheap even for a large fleet, because unchanged views are the same instances.
+  /// Whether the nodes and NodeWright names are unchanged. Cheap: unchanged views are reused.
   private boolean same(FleetSnapshot snapshot) {
     return nodes.equals(snapshot.nodes())
         && nodeWrights.keySet().equals(snapshot.nodeWrights().keySet());

@@ -36,10 +36,10 @@ public final class StatusWriter {
   /// the pause and the next write fit into this time.
   private static final Duration TARGET_AGE = Duration.ofSeconds(15);
 
-  /// A longer write indicates overload: an idle API server stores the largest status in about 1 s.
+  /// A write that takes longer indicates overload: even the largest status normally takes 1 s.
   private static final Duration SLOW_AFTER = Duration.ofSeconds(3);
 
-  /// Long, because a rejected write fails until someone changes RBAC, admission or the CRD.
+  /// A long pause, because retries fail until someone changes RBAC, a webhook or the CRD.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(StatusWriter.class);
@@ -89,7 +89,7 @@ public final class StatusWriter {
     }
   }
 
-  /// Whether a deferred write is in flight. If so, the NodeWright is enqueued when it ends.
+  /// Whether a [#writeSoon] write is in flight. If so, also requests a reconcile for when it ends.
   public synchronized boolean writing(String nodeWright) {
     boolean writing = inFlight.contains(nodeWright);
     if (writing) {
@@ -117,7 +117,7 @@ public final class StatusWriter {
     DeferredWrite latest;
     synchronized (this) {
       latest = deferred.remove(nodeWright);
-      // Drop the status if a write is in flight, because its resourceVersion is about to be stale.
+      // Drop this update if another write is in flight, which will outdate its resourceVersion.
       if (latest == null || writing(nodeWright)) {
         return;
       }
@@ -164,7 +164,7 @@ public final class StatusWriter {
     }
   }
 
-  /// Warns that the status is stale, once until a write succeeds.
+  /// Logs that the stored status is stale, at most once between successful writes.
   private void late(String nodeWright, String message) {
     boolean changed;
     synchronized (this) {
@@ -245,7 +245,7 @@ public final class StatusWriter {
 
   /// Access to the stored statuses, which tests replace.
   interface Store {
-    /// Writes a status under the UID and resourceVersion of `seen`, and caches the response.
+    /// Writes a status if the UID and resourceVersion still match `seen`, and caches the response.
     void put(NodeWrightView seen, PublishedStatus status);
 
     /// Reads the NodeWright into the cache.

@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Limits how many of a NodeWright's nodes wait for the API server or the Job controller. A pod
-/// that is pulling or running does not count, so slow stages run on all admitted nodes at once.
+/// Limits how many of a NodeWright's nodes wait for the API server or the Job controller. Nodes
+/// whose pod is pulling or running do not count, so slow stages can run on a whole batch at once.
 ///
 /// @param limit the count at which no further node starts
 public record BacklogLimit(int limit) {

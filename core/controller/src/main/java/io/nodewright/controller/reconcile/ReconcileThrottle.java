@@ -3,8 +3,8 @@ package io.nodewright.controller.reconcile;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Pauses between rounds of reconciles, so that under load they run for only a tenth of the time. A
-/// request after an idle period is not delayed.
+/// Pauses between rounds of reconciles, so that under load reconciling takes only a tenth of the
+/// elapsed time. A request after an idle period is not delayed.
 final class ReconcileThrottle {
 
   /// The interval between rounds, as a multiple of the time that the last round's reconciles took.

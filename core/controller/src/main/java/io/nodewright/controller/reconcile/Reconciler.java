@@ -55,8 +55,8 @@ public final class Reconciler {
   private final Map<String, Integer> internalErrors = new HashMap<>();
   private final Map<String, PublishedStatus> lastStatus = new HashMap<>();
 
-  /// The events already emitted for ongoing situations, keyed by NodeWright. After a restart they
-  /// are emitted again.
+  /// The events already emitted for problems or waits that still last, keyed by NodeWright. Kept
+  /// only in memory, so they are emitted again after a restart.
   private final Map<String, SortedMap<String, String>> emittedEvents = new HashMap<>();
 
   /// @param mayDecide whether this replica leads and its caches have synced
@@ -126,8 +126,8 @@ public final class Reconciler {
     Instant now = clock.instant();
     try {
       boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
-      // Read the busy nodes before the caches. A node stays busy until its writes are cached, so in
-      // this order the snapshot has the writes of every node that is not busy.
+      // Read the busy nodes first, then the caches. A node stays busy until its writes are cached,
+      // so this order ensures that the snapshot includes all writes to the other nodes.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot snapshot =
           reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
@@ -162,15 +162,15 @@ public final class Reconciler {
     }
   }
 
-  /// How many nodes may start. Fewer during a slow status write, which their requests would delay.
+  /// How many nodes may start. Reduced during a slow status write, so as not to delay it further.
   private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
     BacklogLimit allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
     return allowed.capacity(
         snapshot.jobs().values(), nodeWright, runner.writingNodes(nodeWright), now);
   }
 
-  /// Whether the decision acts on a node that the status write in flight is removing from the
-  /// batch. That happens if a node is reset just after it completes. The node must not start yet.
+  /// Whether the decision acts on a node that an in-flight status write removes from the batch.
+  /// This happens if a node is reset just after it completes. Such a node must not start yet.
   private boolean actsOnDroppedMember(Decision decision) {
     PublishedStatus inFlight = lastStatus.getOrDefault(decision.nodeWright(), PublishedStatus.NONE);
     return decision.nodes().stream()
@@ -181,8 +181,8 @@ public final class Reconciler {
                     && !inFlight.nodePriority().containsKey(node));
   }
 
-  /// Drops the state of deleted NodeWrights. Uses the snapshot, because a delete event can race
-  /// with the response to our last write.
+  /// Drops the state of deleted NodeWrights. This is driven by the snapshot, not by delete events,
+  /// because such an event can race with the response to our last write.
   private void forgetAllBut(Set<String> nodeWrights) {
     emittedEvents.keySet().retainAll(nodeWrights);
     internalErrors.keySet().retainAll(nodeWrights);

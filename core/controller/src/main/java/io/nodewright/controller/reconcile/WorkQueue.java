@@ -93,7 +93,7 @@ public final class WorkQueue implements Enqueuer {
     }
     due.forEach(target.enqueue());
     afterRound.run();
-    // Report progress even if the round causes no reconcile, as when its NodeWrights were deleted.
+    // Tell the watchdog even if no reconcile runs, for example if the NodeWrights were deleted.
     target.executor().execute(watchdog::queueAdvanced);
   }
 }

@@ -283,8 +283,8 @@ class TrimmedCacheTest {
     return object;
   }
 
-  /// Caches a ConfigMap as the value of its `word` key, unless that value is empty. An entry with
-  /// the value `held` is dropped from the cache only after a live read.
+  /// Maps a ConfigMap to its `word` value, and skips it if that is empty. The special value `held`
+  /// marks an entry that the cache may drop only after a live read.
   private static final class StringViewKind implements ViewMapper<ConfigMap, String> {
     @Override
     public ConfigMap empty() {

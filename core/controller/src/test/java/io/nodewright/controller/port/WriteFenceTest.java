@@ -11,7 +11,7 @@ class WriteFenceTest {
 
   private static final long SECOND = 1_000_000_000;
 
-  // Starts just below overflow, which `System.nanoTime` is allowed to do.
+  // Starts near `Long.MAX_VALUE`, because `System.nanoTime` may overflow.
   private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - 5 * SECOND);
   private final WriteFence fence = WriteFence.closed(clock::get, Duration.ofSeconds(10));
 

@@ -83,7 +83,7 @@ class StatusWriterTest {
     assertEquals(List.of(Duration.ZERO, Duration.ofMillis(700)), delays);
   }
 
-  /// Writes are spaced to take a tenth of the time, unless the status would get too stale.
+  /// The pause is nine times the write's duration, or less if the status would get too stale.
   @ParameterizedTest
   @CsvSource({"1, 9", "5, 5", "25, 1"})
   void aSlowWriteDelaysTheNextOne(int seconds, int pause) {

@@ -55,9 +55,8 @@ public sealed interface Action {
   /// Precondition: the node is unchanged for this NodeWright; see [NodeView#unchangedSince].
   record ConfirmNode(NodeView seen, String nodeWright) implements Action {}
 
-  /// Rechecks a name conflict: whether another owner's object still has the name that a Job or its
-  /// ConfigMap needs. If the name is free, the create is retried; otherwise the check repeats
-  /// later. Writes nothing.
+  /// Checks whether the object that caused a name conflict for a Job or its ConfigMap still exists.
+  /// If it is gone, the create is retried; otherwise the check repeats later. Writes nothing.
   ///
   /// @param refusal the recorded name conflict
   record LookAtName(Refusal refusal, NodeWrightView nodeWright) implements Action {}
@@ -148,8 +147,8 @@ public sealed interface Action {
   /// write. Precondition: its UID.
   record MarkJobProcessed(JobFacts seen, Duration ttl) implements Action {}
 
-  /// Records on a Job which of its problems have been reported, so that each event is emitted once.
-  /// Precondition: its UID.
+  /// Stores "notes" on a Job: markers for the problems already reported, so that each event is
+  /// emitted once. Precondition: the Job's UID.
   ///
   /// @param notes all notes, including the existing ones
   record NoteOnJob(JobFacts seen, SortedSet<String> notes) implements Action {

@@ -15,10 +15,11 @@ import java.util.TreeSet;
 
 /// The inputs for a Job that runs one interrupt on a node, for one or more packages.
 ///
-/// @param key names the package `host`, and the stage `interrupt` or `uninstall-interrupt`
+/// @param key identifies the Job. Its package is `host`, and its stage is `interrupt` or
+///   `uninstall-interrupt`.
 /// @param interrupt the merged interrupt of all covered packages
 /// @param covers the packages whose interrupt this Job performs, including `host`
-/// @param host the covered package that the Job is created for, and whose settings it uses
+/// @param host the main package among `covers` (not the machine); the Job uses its settings
 /// @param nodeOrder the node's position in the rollout, passed as `SKYHOOK_NODE_ORDER`
 /// @param allowance the restart limit; negative for no limit, as for a reboot
 /// @param deadline the timeout of the whole Job; zero for none

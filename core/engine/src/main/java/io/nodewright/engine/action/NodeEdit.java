@@ -52,8 +52,8 @@ public sealed interface NodeEdit {
   /// Makes the node unschedulable and adds the annotation `cordon_<nw>`. Either may already be set.
   record Cordon() implements NodeEdit {}
 
-  /// Removes the annotation `cordon_<nw>`. Whether to uncordon depends on who else owns the cordon,
-  /// so the patch tests the node's resourceVersion, and fails if those owners have changed.
+  /// Removes the annotation `cordon_<nw>`. The patch tests the node's resourceVersion and fails if
+  /// the cordon's other owners have changed, because `uncordon` was decided from them.
   ///
   /// @param uncordon whether the node also becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Identifies the configMap that a node ran, as `<hash>[,<key>=<hash>]...`. The first hash covers
-/// all data. Keys with a config interrupt are also listed, so that a later comparison interrupts
-/// the node only if one of them changed.
+/// Identifies the config data that was applied to a node, as `<hash>[,<key>=<hash>]...`. The first
+/// hash covers all data. Each key with a config interrupt also gets its own hash, so that the node
+/// is interrupted only if one of those keys changes.
 ///
 /// @deprecated use [io.nodewright.engine.lifecycle.ConfigChecksum]
 @Deprecated

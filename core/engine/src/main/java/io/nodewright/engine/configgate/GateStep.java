@@ -104,8 +104,8 @@ public sealed interface GateStep {
         : held(facts, node -> !node.done() || node.atWork(), "the package is not complete on", "");
   }
 
-  /// Continues a delivery that has begun. It does not recheck why the delivery could begin: the
-  /// cause may have been an erroring node, whose error the reset has since erased.
+  /// Continues a delivery that has begun, without rechecking its start conditions. An erroring node
+  /// may have allowed it to start, and resetting that node has since erased the error.
   private static GateStep opened(Facts facts) {
     if (facts.difference().isEmpty()) {
       return new Deliver(facts.difference()); // the edit was reverted, which ends its rollout

@@ -1,8 +1,8 @@
 package io.nodewright.engine.drain;
 
-/// How to cordon a node before its drain. If this takes a write, the drain waits until a later
-/// reconcile sees it stored: the replacement of an evicted pod must not land on the same node, and
-/// ownership of the cordon must survive a crash.
+/// How to cordon a node before its drain. If a write is needed, the drain waits until a later
+/// reconcile sees it stored. This keeps replacements of evicted pods off the node, and ensures that
+/// the cordon's owner is still known after a crash.
 public sealed interface CordonStep {
 
   /// Make the node unschedulable and add the NodeWright's cordon annotation, in one patch. Also

@@ -121,8 +121,8 @@ public sealed interface DrainStep {
       refused = List.copyOf(refused);
     }
 
-    /// Why the pod's last eviction was unsuccessful. An API response in `refused` takes precedence
-    /// over the annotation's entry in `recorded`.
+    /// Why the pod's last eviction was unsuccessful. Prefers the API server's response (`refused`)
+    /// to the blocker stored in the node's annotation (`recorded`).
     Optional<DrainBlocker> blocker(PodRef pod, String nodeWright) {
       return refused.stream()
           .filter(answer -> answer.nodeWright().equals(nodeWright) && answer.pod().equals(pod))

@@ -61,8 +61,8 @@ record PodsToRemove(
     return List.copyOf(all);
   }
 
-  /// Unsuccessful evictions and deletions that still block the drain. PodDisruptionBudgets do not
-  /// apply to deletions.
+  /// The blockers from unsuccessful evictions and deletions. Earlier PodDisruptionBudget denials
+  /// are ignored for pods in `delete`, because a deletion bypasses the budget.
   List<DrainBlocker> unresolvedBlockers(DrainStep.Facts facts, String nodeWright) {
     return Stream.concat(
             evict.stream().flatMap(pod -> facts.blocker(pod, nodeWright).stream()),

@@ -3,8 +3,8 @@ package io.nodewright.engine.drain;
 import java.time.Instant;
 import java.util.List;
 
-/// Workloads that tolerate the cordon. A drain leaves them running but a reboot stops them, so
-/// their PodDisruptionBudgets hold the reboot as they would hold a drain.
+/// Handles workloads that tolerate the cordon. A drain leaves them running but a reboot stops them,
+/// so the operator delays the reboot until their PodDisruptionBudgets allow a disruption.
 public final class TolerantPods {
   private TolerantPods() {}
 

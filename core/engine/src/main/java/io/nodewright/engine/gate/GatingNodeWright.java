@@ -20,8 +20,8 @@ public record GatingNodeWright(
     return autoTaints && !disabled && !deleting;
   }
 
-  /// Whether the taint must stay for this NodeWright. One that is being deleted keeps the taint
-  /// until it is gone, because a deletion does not make the node ready for workloads.
+  /// Whether this NodeWright still needs the taint. True throughout its deletion, because deleting
+  /// a NodeWright does not make the node ready for workloads.
   boolean keepsTaint() {
     return !complete || rebooted || paused || deleting;
   }

@@ -39,8 +39,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One reconcile of one NodeWright. It derives facts from the snapshot, admits nodes to batches,
-/// plans each node's actions, and builds the status.
+/// One reconcile of one NodeWright. It derives each node's state from the snapshot, assigns nodes
+/// to batches, plans each node's actions, and builds the status.
 public final class Reconcile {
   private final ReconcileContext context;
   private final CachingPlanner planner;
@@ -113,9 +113,9 @@ public final class Reconcile {
     return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
   }
 
-  /// Whether the status was lost while a write that may cordon a node is in flight. If so,
-  /// admission must wait: without the status's list of batch members, the budget would not count
-  /// that node.
+  /// Whether the status was lost while a write that may cordon a node is in flight. If so, no node
+  /// may join a batch yet: the lost status listed the batch members, so the budget would not count
+  /// the node being cordoned.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
@@ -169,15 +169,15 @@ public final class Reconcile {
         podsWanted,
         emitted,
         slotsWanted,
-        // Don't reuse a decision that polls or hit the start limit: it has no fixed deadline.
+        // Don't cache a decision that polls or hit the start limit: its expiry is unknown.
         poll || startLimit.reached()
             ? new DecisionValidity(context.snapshot(), now, now)
             : validity);
   }
 
-  /// Prepends a live read that confirms the deletion of nodes that the status lists but the cache
-  /// lacks. Acting on an incomplete cache could deliver a config edit, drop a batch member or
-  /// remove the finalizer too early.
+  /// If the status lists nodes that the cache lacks, first confirms their deletion with a live
+  /// read. Acting on an incomplete cache could deliver a config edit, drop a batch member or remove
+  /// the finalizer too early.
   private List<Action> confirmMissingNodes(List<Action> actions) {
     if (actions.isEmpty()) {
       return actions;

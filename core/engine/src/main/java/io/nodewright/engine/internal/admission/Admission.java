@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Whether work may start on a node: the result of an [AdmissionCheck].
+/// Whether work may start on a node, according to an [AdmissionCheck]. Unrelated to webhooks.
 public sealed interface Admission {
   /// Work may start, until the snapshot changes.
   Admission OPEN = new Open(Instant.MAX);
@@ -53,8 +53,8 @@ public sealed interface Admission {
 
   /// What a hold does besides keeping work from starting.
   enum Option {
-    /// The node is queued behind other nodes. Its status is `waiting` even in a batch, and it loses
-    /// its membership if the batch continues without it.
+    /// The node is queued behind other nodes. Its status is `waiting` even while it is in a batch,
+    /// and it is removed from that batch if the batch continues without it.
     QUEUE,
     /// The node is uncordoned while it waits.
     RELEASE_CORDON,

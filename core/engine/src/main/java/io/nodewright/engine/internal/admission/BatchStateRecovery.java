@@ -60,7 +60,8 @@ final class BatchStateRecovery {
     return new Membership(members, stored.orderOffset(), stored.order(), states);
   }
 
-  /// Counts the consecutive failed batches, except the latest, which is left to be evaluated again.
+  /// Rebuilds the count of consecutive failed batches. The latest batch is not counted: it becomes
+  /// the current batch and is evaluated again.
   private BatchState state(List<Integer> started, Strategy.Thresholds limits) {
     List<List<Integer>> batches =
         List.copyOf(

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/// Runs the admission checks and the batch algorithm, and gives each node its [NodeAdmission].
+/// Decides which nodes may start work, by running the [Checks] and the batch algorithm.
 public final class Batches {
   private static final Held QUEUED =
       new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
@@ -48,7 +48,7 @@ public final class Batches {
   private final SortedMap<String, Holds> compartmentHolds = new TreeMap<>();
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
-  /// @param unrestricted gives [RolloutNodes#of] for the node at an index in the scope
+  /// @param unrestricted maps a node's position in the scope to its [RolloutNodes#of] value
   public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
@@ -98,8 +98,8 @@ public final class Batches {
     return holds;
   }
 
-  /// Removes queued nodes from the membership if their batch continued without them. They must join
-  /// a later batch, or their results would never count towards a failure threshold.
+  /// Removes queued nodes from their batch if it continued without them. They must join a later
+  /// batch, or their results would never count towards a failure threshold.
   private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
@@ -133,8 +133,8 @@ public final class Batches {
     return running.stream();
   }
 
-  /// Combines the node's holds with those of its batch. A newly admitted node may run only in a
-  /// later reconcile, once the stored status lists it as a batch member.
+  /// Combines the node's holds with those of its batch. A node that has just joined a batch may run
+  /// only in a later reconcile, once the stored status lists it as a member.
   ///
   /// @param position the node's position in the scope
   @SuppressWarnings("ReferenceEquality") // most nodes share one instance, which is quick to compare
@@ -194,8 +194,8 @@ public final class Batches {
         .orElseGet(Batches::oneByOne);
   }
 
-  /// The compartments to use while the DeploymentPolicy is missing. A deletion then continues one
-  /// node at a time; an admission check holds all other work.
+  /// The compartments to use while the DeploymentPolicy is missing. They let the deletion of a
+  /// NodeWright continue one node at a time. An [AdmissionCheck] holds all other work.
   private static Compartments oneByOne() {
     return new Compartments(
         new CompartmentSpec(
@@ -231,8 +231,9 @@ public final class Batches {
     };
   }
 
-  /// The membership to store. With `resetBatchStateOnCompletion`, batch state is reset after the
-  /// last batch is evaluated and no work is left, so a held `configMap` edit starts at batch 1.
+  /// The batch membership to store. With `resetBatchStateOnCompletion`, batch state is reset once
+  /// the last batch is evaluated and no work is left. A `configMap` edit that was held back until
+  /// then starts at batch 1.
   public Membership membership(boolean everyNodeSettled) {
     boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
     return over && resets(context) ? step.membership().withBatchesReset() : step.membership();

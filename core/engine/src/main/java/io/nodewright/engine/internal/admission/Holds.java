@@ -40,8 +40,8 @@ public record Holds(List<Held> all, Instant until) {
     return earlier ? new Holds(all, result.until()) : this;
   }
 
-  /// Adds the holds of the node's compartment. They rank before [Admission.Option#QUEUE] holds,
-  /// because a free place in the queue would not help while the compartment is held.
+  /// Adds the holds of the node's compartment, ahead of any [Admission.Option#QUEUE] hold: while
+  /// the compartment is held, even the first node in the queue cannot start.
   Holds withBatchHolds(Holds batch) {
     List<Held> merged = new ArrayList<>(all);
     merged.addAll(

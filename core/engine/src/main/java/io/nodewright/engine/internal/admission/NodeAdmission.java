@@ -1,10 +1,11 @@
 package io.nodewright.engine.internal.admission;
 
-/// The result of admission for one node. A cached plan is reused only while this is unchanged.
+/// Whether one node may start work. A cached plan is reused only while this is unchanged.
 ///
 /// @param running whether its batch lets it run
-/// @param admittedNow whether it joined a batch in this reconcile, so is not in the status yet
-/// @param holds what the admission checks and its batch make it wait for
+/// @param admittedNow whether it joined a batch in this reconcile, which the status does not show
+///   yet
+/// @param holds the reasons why it must wait, from its own checks and from its batch
 /// @param throttled whether its writes are postponed by the [StartLimit]
 public record NodeAdmission(boolean running, boolean admittedNow, Holds holds, boolean throttled) {
 

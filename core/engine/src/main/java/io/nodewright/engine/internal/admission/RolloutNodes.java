@@ -18,7 +18,7 @@ public final class RolloutNodes {
 
   private RolloutNodes() {}
 
-  /// The node as if nothing held it. [Holds#restrict] applies the holds afterwards.
+  /// Converts the node, ignoring its holds. [Holds#restrict] applies them afterwards.
   public static RolloutNode of(NodeContext node) {
     return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node));
   }
@@ -92,8 +92,8 @@ public final class RolloutNodes {
     return Work.STRAY_POD;
   }
 
-  /// Whether the node counts against the budget until its health checks end. An unhealthy node
-  /// always does, so that it stays in its batch and gets a fix first.
+  /// Whether the node counts against the budget until its health checks end. Always true for an
+  /// unhealthy node, so that it stays in its batch and is the first to receive a corrected package.
   private static boolean awaitsResult(NodeContext node) {
     NodeHealth health = node.health();
     return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 public final class RolloutStopBackup {
   private RolloutStopBackup() {}
 
-  /// Batch states rebuilt from the copy. Empty while the status has compartments: the status takes
-  /// precedence, because `deployment-policy reset` does not edit the copy.
+  /// The batch states rebuilt from the copy; empty if the status still lists compartments. The
+  /// status takes precedence because the CLI's `deployment-policy reset` does not edit the copy.
   static SortedMap<String, BatchState> restored(NodeWrightView view) {
     SortedMap<String, BatchState> batches = new TreeMap<>();
     if (view.status().compartments().isEmpty()) {

@@ -34,7 +34,7 @@ public final class StartLimit {
     statusUpdates = limit;
   }
 
-  /// Returns the node's admission, marked as throttled if the limit is used up.
+  /// Returns `admission`, marked as throttled if the limit is used up.
   public NodeAdmission apply(NodeContext node, NodeAdmission admission) {
     if ((admission.running() ? starts : statusUpdates) > 0 || !limited(node, admission)) {
       return admission;

@@ -11,7 +11,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.List;
 import java.util.Optional;
 
-/// The facts and plan of an idle node, with the inputs they were derived from.
+/// The [NodeFacts] and plan of an idle node, with the inputs they were derived from.
 record CachedNode(
     NodeView view,
     List<JobFacts> jobs,
@@ -35,7 +35,7 @@ record CachedNode(
   }
 
   /// Whether this entry still applies to the node as it is `now`. The caller must also check that
-  /// the node's admission is unchanged and no config edit is pending.
+  /// the [NodeAdmission] is unchanged and no config edit is pending.
   @SuppressWarnings("ReferenceEquality") // views are immutable and shared, so identity is enough
   boolean validFor(NodeContext now) {
     return view == now.node()

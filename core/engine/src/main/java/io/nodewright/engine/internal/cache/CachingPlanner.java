@@ -26,8 +26,8 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Derives facts, runs admission and plans actions for the nodes of one reconcile. Facts and plans
-/// are reused from an identical node or the previous reconcile, but admission checks always run.
+/// Plans all nodes of one reconcile. It reuses derived state and plans from an identical node or
+/// the previous reconcile, but always checks afresh whether each node may start work.
 public final class CachingPlanner {
   private final OrderGate order;
   private final CachedNodes cache;

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// An equivalence class of nodes with identical facts. The first node is planned, and the others
-/// share its plan.
+/// A group of nodes with identical state. The first node is planned, and the others share its plan.
 final class NodeClass {
   /// Limits the plans kept per class, and so the cost of searching them. Without a limit, a check
   /// that gives each node its own message would add one plan per node.
@@ -23,7 +22,7 @@ final class NodeClass {
   private final RolloutNode rollout;
   private final List<Variant> variants = new ArrayList<>(2);
 
-  /// The shared plan for one admission result; empty if that plan cannot be shared.
+  /// The shared plan for one [NodeAdmission]; empty if that plan cannot be shared.
   private record Variant(NodeAdmission admission, Optional<NodePlan> plan) {}
 
   NodeClass(NodeContext first) {
@@ -39,7 +38,7 @@ final class NodeClass {
     return rollout;
   }
 
-  /// The plan for every node of the class with this admission; empty if each node needs its own.
+  /// The plan for the class's nodes with this [NodeAdmission]; empty if each needs its own plan.
   Optional<NodePlan> plan(NodeAdmission admission, SharedPlanState shared) {
     for (Variant variant : variants) {
       if (Objects.equals(variant.admission(), admission)) {

@@ -26,7 +26,7 @@ import java.util.List;
 public final class AdmissionChecks {
   private AdmissionChecks() {}
 
-  /// The checks that a compartment must pass before its next batch is admitted.
+  /// The checks that a compartment must pass before its next batch starts.
   public static List<BatchCheck> batchChecks(Scope scope) {
     return List.of(new FailureThresholdCheck(scope.context()));
   }
@@ -178,7 +178,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission deletionMayProceed(Scope scope) {
-    // During a foreground deletion the garbage collector would delete each new Job in mid-run.
+    // Wait out a foreground deletion: the garbage collector would delete any new Job as it runs.
     String collecting =
         scope.context().view().deletingDependents()
             ? "waiting for foreground deletion to remove the NodeWright's Jobs and ConfigMaps"

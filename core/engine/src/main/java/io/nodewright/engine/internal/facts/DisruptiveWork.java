@@ -7,14 +7,14 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.List;
 
-/// Tracks the work that needs a drained node, which is what MaintenancePolicies govern.
+/// Tracks the work that needs a drained node. MaintenancePolicies apply only to such work.
 public final class DisruptiveWork {
 
   private DisruptiveWork() {}
 
   /// Whether the node's next work needs a slot from any MaintenancePolicy that selects the node.
   ///
-  /// @param representative a node with identical facts that are already derived
+  /// @param representative a node with identical state, whose computed results are reused
   public static boolean governed(NodeContext node, NodeContext representative) {
     return (node.member() ? representative.drain().needed() : upcoming(representative))
         && !PolicyExemption.applies(node);
@@ -37,8 +37,8 @@ public final class DisruptiveWork {
   }
 
   /// Whether a stage that needs a drained node has started since the node was last cordoned.
-  /// Package records cannot show this: a rerun or uninstall writes an in-progress one before the
-  /// drain.
+  /// Package records cannot show this, because a rerun or uninstall marks its record as in progress
+  /// even before the drain.
   public static boolean begun(NodeContext node) {
     return node.node().unschedulable()
         && (node.rollout().disrupting()

@@ -161,7 +161,7 @@ public final class DrainReadiness {
         && drain instanceof DrainStep.TimedOut;
   }
 
-  /// The watched protected pods; empty until the watch uses the current `podNonInterruptLabels`.
+  /// The protected pods seen by the watch; empty while the watch uses an outdated selector.
   private Optional<PodsSeen.Guarded> watchedProtectedPods() {
     return Optional.ofNullable(context.snapshot().pods().guarded().get(context.name()))
         .filter(seen -> seen.selector().equals(context.view().spec().protectedPods()));

@@ -58,7 +58,7 @@ public final class NodeContext {
     this.order = order;
   }
 
-  /// Supplies facts that were already derived from identical inputs.
+  /// Reuses the [NodeFacts] that were computed from identical inputs.
   public void reuseFacts(NodeFacts derived) {
     facts = derived;
   }
@@ -70,8 +70,8 @@ public final class NodeContext {
     return facts;
   }
 
-  /// Whether the node's plan depends only on its view, its Jobs, the order of NodeWrights and this
-  /// NodeWright, so that it can be cached.
+  /// Whether the node's plan can be cached. It must depend only on the Node, its Jobs, this
+  /// NodeWright and the order of NodeWrights.
   public boolean cacheable() {
     return !busy()
         && !context.refusedOn(name())

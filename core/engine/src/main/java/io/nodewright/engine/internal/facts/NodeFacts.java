@@ -22,7 +22,7 @@ import java.util.SortedMap;
 ///
 /// @param record the NodeWright's stored annotations and labels
 /// @param untolerated the node's taints that the NodeWright does not tolerate
-/// @param nameTaken the create of a needed Job or ConfigMap that failed with a name conflict
+/// @param nameTaken the name conflict, if any, that blocked creating a needed Job or ConfigMap
 /// @param taintStep what to do about the runtime-required taint
 public record NodeFacts(
     NodeRecord record,
@@ -105,8 +105,8 @@ public record NodeFacts(
         .findFirst();
   }
 
-  /// Whether the node needs the Job or ConfigMap that `key` names. A ConfigMap's key names no node,
-  /// and every node on which the package is not done needs that ConfigMap.
+  /// Whether the node needs the Job or ConfigMap identified by `key`. A ConfigMap's key has an
+  /// empty node name: it is needed by every node on which the package is not done.
   private static boolean needs(NodeContext node, JobKey key, NodePackages packages) {
     PackageSpec spec = packages.specs().get(key.ref().name());
     boolean wanted = spec != null && spec.ref().equals(key.ref());

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 /// The MaintenancePolicy health checks that a node has yet to pass after a NodeWright's work. Until
 /// they pass, the node is not complete and stays in its batch.
 public final class NodeHealth {
-  /// How long a node that fails its checks may delay a deletion or keep other nodes cordoned.
-  /// Checks often fail for a few minutes after a reboot.
+  /// How long a node with failing checks may delay its NodeWright's deletion, or cause other nodes
+  /// to stay cordoned. Checks often fail for a few minutes after a reboot.
   public static final Duration FAILING_GRACE = Duration.ofMinutes(10);
 
   /// How long a NodeWright's deletion waits for checks that never ran. Longer than a reboot takes.
@@ -99,7 +99,7 @@ public final class NodeHealth {
     return Collections.unmodifiableSortedMap(awaited);
   }
 
-  /// When a deletion next stops waiting for one of the checks; [Instant#MAX] for never.
+  /// When the NodeWright's deletion next gives up on a pending check; [Instant#MAX] for never.
   public Instant changesAt() {
     return deleting
         ? awaited.values().stream()

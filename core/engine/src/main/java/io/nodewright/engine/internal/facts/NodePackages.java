@@ -102,7 +102,7 @@ public record NodePackages(
     return false;
   }
 
-  /// Whether an uninstall has begun that can finish, because its package is still in the spec.
+  /// Whether an uninstall is in progress and can finish, which requires its package in the spec.
   boolean uninstalling() {
     for (PackageRecord entry : entries.values()) {
       if (entry.inUninstallCycle() && specs.containsKey(entry.ref().name())) {
@@ -112,8 +112,8 @@ public record NodePackages(
     return false;
   }
 
-  /// Whether a reset deleted the record that `kept` is a copy of. If so, a remaining record of an
-  /// older version must not be taken for the current one.
+  /// Whether a reset deleted the original of the backup record `kept`. If so, a remaining record of
+  /// an older version must not be mistaken for the current one.
   private static boolean wasCleared(
       PackageRecord kept,
       SortedMap<PackageRef, PackageRecord> stored,
@@ -124,9 +124,10 @@ public record NodePackages(
             .isEmpty();
   }
 
-  /// Fills in the config digest and changed keys that an older operator's record lacks. That
-  /// operator reset all nodes on each edit, so the digest is that of the ConfigMap's current data.
-  /// The changed keys come from the NodeWright's status, where that operator kept them.
+  /// Fills in the config digest and changed keys missing from a record that an older operator
+  /// wrote. That operator reset all nodes on each edit, so the ConfigMap's current data gives the
+  /// right digest. It kept the changed keys in the NodeWright's status, so they are read from
+  /// there.
   private static PackageRecord adopt(
       PackageRecord entry,
       PackageSpec spec,
@@ -163,7 +164,7 @@ public record NodePackages(
           targets.uninstalls(delivered) || entry.stage() == Stage.UNINSTALL_INTERRUPT;
       return uninstalls ? targets.asInstalled(delivered, entry.version()) : delivered;
     }
-    // If an edit is reverted in mid-rollout, skip it on the nodes that it has not reached.
+    // If a config edit is reverted in mid-rollout, nodes that have not applied it yet skip it.
     PackageSpec wanted = targets.wanted().getOrDefault(delivered.name(), delivered);
     return entry.configOutdated(delivered)
             && !targets.uninstalls(wanted)

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// How a drain treats the operator's own pods. Only the operator can uncordon the node, so a
-/// fallback replica is started before they are evicted, and the wait for them is limited.
+/// How a drain treats the operator's own pods. The operator must keep running to uncordon the node,
+/// so it starts a fallback replica before evicting them. The wait for them has a time limit.
 final class OperatorPods {
   /// How long a drain waits for the operator's pod, whose eviction needs a ready replacement.
   private static final Duration MAX_WAIT = Duration.ofMinutes(2);

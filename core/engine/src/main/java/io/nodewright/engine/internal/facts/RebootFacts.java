@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What `REAPPLY_ON_REBOOT` still has to reset on a rebooted node. The new boot ID is stored last,
-/// and no stage starts until then, so a reset that is repeated after a crash erases no progress.
+/// What `REAPPLY_ON_REBOOT` still has to reset on a rebooted node. The reset is safe to repeat
+/// after a crash, because no stage starts until its last step has stored the new boot ID.
 public final class RebootFacts {
 
   private final NodeContext node;
@@ -22,9 +22,9 @@ public final class RebootFacts {
     this.node = node;
   }
 
-  /// Whether to reset the node now. The reset waits for an uninstall in progress, because a package
-  /// without a record would count as uninstalled while half of it remains on the host. A NodeWright
-  /// that is being deleted reapplies nothing, so it resets nothing.
+  /// Whether to reset the node now. The reset waits for a running uninstall, because deleting that
+  /// record would make a half-removed package look uninstalled. There is no reset while the
+  /// NodeWright is being deleted, because nothing will be reapplied.
   public boolean due() {
     return unhandled() && !node.context().view().deleting() && !uninstalling();
   }

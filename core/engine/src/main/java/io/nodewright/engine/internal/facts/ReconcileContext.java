@@ -220,7 +220,7 @@ public final class ReconcileContext {
         .noneMatch(condition -> condition.observedGeneration() == view.generation());
   }
 
-  /// The ongoing situations for which earlier reconciles have already emitted an event.
+  /// The events that earlier reconciles already emitted for ongoing problems or waits.
   public SortedMap<String, String> emittedBefore() {
     return snapshot.emittedEvents().getOrDefault(name(), Collections.emptySortedMap());
   }

@@ -74,8 +74,8 @@ final class ControlPlaneLimit {
   }
 
   /// The other control-plane nodes that `node` must wait for. A NotReady node never waits, because
-  /// disrupting it takes down no further etcd member. An unhealthy node does not wait for another
-  /// unhealthy one, or neither could be fixed.
+  /// its etcd member already counts as down. Two unhealthy nodes do not wait for each other,
+  /// because then neither could be fixed.
   List<String> blockers(NodeView node) {
     if (levels.isEmpty() || !ControlPlane.isMember(node.labels()) || !node.ready()) {
       return List.of();

@@ -110,7 +110,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
         held.reason() == Reason.MAINTENANCE_WINDOW ? WINDOW_CLOSED : QUEUED);
   }
 
-  /// Requests slots for the running batch members that wait for nothing else before their cordon.
+  /// Requests slots for the running batch members that need only a slot before they are cordoned.
   @Override
   public void request(Batches batches, Requests requests) {
     batches
@@ -122,8 +122,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   private Admission evaluate(NodeContext node) {
     NodeView view = node.node();
-    // The cordon annotation can outlive the cordon and the slot on an ignored node, so also require
-    // that the node is unschedulable or has its slots.
+    // An ignored node can keep its cordon annotation after losing both its cordon and its slot. So
+    // trust the annotation only if the node is unschedulable or still has its slots.
     boolean cordoned =
         node.record().cordons()
             && (view.unschedulable()
@@ -161,7 +161,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return DisruptiveWork.begun(node) || (node.node().unschedulable() && slotRecordsStart(node));
   }
 
-  /// Whether a slot shows that the work has begun. Older operators recorded that nowhere else.
+  /// Whether the node's slot is `WORKING`, older operators' only record that work has begun.
   private static boolean slotRecordsStart(NodeContext node) {
     return node.context().snapshot().maintenancePolicies().values().stream()
         .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))

@@ -39,8 +39,8 @@ public record NewNodePodsCheck(Scope scope) implements AdmissionCheck {
   }
 
   /// Requests pod watches for the batch members that appear to be new, then for up to `MAX_WAITING`
-  /// other nodes. Nodes that ran workloads come last: they are watched only because they become
-  /// exempt once those pods have finished.
+  /// other nodes. Nodes known to have run workloads come last, because they can become exempt only
+  /// after those workloads finish.
   @Override
   public void request(Batches batches, Requests requests) {
     List<NodeContext> waiting = new ArrayList<>();

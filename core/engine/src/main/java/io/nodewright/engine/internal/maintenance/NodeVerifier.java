@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 
-/// Applies one policy's health checks, timeout and soak to a node whose work has ended.
+/// Applies one policy's health checks, timeout and soak time to a node whose work has ended.
 record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant now) {
 
   /// The node's verification after the latest results.
@@ -44,8 +44,8 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         && !now.isBefore(verification.since().plus(policy.spec().soak()));
   }
 
-  /// Rebuilds a verification from the slot, for a node without the `unverified` annotation. Older
-  /// operators never wrote that annotation, and this one removes it before freeing the slot.
+  /// Rebuilds the health-check state from the slot when the node has no `unverified` annotation.
+  /// Older operators never wrote it, and this operator removes it before freeing the slot.
   private Verification fromSlot(MaintenanceSlot slot) {
     State state =
         switch (slot.phase()) {

@@ -6,15 +6,15 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. A later NodeWright
-/// can hold a slot while it waits for an earlier one. The earlier one may have run all its stages
-/// on this node, but need that slot to finish on other nodes or pass a health check. To free the
-/// slot, the later NodeWright finishes any work that it has begun, or else uncordons the node.
+/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. Suppose B holds a
+/// node's slot while it waits for the earlier NodeWright A. A has run all its stages on that node,
+/// but needs the slot to finish on other nodes or pass a health check. To free the slot, B finishes
+/// any work that it has begun, or else uncordons the node.
 public final class OrderBypass {
   private OrderBypass() {}
 
-  /// Whether the node's work continues without waiting for the earlier NodeWright. Work that may
-  /// fix a failed health check continues too.
+  /// Whether work on the node may continue without waiting for the earlier NodeWright. This applies
+  /// to work that has begun, and to work that may fix a failed health check.
   public static boolean passes(NodeContext node) {
     boolean begun = node.health().unhealthy() || (usesBudget(node) && MaintenanceCheck.begun(node));
     return begun && earlierFinishedHere(node);

@@ -125,7 +125,7 @@ final class PolicyLedger {
   /// Why a disruption of the node may not start, whether or not it has a slot.
   Optional<Reason> obstacle(NodeView node) {
     return obstacleForAll()
-        // This node may be why a cluster-wide check fails, so don't let that check block its fix.
+        // Exempt an unhealthy node from cluster-wide checks: it may be the reason they fail.
         .filter(reason -> reason != Reason.MAINTENANCE_HEALTH || !failing(node))
         .or(() -> exceededLimit(node))
         .or(() -> quorum(node));

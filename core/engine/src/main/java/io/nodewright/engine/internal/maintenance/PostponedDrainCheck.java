@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Postpones a node whose drain outlasted a maintenance window until the other nodes have had their
-/// turn, so that a node that cannot be drained does not take every window.
+/// Moves a node to the back of the queue if a maintenance window closed during its drain.
+/// Otherwise, a node that cannot be drained would use up every window.
 public final class PostponedDrainCheck implements AdmissionCheck {
   private final SortedMap<String, Admission> holds = new TreeMap<>();
 

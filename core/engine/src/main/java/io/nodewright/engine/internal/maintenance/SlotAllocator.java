@@ -130,8 +130,8 @@ public final class SlotAllocator {
     return byPolicies.values();
   }
 
-  /// When a closing window last suspended the node's drain. Such a node is served after the other
-  /// nodes of all NodeWrights.
+  /// When the node's drain was last suspended because a maintenance window closed. Such a node gets
+  /// its slot after the other nodes of all NodeWrights.
   private static Instant suspended(NodeView node, String nodeWright) {
     return node.record(nodeWright).rollout().value().drain().suspended();
   }
@@ -157,8 +157,8 @@ public final class SlotAllocator {
     }
   }
 
-  /// Revokes the claimed slots that this run did not grant again, unless the node is cordoned. This
-  /// prevents deadlock, because no node keeps a slot while it waits for something else.
+  /// Revokes each `CLAIMED` slot that this run did not grant again, unless its node is cordoned. A
+  /// node that kept its slot while waiting for something else could cause a deadlock.
   private void revokeUnused(PolicyLedger ledger) {
     for (NodeView node : ledger.claimed()) {
       MaintenanceSlot slot = ledger.slot(node.name()).orElseThrow();
@@ -196,8 +196,8 @@ public final class SlotAllocator {
         updates, List.copyOf(confirm), deadlines.tailSet(now, false).first(), unverified);
   }
 
-  /// Whether this slot change is unsafe if the cached Node is stale: it frees the slot, starts the
-  /// health checks or soak, or exempts the node from the budget.
+  /// Whether the Node must be read live before this slot change. True if the change frees the slot,
+  /// starts the health checks or soak time, or exempts the node from the budget.
   private boolean needsLiveRead(
       String name, @Nullable MaintenanceSlot before, @Nullable MaintenanceSlot after) {
     NodeView node = snapshot.nodes().get(name);

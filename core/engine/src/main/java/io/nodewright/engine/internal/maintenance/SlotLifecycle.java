@@ -108,14 +108,15 @@ final class SlotLifecycle {
             inUse(user.get(), claim(user.get().context().name(), unverified(node), now)));
       }
     }
-    // Recreate the slot of an unverified node, unless a NodeWright left its cordon annotation
-    // there: that NodeWright would take the slot as permission to cordon again.
+    // Recreate the slot of a node with pending health checks. Skip this if a NodeWright's cordon
+    // annotation remains, because that NodeWright would take the slot as permission to cordon
+    // again.
     if (unverified(node) && user(node).isEmpty()) {
       String nodeWright = node.records().isEmpty() ? "" : node.records().firstKey();
       return Optional.of(revoke(claim(nodeWright, true, now), now));
     }
-    // If the policy's status was lost, a write in flight may be cordoning the node under a slot
-    // that was lost with it. Add a revoked slot, so that the node counts against the budget.
+    // If the policy's status was lost, so were its slots, but a write in flight may still cordon
+    // this node. Add a revoked slot, so that the node counts against the budget.
     String writer = snapshot.busyNodes().get(node.name());
     return writer == null || !policy.status().conditions().isEmpty() || !governs(node)
         ? Optional.empty()
@@ -216,8 +217,8 @@ final class SlotLifecycle {
                 next.failure()));
   }
 
-  /// Whether an override waives the node's checks. It does not while a suspended NodeWright keeps
-  /// the node cordoned: the node could otherwise return to service unchecked after the override.
+  /// Whether an override waives the node's health checks. False while a suspended NodeWright keeps
+  /// the node cordoned, or the node could return to service unchecked after the override ends.
   private boolean waived(NodeView node) {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()

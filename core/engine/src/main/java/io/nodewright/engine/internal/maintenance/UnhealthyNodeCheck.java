@@ -87,8 +87,8 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         .orElse(Admission.OPEN);
   }
 
-  /// Whether to uncordon a node that this check holds in mid-drain. True if another node's failure
-  /// has lasted too long to be transient, or if fixing that node may need this node's slot.
+  /// Whether to uncordon a node whose drain this check has halted. True if an unhealthy node has
+  /// failed for too long to be transient, or still has stages to run and may need this node's slot.
   private static boolean releases(NodeContext node) {
     ReconcileContext context = node.context();
     return node.record().cordons()

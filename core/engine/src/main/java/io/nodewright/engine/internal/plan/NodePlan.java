@@ -20,9 +20,9 @@ import java.util.SortedMap;
 /// @param started the stages that start in this reconcile
 /// @param verdicts the wait reasons of the node and its packages
 /// @param podsWanted whether the node's pods must be watched
-/// @param emittedEvents the ongoing situations for which an event was emitted
-/// @param unremarkable whether the node is in none of the NodeWright's conditions and its plan
-///   depends on no pods; only such a plan can be cached
+/// @param emittedEvents the events already emitted for problems or waits that still last
+/// @param unremarkable whether the plan may be cached: none of the NodeWright's conditions lists
+///   the node, and the plan depends on no pods
 /// @param changesAt when time alone can change the plan; [Instant#MAX] for never
 public record NodePlan(
     Optional<NodeActions> actions,

@@ -159,9 +159,9 @@ public final class NodeCleanup {
                 job.waitReason("", Reason.WAITS_FOR_JOB_TO_GO, "will be released once %s is gone"));
   }
 
-  /// Whether no NodeWright needs the runtime-required taint. One that is being deleted needs it
-  /// only while it may uninstall. Otherwise, two NodeWrights that are deleted together would each
-  /// keep the taint for the other.
+  /// Whether no NodeWright needs the runtime-required taint. A NodeWright that is being deleted
+  /// counts only while it may have something to uninstall. Otherwise, two that are deleted together
+  /// would each keep the taint for the other.
   private boolean taintAbandoned(NodeView node) {
     return context
         .taintRules()
@@ -210,8 +210,8 @@ public final class NodeCleanup {
       if (node.entries().values().stream().noneMatch(PackageRecord::installing)) {
         addIf(keys, NodeEdit.Key.ROLLOUT, record.rollout().text());
       }
-      // An unreadable state annotation may hide installed packages, so it is left for the user to
-      // repair.
+      // Remove the state annotation only if it is known to be empty. An unreadable one may hide
+      // installed packages, so it is left for the user to repair.
       boolean empty = record.state() instanceof NodeState.Known(var entries) && entries.isEmpty();
       if (empty) {
         addIf(keys, NodeEdit.Key.STATE, record.stateText());

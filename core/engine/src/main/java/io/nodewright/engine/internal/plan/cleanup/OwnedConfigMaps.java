@@ -72,7 +72,7 @@ public final class OwnedConfigMaps {
     if (refused(spec.ref())) {
       return List.of();
     }
-    // If an ownerless ConfigMap exists, the create adopts it.
+    // CreateConfigMap also adopts an existing ConfigMap that has no owner.
     Action create = new Action.CreateConfigMap(context.view(), spec);
     if (existing == null) {
       Optional<Action> warning =
@@ -167,8 +167,8 @@ public final class OwnedConfigMaps {
     return Optional.of(context.event(EventType.CONFIG_NOT_KNOWN, note));
   }
 
-  /// Whether the ConfigMap's create was rejected, for example for a name conflict, and is still
-  /// backing off.
+  /// Whether creating the ConfigMap was rejected, for example for a name conflict, and the retry is
+  /// not due yet.
   private boolean refused(PackageRef ref) {
     return context
         .configMapRefusal(ref)

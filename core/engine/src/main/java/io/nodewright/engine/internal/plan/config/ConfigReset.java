@@ -31,7 +31,7 @@ public final class ConfigReset {
     work.resultApplied(spec.ref());
   }
 
-  /// Lets a deselected node finish `config`, and records that it may have used the old or new data.
+  /// Lets a deselected node finish `config` after an edit, and records its config as uncertain.
   public static void letFinish(NodeContext node, NodePlanBuilder work) {
     for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = node.entries().get(spec.ref());

@@ -62,15 +62,15 @@ sealed interface ConfigStep {
         && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
-    // Also wait for writes in flight: one may start the previous edit on a node, even if a reset
-    // has since removed that node from the batch.
+    // Also wait for writes in flight, which may start rolling out the previous config edit on a
+    // node. This can happen even if a reset has since removed that node from the batch.
     List<String> unprepared =
         names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
   }
 
-  /// Whether the node's stored record already has its config digest and needs no reset. A missing
-  /// digest is filled in from the ConfigMap, so it must be stored before the data is replaced.
+  /// Whether the node's stored record has its config digest and needs no reset. A missing digest is
+  /// computed from the ConfigMap's current data, so it must be stored before that data is replaced.
   private static boolean prepared(PackageSpec delivered, NodeContext node) {
     PackageRecord entry = node.entries().get(delivered.ref());
     return entry == null
@@ -95,7 +95,7 @@ sealed interface ConfigStep {
     if (entry.state() != StageState.ERRORING || entry.stage().before(Stage.CONFIG)) {
       return false;
     }
-    // A successful reboot kills the Job's container once or twice, so allow one restart.
+    // Even a successful reboot kills the Job's container, so one restart is not a failure.
     return entry.stage() != Stage.INTERRUPT
         || entry.restarts() > 1
         || FailedStages.hasFailed(node, entry);

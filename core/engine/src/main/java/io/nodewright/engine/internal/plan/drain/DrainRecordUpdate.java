@@ -40,8 +40,8 @@ public final class DrainRecordUpdate {
     return suspends ? suspended(node, drain, started) : drain;
   }
 
-  /// Records that a closing maintenance window suspended the drain. A timed-out drain has its
-  /// elapsed time reset, because it would otherwise resume as timed out and never evict a pod.
+  /// Records that the drain was suspended because a maintenance window closed. If the drain had
+  /// timed out, its elapsed time is reset, or it would resume as timed out and never evict a pod.
   private static DrainRecord suspended(
       NodeContext node, DrainRecord drain, Optional<Instant> started) {
     Instant now = DrainStart.of(node.context().now());
@@ -55,8 +55,8 @@ public final class DrainRecordUpdate {
         now, elapsed.compareTo(settings.timeout()) < 0 ? elapsed : Duration.ZERO);
   }
 
-  /// Whether the node was in service before its drain. This must be stored, because a drained node
-  /// looks as empty as a new one.
+  /// Whether the node was in service before its drain. This is stored so that a drained node is not
+  /// mistaken for a new, empty one, which is exempt from MaintenancePolicies.
   private static boolean serving(
       NodeContext node, NodePlanBuilder work, NodeAdmission admission, boolean begun) {
     boolean stored = node.rollout().drain().serving();

@@ -52,8 +52,8 @@ public final class DrainWait {
         : new DrainWait(node, "").blocked(since, node.record().drainBlocked());
   }
 
-  /// Whether to report a node's stored drain blockers while it is queued. True if a maintenance
-  /// window closed mid-drain, because the user must fix the blockers before the next one.
+  /// Whether to report a queued node's stored drain blockers. True if a maintenance window closed
+  /// during its drain, because the user must fix the blockers before the next window.
   public static boolean outlastsHold(NodeContext node, Holds holds) {
     return node.rollout().drain().wasSuspended()
         && !node.record().drainBlocked().isEmpty()
