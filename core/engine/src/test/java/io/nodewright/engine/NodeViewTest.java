@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// How node views are compared, so that a stale one cannot cause an eviction or hide a change.
+/// Comparing node views must detect real changes, so that a stale view cannot cause an eviction.
 class NodeViewTest {
 
   private static final NodeView NODE = aNode("n1").build();

@@ -92,7 +92,8 @@ class OperatorPodsTest {
     fleet.runToCompletion();
     assertFalse(needed(fleet, new OperatorFallback.Replica("", false)));
 
-    // The next rollout could cordon the node before the scheduler has placed the replica.
+    // With a new rollout pending, the fallback is needed again: the node could be cordoned before
+    // the scheduler has placed the replica.
     fleet.nodeWright(aNodeWright("next").with(aPackage("q", "1.0.0")));
     assertTrue(needed(fleet, new OperatorFallback.Replica("", false)));
     assertFalse(needed(fleet, new OperatorFallback.Replica("n1", true)));

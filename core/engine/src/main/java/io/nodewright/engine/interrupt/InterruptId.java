@@ -28,7 +28,8 @@ public final class InterruptId {
         nodeWrightAtGeneration + "-" + unique.hex() + "-" + commands(interrupt), host);
   }
 
-  /// The ID that all of the records store for this same interrupt; empty if a new ID is needed.
+  /// The ID to reuse if this interrupt is a retry, in which case all `covered` records store the
+  /// same one. Empty if a new ID is needed.
   ///
   /// @param stage `interrupt` or `uninstall-interrupt`
   public static Optional<String> ofRetry(

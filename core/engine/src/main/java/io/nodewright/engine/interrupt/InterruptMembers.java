@@ -29,10 +29,10 @@ public final class InterruptMembers {
   private final Predicate<PackageRecord> failedPermanently;
   private final Collection<JobFacts> jobs;
 
-  /// Takes the state of one node.
+  /// Creates an instance for one node.
   ///
   /// @param packages the spec's packages, by name
-  /// @param changedKeys by package name, changed config keys that the records do not list
+  /// @param changedKeys by package name, config keys whose interrupt was pending before a reset
   /// @param deleting whether the NodeWright is being deleted
   public InterruptMembers(
       Map<String, PackageSpec> packages,
@@ -120,8 +120,9 @@ public final class InterruptMembers {
     };
   }
 
-  /// Whether to leave the package out of the group. Normally true if a dependency is not done on
-  /// this node. While the NodeWright is being deleted, true unless [PackageProgress#mustEnd] holds.
+  /// Whether to leave the package out of the group because a dependency is not done on this node.
+  /// While the NodeWright is being deleted, it is instead left out unless it must finish its stage
+  /// ([PackageProgress#mustEnd]).
   private boolean waits(PackageSpec spec, PackageRecord record) {
     return deleting
         ? !PackageProgress.mustEnd(

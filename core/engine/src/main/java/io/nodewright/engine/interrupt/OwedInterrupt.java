@@ -19,7 +19,7 @@ public final class OwedInterrupt {
   /// config keys; [Interrupt.None] if neither applies.
   ///
   /// @param record the package's record, which need not be stored yet
-  /// @param changedKeys changed config keys that the record does not list
+  /// @param changedKeys config keys whose interrupt was pending before a reset deleted the record
   public static Interrupt of(
       PackageSpec spec, PackageRecord record, Collection<String> changedKeys) {
     if (record.stage().isUninstall()) {

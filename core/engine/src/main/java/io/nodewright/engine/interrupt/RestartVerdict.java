@@ -12,8 +12,8 @@ public sealed interface RestartVerdict {
   /// The Job's container is still failing at its restart limit, so the operator must fail the Job.
   record Spent(int restarts) implements RestartVerdict {}
 
-  /// Checks an unfinished Job. It uses the kubelet's restart count, which includes restarts that
-  /// were not failures. A running container is never stopped, whatever its count.
+  /// Checks an unfinished Job. The kubelet's restart count includes restarts that were not
+  /// failures, so the Job is ended only while its container is failing, never while it runs.
   static RestartVerdict of(JobFacts job) {
     boolean bounded = job.restartAllowance() >= 0; // the limit was fixed when the Job was created
     boolean open =

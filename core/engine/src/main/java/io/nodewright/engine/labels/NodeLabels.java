@@ -81,9 +81,9 @@ public final class NodeLabels {
         || selector.expressions().stream().anyMatch(each -> each.key().equals(STATUS));
   }
 
-  /// Whether [#BOOTSTRAPPED] must wait until the runtime-required taint is removed. If set earlier,
-  /// it would deselect the node from a NodeWright that selects only nodes without the label, before
-  /// that NodeWright's `runtimeRequiredCordonAfter` takes effect.
+  /// Whether [#BOOTSTRAPPED] must wait until the runtime-required taint is removed. A NodeWright
+  /// may select only nodes without that label. Setting it earlier would deselect the node before
+  /// the NodeWright's `runtimeRequiredCordonAfter` takes effect.
   private static boolean awaitsTaintRemoval(FleetSnapshot snapshot, NodeView node) {
     RuntimeTaint taint =
         new RuntimeTaint(
@@ -110,7 +110,7 @@ public final class NodeLabels {
         Optional.ofNullable(changing.get(nodeWright.name()))
             .or(() -> Status.of(node.record(nodeWright.name()).statusText()))
             .filter(status -> status != Status.DISABLED);
-    // No status yet means `waiting`, unless the NodeWright is being deleted and has cleaned up.
+    // A missing status counts as `waiting`, unless a NodeWright being deleted has removed it.
     return nodeWright.deleting() ? reported : reported.or(() -> Optional.of(Status.WAITING));
   }
 }

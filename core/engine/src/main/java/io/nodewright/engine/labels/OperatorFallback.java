@@ -49,8 +49,8 @@ public final class OperatorFallback {
           || replicas.stream()
               .noneMatch(each -> each.ready() && schedulable(snapshot, each.node()));
     }
-    // An idle, schedulable node never needs the fallback, even if no replica is ready: the fallback
-    // may hold the capacity or ports that a regular replica needs.
+    // Otherwise keep the fallback only while no replica is ready. Never keep it on an idle,
+    // schedulable node, where it may hold the capacity or ports that a regular replica needs.
     return (node.unschedulable() || workAhead) && replicas.stream().noneMatch(Replica::ready);
   }
 

@@ -62,18 +62,18 @@ public record ConfigChecksum(
     return everyKey.length() <= MAX_DIGEST ? everyKey : listing(patterns, MAX_DIGEST);
   }
 
-  /// Whether `digest` is known to identify this data.
+  /// Whether `digest` was computed from this data.
   public boolean matches(String digest) {
     return digest.startsWith(hash);
   }
 
-  /// Whether `digest` is known to identify other data. An empty digest is unknown.
+  /// Whether `digest` was computed from other data. False if it is empty, which means unknown.
   public boolean differsFrom(String digest) {
     return !digest.isEmpty() && !matches(digest);
   }
 
-  /// The keys that were added, changed or removed since `digest`. If the digest lists a pattern
-  /// instead of its keys, a change to any of them is returned as that pattern.
+  /// The keys that were added, changed or removed since `digest`. If the digest has hashes per
+  /// pattern rather than per key, the pattern is returned in place of its changed keys.
   public SortedSet<String> changedSince(String digest) {
     SortedSet<String> changed = new TreeSet<>();
     if (!differsFrom(digest)) {

@@ -90,7 +90,7 @@ public sealed interface JobFate {
     return new Delete("its stage must run again");
   }
 
-  /// For an interrupt Job only the agent image is compared, never the interrupt itself.
+  /// Whether the Job matches the spec. For an interrupt Job, only the agent image is compared.
   private static boolean matches(JobFacts job, JobTemplate wanted) {
     return job.key().stage().isInterrupt()
         ? job.template().agentImage().equals(wanted.agentImage())

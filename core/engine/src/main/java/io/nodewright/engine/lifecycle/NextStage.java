@@ -36,7 +36,7 @@ public sealed interface NextStage {
 
   /// Determines a package's next step.
   ///
-  /// @param changedKeys changed config keys that the record does not list
+  /// @param changedKeys config keys whose interrupt was pending before a reset deleted the record
   static NextStage of(
       PackageSpec spec,
       Map<PackageRef, PackageRecord> entries,

@@ -17,8 +17,8 @@ public final class PackageProgress {
     return spec.uninstallEnabled() && (spec.uninstallApply() || nodeWrightDeleting);
   }
 
-  /// Whether an unfinished stage must run to its end although the NodeWright is being deleted. The
-  /// package's uninstall cannot begin until the stage ends, even if its Job must be recreated.
+  /// Whether an unfinished stage must finish although the NodeWright is being deleted, even if its
+  /// Job has to be recreated. It must if the package is to be uninstalled, which waits for it.
   public static boolean mustEnd(
       Map<PackageRef, PackageRecord> entries, PackageRecord record, boolean uninstall) {
     PackageRecord stored = entries.get(record.ref());
@@ -36,9 +36,9 @@ public final class PackageProgress {
         || CurrentRecords.named(entries, spec.name()).isPresent();
   }
 
-  /// Whether the package needs an interrupt: its own is pending, or a changed config key has one.
+  /// Whether the package needs an interrupt, from its `interrupt` or its `configInterrupts`.
   ///
-  /// @param changedKeys changed config keys that the record does not list
+  /// @param changedKeys config keys whose interrupt was pending before a reset deleted the record
   public static boolean owesInterrupt(
       PackageSpec spec, PackageRecord entry, Collection<String> changedKeys) {
     if (entry.interruptPending() && spec.interrupt() instanceof Interrupt.Of) {
@@ -87,7 +87,7 @@ public final class PackageProgress {
   /// Whether the node is complete: each package is done, or is to be uninstalled and has no record
   /// in any version.
   ///
-  /// @param changedKeys by package name, changed config keys that the records do not list
+  /// @param changedKeys by package name, config keys whose interrupt was pending before a reset
   public static boolean nodeComplete(
       NodeState state,
       Map<String, PackageSpec> packages,

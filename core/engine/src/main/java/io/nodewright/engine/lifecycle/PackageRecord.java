@@ -159,7 +159,8 @@ public record PackageRecord(
         .withPending(pending.withChangedKeys(owedKeys(spec, alsoChanged)));
   }
 
-  /// Records that the stage may have run with the old config or the spec's, so `config` runs again.
+  /// Records that it is unknown whether the stage ran with the old or the new config. This makes
+  /// `config` run again.
   public PackageRecord withUncertainConfig(PackageSpec spec) {
     return withConfigOf(spec, List.of()).withConfigDigest(ConfigChecksum.uncertain(configDigest));
   }
@@ -188,8 +189,8 @@ public record PackageRecord(
     return (stage == Stage.APPLY || stage == Stage.UPGRADE) && state != StageState.COMPLETE;
   }
 
-  /// The version whose `apply` or `upgrade` last succeeded on the host. During an uninstall, any
-  /// earlier version that must be uninstalled after this one.
+  /// The version whose `apply` or `upgrade` last succeeded on the host. During an uninstall, it is
+  /// instead the earlier version, if any, that must be uninstalled next.
   public InstalledVersion installed() {
     return installing() || inUninstallCycle() ? pending.replaces() : version();
   }

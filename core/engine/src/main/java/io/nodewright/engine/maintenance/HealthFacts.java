@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /// The failures of one policy's health checks.
 ///
-/// @param failure why no new node may start, such as a firing alert; empty if nothing fails
+/// @param failure why work may not start on more nodes, such as a firing alert; otherwise empty
 /// @param nodeFailures by node name, why a node fails its checks after its work
 /// @param trial the result of the node checks on a sample of nodes in service
 public record HealthFacts(String failure, SortedMap<String, String> nodeFailures, Trial trial) {

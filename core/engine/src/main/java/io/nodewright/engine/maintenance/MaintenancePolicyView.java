@@ -5,7 +5,7 @@ import java.util.List;
 /// A MaintenancePolicy as it was observed.
 ///
 /// @param problems why the spec is invalid; while there are any, no new disruption starts
-/// @param readError why the operator may no longer list the policy; otherwise empty
+/// @param readError the error if the operator can no longer list policies; otherwise empty
 public record MaintenancePolicyView(
     String name,
     String uid,

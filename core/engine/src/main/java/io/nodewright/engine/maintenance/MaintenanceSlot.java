@@ -47,7 +47,7 @@ public record MaintenanceSlot(
     CLAIMED("Claimed"),
     /// Stages have begun, so the node finishes even if the window closes.
     WORKING("Working"),
-    /// The slot was withdrawn. It briefly still uses the budget, as a cordon may be in flight.
+    /// The slot was withdrawn. It counts against the budget briefly, as a cordon may be in flight.
     REVOKED("Revoked"),
     /// The work has ended, but the node is not Ready or fails a check.
     UNHEALTHY("Unhealthy"),

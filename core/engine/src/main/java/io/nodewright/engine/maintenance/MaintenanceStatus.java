@@ -11,7 +11,8 @@ import java.util.TreeMap;
 /// The status of a MaintenancePolicy.
 ///
 /// @param slots by node name
-/// @param turns by NodeWright, the sequence number of its latest slot; the lowest is served next
+/// @param turns for each NodeWright, the sequence number of the last slot that it was granted; the
+///   NodeWright with the lowest number is served next
 /// @param unavailable selected nodes that are cordoned, not Ready or being removed, or have a slot
 /// @param maxUnavailable the limit as a number of nodes
 /// @param nextWindow when the next window opens; [Instant#MAX] unless all windows are closed

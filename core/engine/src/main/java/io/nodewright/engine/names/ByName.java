@@ -70,8 +70,8 @@ public final class ByName<V> extends AbstractMap<String, V> implements SortedMap
       this.values = new Object[expected];
     }
 
-    /// @param pattern a map that is expected to have the same keys. If the added keys are exactly
-    ///   its `String` instances, the new map shares its key array.
+    /// @param pattern a map that is expected to have the same keys. The new map shares its key
+    ///   array if the added keys are the very same `String` instances.
     public Builder(ByName<?> pattern) {
       this.pattern = pattern.names;
       this.follows = true;

@@ -31,8 +31,8 @@ public final class OrderGate {
   /// @param inScope the nodes that it selects
   /// @param incomplete the selected nodes on which it is not complete
   /// @param firstIncomplete the name of the first incomplete node; empty if there is none
-  /// @param notSeen a node in its status that is missing from the cache, and so may be incomplete;
-  ///   empty if there is none
+  /// @param notSeen a node that its status lists but the cache lacks, and that may therefore be
+  ///   incomplete; empty if there is none
   public record Earlier(
       String name,
       boolean smallerPriority,

@@ -5,7 +5,7 @@ import java.util.List;
 /// Something that happened to a compartment's batches, to be reported once as a Kubernetes event.
 public sealed interface BatchNews {
 
-  /// These nodes were admitted to the batch with this number.
+  /// These nodes joined the batch numbered `batch`.
   record Started(String compartment, int batch, List<String> nodes) implements BatchNews {
     public Started {
       nodes = List.copyOf(nodes);

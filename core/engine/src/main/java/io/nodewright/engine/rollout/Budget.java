@@ -6,7 +6,7 @@ public sealed interface Budget {
   /// No limit.
   record Unset() implements Budget {}
 
-  /// An absolute number of nodes; 0 admits none.
+  /// An absolute number of nodes; with 0, no node starts.
   record Count(int nodes) implements Budget {
     public Count {
       Ranges.atLeast("count", nodes, 0);

@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// The budget of one compartment during one reconcile. Slots are counted from the nodes' cordons
-/// and Jobs, not from batch membership, so neither a taint nor a failure frees one.
+/// The budget of one compartment during one reconcile. A node with a cordon or a Job takes one slot
+/// of it, whether or not it is in a batch. A taint or a failure therefore frees no slot.
 final class CompartmentBudget {
   private final ByName<RolloutNode> scope;
   private final BitSet counted = new BitSet();
@@ -19,7 +19,7 @@ final class CompartmentBudget {
 
   /// @param population the compartment's nodes, by index in `scope`
   /// @param departed nodes that stopped matching the selector while they were disrupted
-  /// @param failuresExempt whether erroring nodes take no slot, as `failureThreshold` limits them
+  /// @param failuresExempt whether erroring nodes take no slot, because `failureThreshold` applies
   CompartmentBudget(
       ByName<RolloutNode> scope, BitSet population, List<String> departed, boolean failuresExempt) {
     this.scope = scope;
@@ -68,7 +68,7 @@ final class CompartmentBudget {
     return Math.max(0, size - taken);
   }
 
-  /// The nodes that exhaust the budget; empty if a slot is free or about to be.
+  /// The failed and blocked nodes, if they alone use up the budget; otherwise empty.
   Optional<BudgetHold> hold(int size) {
     return failed.size() + blocked.size() >= size
         ? Optional.of(new BudgetHold(size, failed, blocked))

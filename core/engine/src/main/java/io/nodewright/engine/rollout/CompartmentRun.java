@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Runs the batch algorithm for one compartment: lets admitted nodes (members) continue, scores a
-/// finished batch and admits the next. Nodes are identified by their index in `scope`.
+/// Runs the batch algorithm for one compartment: resumes the nodes in the rollout (members), scores
+/// a finished batch and starts the next. Nodes are identified by their index in `scope`.
 final class CompartmentRun {
   private final CompartmentSpec spec;
   private final ByName<RolloutNode> scope;
@@ -26,7 +26,7 @@ final class CompartmentRun {
   private boolean waiting;
 
   /// @param running members that may run stages
-  /// @param picked nodes admitted in this reconcile
+  /// @param picked nodes that joined the batch in this reconcile
   /// @param hold why nothing proceeds, if the budget is the cause
   record Result(
       BatchState state,
@@ -49,8 +49,8 @@ final class CompartmentRun {
     this.tally = tally(population);
   }
 
-  /// @param allAtOnce whether nodes are admitted without waiting for the batch to end
-  /// @param admits whether further nodes may be admitted
+  /// @param allAtOnce whether nodes may join without waiting for the running batch to end
+  /// @param admits tests whether more nodes may join the rollout
   Result run(BatchState stored, boolean allAtOnce, Predicate<BatchState> admits) {
     BitSet current = currentBatch(stored);
     boolean unchanged =
@@ -112,7 +112,7 @@ final class CompartmentRun {
     for (int node : eligible) {
       boolean cordons = disruption(node).wantsCordon();
       if (outcome(node) == RolloutNode.Outcome.ERRORING) {
-        // An erroring node may still run, so that a failed package does not block its others.
+        // An erroring node keeps running, so that one failed package does not block the others.
         if (!cordons || slots.claim(node, size)) {
           running.add(scope.name(node));
         }
@@ -160,8 +160,8 @@ final class CompartmentRun {
     return evaluation.state();
   }
 
-  /// Fills the free slots in name order. Members that can neither proceed nor hold a slot leave the
-  /// batch.
+  /// Fills the free slots with waiting nodes, in name order. Members that cannot proceed and hold
+  /// no slot leave the batch.
   private BatchState admit(BatchState state) {
     waiting |= population.stream().anyMatch(this::candidate);
     population.stream()

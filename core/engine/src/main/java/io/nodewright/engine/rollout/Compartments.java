@@ -61,7 +61,7 @@ public final class Compartments {
   /// compartment.
   ///
   /// @param labels the labels of each node in scope, by node name
-  /// @param stays by node name, the compartment that each current batch member stays in
+  /// @param stays the compartment of each member of a running batch, by node name
   /// @return the compartment of each node
   public ByName<String> assign(
       SortedMap<String, ? extends Map<String, String>> labels, SortedMap<String, String> stays) {

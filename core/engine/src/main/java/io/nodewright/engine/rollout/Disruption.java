@@ -3,7 +3,7 @@ package io.nodewright.engine.rollout;
 /// How far the NodeWright has taken a node out of service.
 ///
 /// @param cordon the state of the NodeWright's cordon
-/// @param job whether the NodeWright has an unfinished Job on the node, or awaits its health checks
+/// @param job whether the node has an unfinished Job of the NodeWright, or health checks to pass
 public record Disruption(Cordon cordon, boolean job) {
   /// An undisturbed node, or an ignored one.
   public static final Disruption NONE = new Disruption(Cordon.NONE, false);

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The nodes admitted to a NodeWright's rollout, called its members, and the state of its batches.
-/// It is stored in the status.
+/// The nodes that have joined a NodeWright's rollout, called its members, and the state of its
+/// batches. It is stored in the status.
 ///
-/// @param pickedAt when each member was admitted (`nodePriority`)
+/// @param pickedAt when each member joined (`nodePriority`)
 /// @param orderOffset how many members have left since the order last restarted (`nodeOrderOffset`)
 /// @param order each member's position in the rollout, called its order number (`nodeOrder`)
 /// @param batches by compartment
@@ -28,8 +28,8 @@ public record Membership(
     batches = Collections.unmodifiableSortedMap(new TreeMap<>(batches));
   }
 
-  /// The node's order number: the stored one, or else the offset plus its rank by admission time
-  /// and name. 0 if the node is not a member.
+  /// The node's order number; 0 if it is not a member. If none is stored, it is `orderOffset` plus
+  /// the node's rank by join time and name.
   public int orderOf(String node) {
     Integer pinned = order.get(node);
     if (pinned != null) {
@@ -57,7 +57,7 @@ public record Membership(
     return new Membership(pickedAt, orderOffset, order, reset);
   }
 
-  /// A copy with the members renumbered from 0, by admission time and name.
+  /// A copy with the members renumbered from 0, by join time and name.
   public Membership withOrderRestarted() {
     List<Map.Entry<String, Instant>> members = new ArrayList<>(pickedAt.entrySet());
     members.sort(Map.Entry.comparingByValue()); // the sort is stable, so ties stay in name order

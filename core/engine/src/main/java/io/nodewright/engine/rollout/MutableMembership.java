@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The mutable form of [Membership] during a reconcile: the nodes admitted to the rollout, with
-/// their admission times and order numbers. Nodes are identified by their index in the scope.
+/// The mutable form of [Membership] during a reconcile: the nodes that have joined the rollout,
+/// with their join times and order numbers. Nodes are identified by their index in the scope.
 final class MutableMembership {
 
   /// The bytes that a member takes in the status besides its name: time, number and punctuation.
@@ -65,7 +65,7 @@ final class MutableMembership {
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
-    // Admit no node until 10% of `maxBytes` is free. Otherwise a full status would be refilled one
+    // Add no member until 10% of `maxBytes` is free. Otherwise a full status would be refilled one
     // node at a time, with a megabyte write for each.
     nearlyFull = bytes > maxBytes * 9 / 10;
   }
@@ -95,8 +95,8 @@ final class MutableMembership {
     add(adopted);
   }
 
-  /// Adds nodes with consecutive order numbers, and one admission time that is later than all
-  /// existing ones.
+  /// Adds members with consecutive order numbers. They share one join time, which is later than
+  /// that of any existing member.
   void add(SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       return;
@@ -148,7 +148,7 @@ final class MutableMembership {
     return both.cardinality();
   }
 
-  /// When the node was admitted; [Instant#MAX] if it is not a member.
+  /// When the node joined the rollout; [Instant#MAX] if it is not a member.
   Instant pickedAt(int node) {
     return Objects.requireNonNullElse(pickedByNode[node], Instant.MAX);
   }

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/// The batch algorithm. It drops finished members (admitted nodes), resumes the others, scores a
-/// finished batch and admits the next. Slots and progress are derived from the nodes in each
-/// reconcile; only membership, order and batch state are stored. Nodes are identified by their
-/// index in `scope`, the selected nodes, and groups of nodes are bit sets.
+/// The batch algorithm. It drops finished members (nodes that have joined the rollout), resumes the
+/// others, scores a finished batch and starts the next. Only membership, order and batch state are
+/// stored; budget use and progress are derived from the nodes in each reconcile. Nodes are
+/// identified by their index in `scope` (the selected nodes), and groups of nodes are bit sets.
 public final class Rollout {
 
   private final Compartments compartments;
@@ -110,8 +110,8 @@ public final class Rollout {
         now);
   }
 
-  /// Runs the algorithm once, letting the caller decide whether a compartment may admit further
-  /// nodes.
+  /// Runs the algorithm once, letting the caller decide whether more nodes may join a compartment's
+  /// batch.
   ///
   /// @param admits tests a compartment's name and its state after the last batch was evaluated
   public static RolloutStep step(
@@ -177,9 +177,9 @@ public final class Rollout {
     }
   }
 
-  /// Maps each member of a running batch to the compartment that it stays in. Skips compartments
-  /// without a strategy: their old batch state is dropped now, so their members would move in the
-  /// next reconcile anyway, into compartments that may have admitted other nodes by then.
+  /// Maps each member of a running batch to that batch's compartment, where it stays. Compartments
+  /// without a strategy are skipped, because this reconcile drops their batch state. Their members
+  /// would only move one reconcile later, when other nodes may have filled their new compartment.
   private SortedMap<String, String> currentCompartments(Membership membership) {
     SortedMap<String, String> compartmentOf = new TreeMap<>();
     if (compartments.byName().size() == 1) {

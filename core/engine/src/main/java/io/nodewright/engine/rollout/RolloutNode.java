@@ -4,7 +4,7 @@ import java.util.SortedMap;
 
 /// A node that the NodeWright selects, as the batch algorithm sees it.
 ///
-/// @param eligible whether it may run stages once it is admitted
+/// @param eligible whether it may run stages once it joins a batch
 /// @param work what the NodeWright is running on it
 /// @param disruption how it counts against the budget
 public record RolloutNode(
@@ -44,7 +44,7 @@ public record RolloutNode(
     return eligible && work == Work.STRAY_POD;
   }
 
-  /// Whether this node stays in its batch when other nodes are admitted.
+  /// Whether this node stays in its batch when other nodes join.
   boolean staysInBatch() {
     return switch (outcome) {
       case COMPLETE, ERRORING -> true;
@@ -53,13 +53,13 @@ public record RolloutNode(
     };
   }
 
-  /// Whether the node has work that it may run once it is admitted.
+  /// Whether the node has work that it may run once it joins a batch.
   boolean runs() {
     return eligible && outcome == Outcome.NONE;
   }
 
-  /// Whether the batch must wait for this node. It also waits for a blocked node whose Job is still
-  /// running, because that result must be scored.
+  /// Whether the batch must wait for this node: it has work to run, or it is blocked but has a
+  /// running Job, whose result must be scored.
   boolean keepsBatchOpen() {
     return runs() || (outcome == Outcome.BLOCKED && disruption.job());
   }

@@ -31,7 +31,7 @@ public record RolloutStep(
     this(membership, running, admitted, compartmentOf, events, Collections.emptySortedMap());
   }
 
-  /// A step that changes nothing: no node runs or is admitted, and no batch is evaluated.
+  /// A step that changes nothing: no node runs or joins a batch, and no batch is evaluated.
   public static RolloutStep unchanged(Membership membership) {
     return new RolloutStep(
         membership,

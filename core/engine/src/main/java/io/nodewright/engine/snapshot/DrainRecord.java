@@ -9,8 +9,8 @@ import java.time.Instant;
 ///   would be mistaken for a new, empty one, which is exempt from MaintenancePolicies.
 /// @param suspended when a maintenance window last closed mid-drain; [Instant#EPOCH] if none did
 /// @param elapsed the time spent on suspended drains, which counts towards `drainConfig.timeout`
-/// @param volumesSince when its reboot began to wait for volumes; [Instant#EPOCH] if it is not
-///   waiting
+/// @param volumesSince when the reboot began to wait for volumes to detach; otherwise
+///   [Instant#EPOCH]
 public record DrainRecord(
     boolean serving, Instant suspended, Duration elapsed, Instant volumesSince) {
 

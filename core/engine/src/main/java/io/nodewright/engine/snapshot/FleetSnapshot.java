@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /// @param jobs the operator's Jobs by node name, each list sorted by Job name
 /// @param metadata the node-metadata ConfigMaps
 /// @param refusals rejected creates, by the key of the Job or ConfigMap
-/// @param busyNodes nodes that still have actions in flight from an earlier reconcile, each with
-///   the NodeWright of that reconcile; they get no new actions
+/// @param busyNodes for each node with actions still in flight, the NodeWright whose reconcile
+///   issued them; these nodes get no new actions
 /// @param pods the workload pods that are being watched
 /// @param emittedEvents by NodeWright, the `emittedEvents` of its last
 ///   [Decision][io.nodewright.engine.Decision]

@@ -1,8 +1,8 @@
 package io.nodewright.engine.snapshot;
 
-/// A node's position in the rollout of one package, which steps get as `SKYHOOK_NODE_ORDER`.
+/// A node's position in the rollout of one package. Scripts read it from `SKYHOOK_NODE_ORDER`.
 ///
-/// @param rollout which rollout of the package this is; positions in earlier ones are obsolete
+/// @param rollout counts the package's rollouts; positions from earlier ones are obsolete
 /// @param number the position; negative after a reset, until the node starts again
 public record NodeOrder(String version, int rollout, int number) {
 

@@ -171,17 +171,17 @@ public record NodeView(
         conditions);
   }
 
-  /// Whether packages can run on it. A node without the OS label counts as Linux.
+  /// Whether the node runs Linux, as packages require. It counts as Linux if it has no OS label.
   public boolean linux() {
     return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
   }
 
-  /// The health checks and soak that it has yet to pass, by MaintenancePolicy.
+  /// The health checks and soak that the node has yet to pass, by MaintenancePolicy name.
   public SortedMap<String, Verification> verifications() {
     return marks.unverified().value();
   }
 
-  /// Whether that NodeWright's work on it has yet to pass a MaintenancePolicy's health checks.
+  /// Whether the node has yet to pass health checks after this NodeWright's work on it.
   public boolean awaitsChecks(String nodeWright) {
     return !verifications().isEmpty()
         && verifications().values().stream().anyMatch(each -> each.awaitedBy(nodeWright));

@@ -15,8 +15,8 @@ import java.util.SortedMap;
 /// @param disabled whether the annotation `disable` is exactly `true`
 /// @param operatorVersion the `version` annotation; empty if absent
 /// @param specProblems errors from decoding the spec; no work starts while there are any
-/// @param stoppedCompartments the annotation `stopped-compartments`: consecutive failed batches by
-///   compartment
+/// @param stoppedCompartments the annotation `stopped-compartments`: the number of consecutive
+///   failed batches of each stopped compartment
 /// @param deletingDependents whether a foreground deletion is still removing the objects it owns
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /// node to node, so they are kept apart from the package records, which most nodes have in common.
 ///
 /// @param orders the node's `SKYHOOK_NODE_ORDER` by package name
-/// @param orderKept whether the node keeps those positions although a reset cleared its records
-/// @param batch when the node's latest batch was admitted; [Instant#EPOCH] if not recorded
+/// @param orderKept whether `orders` stays valid although a reset cleared the package records
+/// @param batch when the node last joined a batch; [Instant#EPOCH] if not recorded
 /// @param disrupting whether a stage that needs a drained node has started under the present cordon
 /// @param bootId the last boot ID that `REAPPLY_ON_REBOOT` has handled; empty if none
 public record RolloutRecord(

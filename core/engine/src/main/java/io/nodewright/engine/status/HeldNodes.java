@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// Why a NodeWright's nodes are held, as shown in the `NodesHeld` condition. The waits are stored
 /// in `status.waits` and read back, because nothing else records when a pause or taint began.
 ///
-/// @param waits the wait of the first node with each reason
+/// @param waits one wait per reason, taken from the first node that has that reason
 public record HeldNodes(List<Verdict> waits) {
   public static final String CONDITION = "NodesHeld";
 
@@ -34,7 +34,7 @@ public record HeldNodes(List<Verdict> waits) {
     return waits.stream().filter(each -> each.reason() == reason).findFirst();
   }
 
-  /// Fills in an unknown start time from the stored wait, or else with `otherwise`.
+  /// Gives `wait` a start time if it has none: that of the matching stored wait, or `otherwise`.
   public Verdict dated(Verdict wait, Since otherwise) {
     if (wait.since() instanceof Since.At) {
       return wait;

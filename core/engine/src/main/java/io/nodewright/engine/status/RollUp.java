@@ -38,7 +38,7 @@ public record RollUp(
     if (behindBarrier) {
       return Status.WAITING;
     }
-    // In order of precedence.
+    // These statuses are in order of precedence.
     for (Status status :
         List.of(Status.IN_PROGRESS, Status.ERRORING, Status.BLOCKED, Status.WAITING)) {
       if (nodes.contains(status)) {

@@ -7,6 +7,6 @@ public sealed interface Since {
 
   record At(Instant time) implements Since {}
 
-  /// No object in the cluster records the start time.
+  /// The start time is unknown, because no object in the cluster records it.
   record Unknown() implements Since {}
 }

@@ -19,7 +19,7 @@ public record StatusLimit(int bytes) {
   /// The most bytes that batch membership may take when all other per-node fields are omitted.
   public static final int MAX_MEMBER_BYTES = 1_250_000;
 
-  /// Room for some hundreds of members, so that a rollout always advances.
+  /// Room for a few hundred batch members, so that a rollout can always advance.
   private static final int MIN_MEMBER_BYTES = 50_000;
 
   /// The type of the condition that lists the omitted fields.

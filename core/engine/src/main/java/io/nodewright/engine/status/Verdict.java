@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record Verdict(
     String node, String packageName, Reason reason, String message, Since since, String remedy) {
 
-  /// A wait that follows from the spec, and so applies to all nodes.
+  /// A wait that is caused by the spec, and so applies to all nodes.
   public static Verdict onAllNodes(String packageName, Reason reason, String cause, String remedy) {
     return new Verdict("", packageName, reason, cause, new Since.Unknown(), remedy);
   }
@@ -42,7 +42,7 @@ public record Verdict(
 
   /// What a wait depends on.
   public enum Category {
-    /// The operator's own next step, or nothing.
+    /// The operator's own next step. Also used for reasons that are not waits.
     PROGRESS,
     /// Jobs and their pods.
     STAGE,

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// An entry of `status.waits`: the nodes that are held for one reason.
 ///
-/// @param first the wait of the first such node by name, with a known start time
+/// @param first the wait of the first such node in name order; its start time is always known
 /// @param nodeCount at least 1
 public record WaitSummary(Verdict first, int nodeCount) {
 

@@ -134,8 +134,8 @@ final class ConditionReport {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
-      // Skip a node on which no work may start: its stored blockers may be stale. The exceptions
-      // are a suspended drain and unreadable state, for which nothing newer is known.
+      // Report stored drain blockers only if work may start on the node; else they may be stale.
+      // With a suspended drain or unreadable state, report them anyway: nothing newer is known.
       boolean current =
           each.holds().isOpen()
               || each.holds().has(Reason.STATE_UNREADABLE)

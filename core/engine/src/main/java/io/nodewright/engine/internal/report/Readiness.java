@@ -30,7 +30,8 @@ final class Readiness {
     this.configDelivery = configDelivery;
   }
 
-  /// Overrides a `complete` status if work is pending that the nodes' records do not show yet.
+  /// Overrides a `complete` status if the spec is invalid, or if work is pending that the nodes'
+  /// records do not show yet: a ConfigMap update, a new node, or a reset after a reboot.
   Status status(Status rollUp) {
     if (rollUp != Status.COMPLETE) {
       return rollUp;
@@ -91,9 +92,9 @@ final class Readiness {
         : Optional.empty();
   }
 
-  /// The value of `status.observedGeneration`: the last generation that completed, or 0 (omitted)
-  /// if a newer one has stalled. With the older generation in the field, kstatus would ignore
-  /// `Stalled`; with the current one, pending work would be reported as done.
+  /// The value of `status.observedGeneration`: the last generation that completed. If a newer one
+  /// has stalled, it is 0 (omitted), because kstatus ignores `Stalled` while the field is out of
+  /// date. Using the current generation instead would report pending work as done.
   long observedGeneration(Status status, boolean stalled) {
     long current = context.view().generation();
     long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();

@@ -68,7 +68,7 @@ public final class StatusActions {
   public void publish(PublishedStatus status, BatchReport rollout, ConfigDelivery configDelivery) {
     String version = context.settings().operatorVersion();
     if (!context.view().operatorVersion().equals(version)) {
-      // Stamping changes the resourceVersion, so leave the status write to the next reconcile.
+      // This annotation changes the resourceVersion, so write the status in the next reconcile.
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }

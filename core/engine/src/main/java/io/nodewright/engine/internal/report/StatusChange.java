@@ -80,8 +80,8 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         .toList();
   }
 
-  /// Whether the boot IDs need an urgent write. An added or removed node always does, because the
-  /// keys record which nodes exist. A changed ID does only with `REAPPLY_ON_REBOOT`.
+  /// Whether `nodeBootIds` must be written at once. It must if a node was added or removed, because
+  /// its keys record which nodes exist. A changed ID matters only with `REAPPLY_ON_REBOOT`.
   private boolean bootIdsMatter(boolean reapplyOnReboot) {
     return !before.nodeBootIds().equals(after.nodeBootIds())
         && (reapplyOnReboot || !before.nodeBootIds().keySet().equals(after.nodeBootIds().keySet()));

@@ -163,7 +163,7 @@ public final class StatusReport {
   }
 
   /// Each batch member's `SKYHOOK_NODE_ORDER`. Until the member's first Job is created, the value
-  /// is provisional: its position in the order of admission.
+  /// is provisional, and follows the order in which nodes joined the rollout.
   private ByName<Integer> nodeOrder(Membership membership) {
     ByName<Integer> admitted = ByName.copyOf(membership.order());
     ByName.Builder<Integer> order = new ByName.Builder<>(admitted);

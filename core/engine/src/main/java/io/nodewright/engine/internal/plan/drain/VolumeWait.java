@@ -20,8 +20,8 @@ import java.util.TreeSet;
 /// Holds a reboot until the volumes of evicted pods have detached. A volume that is still attached
 /// to a node that is down keeps the replacement pod from starting for minutes.
 public final class VolumeWait {
-  /// How long to wait when all volumes seem to belong to pods that remain on the node. That may be
-  /// wrong at first, because the kubelet reports the volumes in use only every ten seconds.
+  /// How long to wait even if no volume seems left to detach. The Node's status may be stale at
+  /// first, because the kubelet reports the volumes in use only every ten seconds.
   private static final Duration STATUS_DELAY = Duration.ofSeconds(15);
 
   private VolumeWait() {}
@@ -68,8 +68,8 @@ public final class VolumeWait {
     work.put(work.rollout().withDrain(work.rollout().drain().withVolumesSince(Instant.EPOCH)));
   }
 
-  /// Whether a volume has yet to detach: one is unused, or the node has more volumes than its
-  /// remaining pods have PVCs. Matching them exactly would need access to all PVCs and PVs.
+  /// Estimates whether a volume has yet to detach: an attached one is unused, or the node has more
+  /// volumes than its pods have PVCs. An exact answer would need access to all PVCs and PVs.
   private static boolean outstanding(NodeContext node) {
     NodeTeardown teardown = node.node().teardown();
     long staying =

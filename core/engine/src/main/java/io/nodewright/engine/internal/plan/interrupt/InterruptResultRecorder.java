@@ -39,7 +39,8 @@ public final class InterruptResultRecorder {
     return InterruptResult.of(job, work.entries(), node.context().now());
   }
 
-  /// Adds the Job's resource ID to records written by an older operator, so that retries reuse it.
+  /// Copies the Job's `SKYHOOK_RESOURCE_ID` to its packages' records, so that a retry reuses the
+  /// ID. Only records written by an older operator lack it.
   public void adoptId(JobFacts job) {
     for (PackageRef ref : job.covers()) {
       PackageRecord entry = work.entries().get(ref);

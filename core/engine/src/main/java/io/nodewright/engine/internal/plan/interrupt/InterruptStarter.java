@@ -232,8 +232,8 @@ public final class InterruptStarter {
 
   private String id(Stage stage, InterruptGroup.Ready group) {
     NodeWrightView view = node.context().view();
-    // The Node's resourceVersion makes the ID unique: at most one interrupt starts per version. The
-    // time is added because resourceVersions can repeat after an etcd restore.
+    // The Node's resourceVersion makes the ID unique, as each interrupt starts from a different
+    // one. The time is added because resourceVersions can repeat after an etcd restore.
     String occasion = node.node().resourceVersion() + " " + node.context().now();
     return InterruptId.ofRetry(
             group.covers().stream().map(this::recordOf).toList(), stage, group.interrupt())
@@ -246,7 +246,8 @@ public final class InterruptStarter {
                     group.host()));
   }
 
-  /// Skips the reboot of packages that the host has already booted with. Returns whether it did.
+  /// Completes a reboot interrupt without a Job, for packages whose version and config the host has
+  /// already booted with. Returns whether there were any.
   private boolean skipsReboot(InterruptJob job) {
     List<PackageRef> rebooted =
         job.covers().stream()

@@ -38,7 +38,8 @@ final class JobWaitReason {
             .filter(pod -> pod.phase() == Attempt.Phase.FAILED)
             .findFirst()
             .filter(pod -> AttemptClass.of(pod) == AttemptClass.REFUSED && !pod.reason().isEmpty());
-    // The kubelet reports container states only for a pod that it has admitted.
+    // A pending pod with container states was accepted by the kubelet, so an earlier pod's
+    // rejection no longer matters.
     Optional<Attempt> admitted =
         job.attempts().stream()
             .filter(pod -> pod.phase() == Attempt.Phase.PENDING && !pod.containers().isEmpty())

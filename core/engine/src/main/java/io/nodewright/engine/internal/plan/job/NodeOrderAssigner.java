@@ -26,8 +26,9 @@ import java.util.function.Consumer;
 /// Job for that version is created. Nodes that start together are numbered in name order.
 public final class NodeOrderAssigner {
 
-  /// Prefix of the keys that pass the last assigned numbers to the next reconcile, in
-  /// [Decision#emittedEvents][io.nodewright.engine.Decision]. Node keys never start with a space.
+  /// The last assigned numbers reach the next reconcile in the map
+  /// [Decision#emittedEvents][io.nodewright.engine.Decision], under this key prefix. The leading
+  /// space avoids a clash with the map's per-node keys.
   private static final String LAST_ASSIGNED = " order ";
 
   private final ReconcileContext context;
@@ -92,7 +93,8 @@ public final class NodeOrderAssigner {
     }
   }
 
-  /// The last number assigned by an earlier reconcile; -1 if the cached Nodes already show it.
+  /// The last number that an earlier reconcile assigned. It is -1, meaning not needed, if the
+  /// cached Nodes already show that number.
   private NodeOrder lastAssigned(PackageSpec spec) {
     String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
     boolean uncertain =
@@ -107,8 +109,8 @@ public final class NodeOrderAssigner {
     return lastAssigned;
   }
 
-  /// Marks the claim to number 0 on each package's ConfigMap as started, once the claiming node has
-  /// stored that number. No other node then gets 0, even if that Node is deleted.
+  /// Once a node has stored order number 0, confirms its [FirstNode] claim on the package's
+  /// ConfigMap. No other node then gets 0, even if the first node is deleted.
   public List<Action> confirmClaims(ConfigDelivery configDelivery) {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {

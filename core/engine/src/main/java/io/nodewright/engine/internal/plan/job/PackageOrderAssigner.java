@@ -26,8 +26,8 @@ import java.util.TreeSet;
 /// from the Nodes.
 final class PackageOrderAssigner {
 
-  /// How long number 0 is reserved for the node that claimed it. That node then cannot claim it
-  /// again for an equally long time, so that its failing writes cannot hold up other nodes.
+  /// How long number 0 is reserved for the node that claimed it. After that, the node may not claim
+  /// it again for as long, so that a node whose writes keep failing cannot block others.
   private static final Duration RESERVED = Duration.ofSeconds(30);
 
   /// The [NodeOrder#rollout] given to a rollout that an older operator began.
@@ -54,7 +54,8 @@ final class PackageOrderAssigner {
   /// The highest [NodeOrder#rollout] on any node.
   private int latest;
 
-  /// Whether rollout `latest` is for the spec's version and was not reset, so more nodes can join.
+  /// Whether more nodes can join the rollout numbered `latest`: it is for the spec's version and
+  /// was not reset.
   private boolean open;
 
   /// Whether a reset has ended every rollout, and no node has started since.
@@ -176,7 +177,8 @@ final class PackageOrderAssigner {
       if (!claim.started() && claimant().isPresent() && now.isBefore(free)) {
         return new Result.Wait(claim.node(), free);
       }
-      // Read the claiming node live first: the cache may not show that it has stored number 0.
+      // Before replacing the claim, read its node from the API server: that node may have stored
+      // number 0 without the cache showing it yet.
       before.add(
           Optional.ofNullable(context.snapshot().nodes().get(claim.node()))
               .<Action>map(seen -> new Action.ConfirmNode(seen, context.name()))

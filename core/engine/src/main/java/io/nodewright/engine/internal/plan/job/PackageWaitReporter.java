@@ -239,8 +239,8 @@ public final class PackageWaitReporter {
   }
 
   public Verdict rejected(Refusal refusal) {
-    // Pass no start time, so that the one in the stored status is kept. `refusal.since()` is held
-    // only in memory, and would change when the operator restarts.
+    // Pass no start time, so that the start time in the stored status is kept. `refusal.since()` is
+    // held only in memory, and would change when the operator restarts.
     return new Verdict(
         node.name(),
         "",

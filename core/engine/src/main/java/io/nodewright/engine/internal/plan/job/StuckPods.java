@@ -43,8 +43,8 @@ public final class StuckPods {
     }
   }
 
-  /// When to read the events of a Job that has no pod, to learn why; empty if there is no need. A
-  /// cause that was found is read again later, because it can change.
+  /// When to read a Job's events to learn why it has no pod; empty if there is no need. They are
+  /// read again even after a cause is found, because the cause can change.
   public static Optional<Instant> noPodCheckAt(JobFacts job) {
     boolean without =
         job.phase() instanceof JobPhase.Unfinished

@@ -67,8 +67,8 @@ public final class HealthCheckPlanner {
     }
   }
 
-  /// The stored verifications, minus those of deleted policies, which nothing else would remove. If
-  /// this reconcile uncordons a node that has passed its checks, its soak time starts over.
+  /// The node's stored [Verification]s, except those of deleted policies: nothing else cleans them
+  /// up. If this reconcile uncordons a node that has passed its checks, the soak time restarts.
   private static SortedMap<String, Verification> carriedOver(
       NodeContext node, NodePlanBuilder work) {
     SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
@@ -100,8 +100,8 @@ public final class HealthCheckPlanner {
           Verification.Reboot.NONE,
           Verification.PolicySettings.of(policy.spec()));
     }
-    // Each disruptive Job resets the state and timestamp. This changes the annotation, so an
-    // in-flight patch with an older health result fails its precondition.
+    // Keep the stored verification unless new work starts. Resetting it changes the annotation, so
+    // an in-flight patch with an older health result fails its precondition.
     return stored.awaitedBy(name) && !work.disrupts()
         ? stored
         : new Verification(

@@ -22,7 +22,7 @@ public final class RuntimeTaintPlanner {
 
   private RuntimeTaintPlanner() {}
 
-  /// Taints the new nodes that the NodeWright selects. No other work starts on them until then.
+  /// Taints the new nodes that the NodeWright selects. No work starts on one until it is tainted.
   public static List<NodeActions> newNodes(ReconcileContext context, Verdicts.Builder verdicts) {
     List<NodeActions> all = new ArrayList<>();
     if (!context.view().spec().autoTaintNewNodes()) {
@@ -51,7 +51,7 @@ public final class RuntimeTaintPlanner {
     return all;
   }
 
-  /// Taints a rebooted node, if this is the first NodeWright that requires the taint.
+  /// Taints a rebooted node. If several NodeWrights require the taint, only the first adds it.
   static void rebooted(NodeContext node, NodePlanBuilder work) {
     if (node.taintStep() instanceof TaintStep.Apply(List<String> owners)
         && owners.getFirst().equals(node.context().name())) {
@@ -65,10 +65,9 @@ public final class RuntimeTaintPlanner {
     work.emit(EventType.TAINTED, "runtime-required taint applied");
   }
 
-  /// Removes the taint once all NodeWrights have finished, but not in a patch that releases the
-  /// drain's cordon, which may uncordon the node. If a NodeWright sets
-  /// `runtimeRequiredCordonAfter`, also cordons the node. Removes that cordon's annotation once
-  /// someone uncordons the node.
+  /// Removes the taint once all NodeWrights have finished. With `runtimeRequiredCordonAfter`, it
+  /// also cordons the node, and marks that cordon with an annotation until someone uncordons it.
+  /// The removal waits if this patch releases the drain's cordon, as that may uncordon the node.
   public static void run(NodeContext node, NodePlanBuilder work) {
     TaintStep step = node.taintStep();
     if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {

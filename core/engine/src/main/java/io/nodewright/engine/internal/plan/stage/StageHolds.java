@@ -88,7 +88,8 @@ final class StageHolds {
             waits.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
-  /// Returns its argument. If true, `serial` lets no later package start in this reconcile.
+  /// If the package waits for API objects, uses up the node's `serial` turn, so that no later
+  /// package starts in this reconcile. Returns its argument.
   private boolean takesTurn(boolean waitsForObjects) {
     turnTaken |= waitsForObjects;
     return waitsForObjects;
@@ -165,7 +166,7 @@ final class StageHolds {
             "waiting for an interrupt that is ready on this node");
   }
 
-  /// Whether [#held] found that the stage waits for the drain, having passed all earlier checks.
+  /// Whether the drain was the first check in [#held] that made the stage wait.
   boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
     return drainHeld.contains(spec.ref()) && !work.hasUnstoredResult(record.ref());
   }
@@ -205,8 +206,8 @@ final class StageHolds {
         && (job.unfinished() || (isOf(job, record) && earlierRun(spec, record).isEmpty()));
   }
 
-  /// A finished Job from an earlier run, whose name this stage's new Job needs. It must be deleted
-  /// before the package record changes, or its result would count for the new run.
+  /// Finds a finished Job from an earlier run that has the name this stage's new Job needs. It must
+  /// be deleted before the package record changes, or its result would count for the new run.
   Optional<JobFacts> earlierRun(PackageSpec spec, PackageRecord record) {
     if (record.equals(node.entries().get(spec.ref()))) {
       return Optional.empty();

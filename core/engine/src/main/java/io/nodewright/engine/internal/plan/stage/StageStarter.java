@@ -145,7 +145,7 @@ public final class StageStarter {
       waits.running(spec, record, running.get());
       return;
     }
-    // The stage's Job is missing, so start the stage again with all of its retries.
+    // The stage's Job is missing, so start the stage again with a fresh retry limit.
     begin(
         spec,
         record.state() == StageState.IN_PROGRESS ? record : record.with(StageState.IN_PROGRESS, 0),

@@ -35,8 +35,8 @@ public record BlockingJob(JobFacts job) {
   /// Whether this is a stray pod: it has our labels but no Job, and is not being deleted.
   public boolean leftover() {
     return job.phase() instanceof JobPhase.Lost
-        // Only a pod without an owner is stray. If it has one, the Job has yet to reach the cache,
-        // or was deleted and the pod will be garbage collected.
+        // An empty UID means that the pod has no owner. A pod with an owner is not stray: its Job
+        // is not cached yet, or was deleted and the pod will be garbage collected.
         && job.uid().isEmpty()
         && job.attempts().stream().noneMatch(Attempt::deleting);
   }

@@ -106,7 +106,8 @@ public final class NodePlanBuilder {
     records = Records.UNTOUCHED;
   }
 
-  /// Records that no work may start on the node, so that the patch starts no uninstall.
+  /// Records that no work may start on the node. The patch then omits new uninstall records,
+  /// because storing one starts the uninstall.
   public void hold() {
     held = true;
   }
@@ -273,8 +274,8 @@ public final class NodePlanBuilder {
     return !edits().isEmpty();
   }
 
-  /// Updates the node's status annotation and labels if they differ, and stamps the operator's
-  /// version on any patch.
+  /// Updates the node's status annotation and labels if they are out of date. If the node is being
+  /// patched anyway, also updates its annotation with the operator's version.
   public void publish(Status status) {
     String word = status.word();
     if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {

@@ -24,8 +24,8 @@ final class RecordEdits {
 
   private RecordEdits() {}
 
-  /// Returns `current` without the uninstalls that have not started: those whose record was only
-  /// derived from `managed_<nw>` after a reset. Storing such a record would start the uninstall.
+  /// Returns `current` without the records of uninstalls that have not started. These are derived
+  /// from `managed_<nw>` after a reset, and storing one would start its uninstall.
   static SortedMap<PackageRef, PackageRecord> withoutUnstarted(
       NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     if (current.values().stream().noneMatch(entry -> unstarted(node, entry))) {
@@ -74,9 +74,9 @@ final class RecordEdits {
         : Optional.of(new NodeEdit.PutRecords(put, remove));
   }
 
-  /// Whether to keep the record of a version that is no longer current. NVIDIA NodeWright keeps it
-  /// until an upgrade succeeds, and after a downgrade. The record of an abandoned attempt is
-  /// dropped, because other tools would report it as failing.
+  /// Whether to keep the record of a replaced version. As in NVIDIA NodeWright, it stays until an
+  /// upgrade succeeds, and it stays after a downgrade. If that version never completed, its record
+  /// is dropped, because other tools would report it as failing.
   private static boolean staysAsHistory(
       PackageRecord entry, NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     String name = entry.ref().name();
