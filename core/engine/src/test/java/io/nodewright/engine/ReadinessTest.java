@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// `Ready` and `observedGeneration` report a generation only after its work is done.
+/// `Ready` stays false, and `observedGeneration` lags, until the new spec has been rolled out.
 class ReadinessTest {
   private final TestFleet fleet =
       new TestFleet().node(aNode("n1").label("gpu", "yes")).node(aNode("n2").label("gpu", "yes"));

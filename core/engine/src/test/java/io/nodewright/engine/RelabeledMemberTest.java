@@ -43,7 +43,7 @@ class RelabeledMemberTest {
             .nodeWright(aNodeWright("nw").policy("split").with(aPackage("driver", "1.0.0")))
             .settle();
 
-    // Simulates a broken driver, which makes the node lose the `gpu=true` label in mid-rollout.
+    // As if the driver were broken, n1 loses its `gpu=true` label while its Job runs.
     assertEquals(
         List.of("n1"), fleet.relabel("n1", "gpu", "false").settle().nodesWithRunningJobs());
     fleet.failAttempt("n1", "driver").failJob("n1", "driver", "BackoffLimitExceeded").settle();

@@ -34,7 +34,7 @@ final class RolloutExample {
 
   /// The result of one batch.
   ///
-  /// @param nodes the number of nodes admitted
+  /// @param nodes the number of nodes in the batch
   /// @param score the success rate in percent; -1 if the batch was not scored
   /// @param progress the percentage of the compartment's nodes that have completed or failed
   ///   afterwards
@@ -76,7 +76,7 @@ final class RolloutExample {
     return this;
   }
 
-  /// Runs until no more nodes are admitted. The step that scores a batch also admits the next one.
+  /// Runs until no further batch starts. Each step scores one batch and starts the next.
   RolloutExample run() {
     RolloutStep step = step();
     while (!step.admitted().isEmpty()) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Safety rules for disrupting nodes. Each test fails if the engine loses one rule.
+/// Safety rules for disrupting nodes, with one test per rule.
 class SafeguardsTest extends MaintenancePolicyFixture {
 
   private void runUntilLastStage() {

@@ -36,8 +36,8 @@ class StatusRulesTest {
     assertEquals(expected, node.status());
   }
 
-  /// Each case checks precedence: `from(n)` sets the nth flag of [NodeStatusRule] and all the flags
-  /// of lower priority.
+  /// [NodeStatusRule]'s flags are in order of precedence. `from(n)` sets the nth flag and all later
+  /// ones, so a case passes only if the nth flag wins.
   static Stream<Arguments> nodeStatuses() {
     return Stream.of(
         arguments("unreadable", from(1), UNKNOWN),

@@ -111,7 +111,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// Appends an admission check to the standard ones.
+  /// Adds `extra` to the standard checks of whether a node may run work.
   TestFleet check(AdmissionCheck extra) {
     engine =
         new Engine(
@@ -121,7 +121,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// Appends a batch check to the standard ones.
+  /// Adds `extra` to the standard checks of whether more nodes may join a batch.
   TestFleet batchCheck(BatchCheck extra) {
     engine =
         new Engine(
@@ -201,9 +201,9 @@ public final class TestFleet {
     return this;
   }
 
-  /// Reconciles one NodeWright once and applies the actions. Also asserts that the decision is the
-  /// same without the [DecisionCache], and that a decision without actions stays the same until its
-  /// requeue time.
+  /// Reconciles one NodeWright once and applies the actions. Also asserts that the [DecisionCache]
+  /// does not change the decision. If there are no actions, asserts that deciding again just before
+  /// the requeue time gives the same result.
   public Decision reconcile(String nodeWright) {
     now = now.plusMillis(10);
     last = engine.decide(snapshot(), nodeWright, now, decisionCache, maxStarts);
@@ -245,7 +245,7 @@ public final class TestFleet {
     return all;
   }
 
-  /// The actions that would run. A denied taint or dry-run eviction cancels the rest of the list.
+  /// Cuts a node's actions short at a rejected taint patch or a rejected dry-run eviction.
   private List<Action> untilDenied(List<Action> list) {
     List<Action> run = new ArrayList<>();
     for (Action action : list) {
@@ -284,7 +284,7 @@ public final class TestFleet {
     throw new AssertionError("not quiet after 60 rounds; last decision: " + last);
   }
 
-  /// Alternates between settling and completing every running Job, until none is left.
+  /// Calls [#settle] and completes every running Job, repeatedly, until no Job is running.
   public TestFleet runToCompletion() {
     for (int i = 0; i < 400; i++) {
       settle();
@@ -314,8 +314,7 @@ public final class TestFleet {
     throw new AssertionError("no end after 400 rounds");
   }
 
-  /// Simulates an operator crash after that many more actions. The rest of that reconcile is
-  /// dropped.
+  /// Simulates an operator crash after `actions` more actions: that reconcile applies no others.
   public TestFleet killAfter(int actions) {
     actionsUntilKill = actions;
     return this;
@@ -326,7 +325,7 @@ public final class TestFleet {
     return Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow().data();
   }
 
-  /// Whether the package's ConfigMap has the `config-gate: open` annotation.
+  /// Whether the package's ConfigMap is annotated as about to change (`config-gate: open`).
   public boolean gateOpen(String nodeWright, String key) {
     return Optional.ofNullable(configMaps.get(nodeWright + "-" + key)).orElseThrow().gateOpen();
   }
@@ -338,7 +337,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// Makes the records look like those of an operator that wrote no config digest.
+  /// Removes the config digests from the package records, as if their operator had written none.
   public TestFleet withoutConfigDigests(String nodeWright) {
     for (String node : List.copyOf(nodes.keySet())) {
       SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
@@ -410,8 +409,8 @@ public final class TestFleet {
     return attempt(node, packageName, 1, "Error", false, false);
   }
 
-  /// Adds a failed pod to the package's Job. A negative `exitCode` means that no container
-  /// terminated; `reason` is then the pod's failure reason instead of a container's.
+  /// Adds a failed pod to the package's Job. `reason` is the container's termination reason. With a
+  /// negative `exitCode`, no container terminated and `reason` is the pod's failure reason.
   public TestFleet attempt(
       String node,
       String packageName,
@@ -815,8 +814,8 @@ public final class TestFleet {
     return findWait(node, packageName).map(Verdict::reason).map(Enum::name).orElse("none");
   }
 
-  /// Why the package is waiting on the node, according to the last reconcile. An empty
-  /// `packageName` selects the node's own reason.
+  /// Why the package is waiting on the node, according to the last reconcile. Pass an empty
+  /// `packageName` to get the reason why the node as a whole is waiting.
   public Optional<Verdict> findWait(String node, String packageName) {
     return last.verdicts().stream()
         .filter(v -> v.node().equals(node) && v.packageName().equals(packageName))
@@ -932,8 +931,8 @@ public final class TestFleet {
             .build());
   }
 
-  /// The data of an existing ConfigMap. A create adopts an ownerless ConfigMap without changing its
-  /// data.
+  /// The data of the ConfigMap, if it exists. When the operator tries to create a ConfigMap that
+  /// exists without an owner, it adopts that one and keeps this data.
   private Optional<SortedMap<String, String>> dataOf(String name) {
     return Optional.ofNullable(configMaps.get(name)).map(ConfigMapView::data);
   }
@@ -1214,7 +1213,7 @@ public final class TestFleet {
         .orElse("none");
   }
 
-  /// Like [#entry], but with `interruptPending` set.
+  /// Like [#entry], but records that the package's interrupt has yet to run.
   public TestFleet pendingEntry(
       String node, String nodeWright, String key, Stage stage, StageState state) {
     PackageRef ref = PackageRef.parse(key);

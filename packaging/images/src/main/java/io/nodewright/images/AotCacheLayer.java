@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// Builds the top layer of an image, which holds the AOT cache. It is a separate layer because the
-/// training run that creates the cache is not reproducible. A cache is reused for the same lower
-/// layers and JVM flags, so a rebuild gives the same image.
+/// Builds the top layer of an image, which holds the JVM's ahead-of-time (AOT) cache. The cache has
+/// its own layer because each training run produces different bytes. To make a rebuild give the
+/// same image, the cache is reused while the lower layers and JVM flags are unchanged.
 ///
 /// @param keep the directory in which AOT caches are kept between builds
 record AotCacheLayer(Path keep, ImageContents files, Path work) {

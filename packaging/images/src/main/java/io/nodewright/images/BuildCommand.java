@@ -91,7 +91,7 @@ final class BuildCommand implements Callable<Integer> {
       warnAboutOldJdk();
     }
     for (ImageDefinition program : programs) {
-      // Remove earlier builds, so that a multi-architecture push cannot mix builds.
+      // Remove old images of every platform, or a push could combine old and new ones.
       for (ImageFiles older : ImageFiles.in(settings.output(), program.name())) {
         older.remove();
       }

@@ -143,7 +143,7 @@ final class PushCommand implements Callable<Integer> {
             upload.push().uploads());
   }
 
-  /// Only warns if the SBOM cannot be pushed, because some registries accept nothing but images.
+  /// Pushes the SBOM. A failure is only a warning, because some registries accept only images.
   private void attachSbom(Upload upload, ImageLayout image) {
     Path sbom = image.folder().resolveSibling(upload.name() + ".cdx.json");
     try {

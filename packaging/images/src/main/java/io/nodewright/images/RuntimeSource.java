@@ -16,8 +16,8 @@ import java.util.List;
 
 /// The source of an image's base layers for one platform: its Debian packages and its Java runtime.
 sealed interface RuntimeSource {
-  /// Uses `jdk` where possible. Uses Debian's JDK for other platforms, or if `jdk` cannot link a
-  /// runtime from its own modules (conda-forge's build cannot).
+  /// Takes the Java runtime from `jdk` if `platform` is this machine's and `jdk` can link a runtime
+  /// (conda-forge's JDK cannot). Otherwise takes it from Debian.
   static RuntimeSource of(Platform platform, String mirror, Path keep, Path jdk)
       throws IOException {
     return platform.isCurrent() && canLink(jdk)

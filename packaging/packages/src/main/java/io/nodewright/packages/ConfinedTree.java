@@ -7,8 +7,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// Writes below a directory without following symlinks. Symlinks in a package, an image or a test
-/// host point into another file system, so following one here could change the user's own files.
+/// Writes below a directory without following symlinks. A symlink in a package, image or test host
+/// is meant for another root. On this machine it could point to the user's own files.
 public record ConfinedTree(Path root) {
 
   private static final int UMASK = 022;

@@ -21,8 +21,8 @@ public record PackageContents(Path folder) {
   private static final Set<String> STANDARD =
       Set.of("config.json", "skyhook_dir", "root_dir", "configmaps");
 
-  /// Top-level names to leave out: dotfiles, which nodes do not copy; `node-metadata`, which the
-  /// operator mounts; and documentation and build files.
+  /// Top-level names that are not part of a package: documentation, build files, dotfiles (not
+  /// copied to nodes) and `node-metadata` (mounted by the operator).
   private static final Pattern EXCLUDED =
       Pattern.compile(
           "[.].*|node-metadata|(?i)(readme|changelog|dockerfile|containerfile|makefile)([.].*)?");
@@ -47,7 +47,7 @@ public record PackageContents(Path folder) {
     return paths;
   }
 
-  /// User-facing notes on whether each non-standard top-level entry is included or skipped.
+  /// Messages for the user that name each built image skipped and each unusual entry included.
   public List<String> notes() throws IOException {
     List<String> notes = new ArrayList<>();
     for (String name : topLevel()) {
@@ -87,8 +87,8 @@ public record PackageContents(Path folder) {
     return name;
   }
 
-  /// Recognizes the output of an earlier build: a layout directory, or a tar archive whose first
-  /// entry is `oci-layout`.
+  /// Whether `path` is an image from an earlier build: an OCI layout directory, or a tar archive
+  /// whose first entry is `oci-layout`.
   private static boolean isImage(Path path) throws IOException {
     if (!Files.isRegularFile(path)) {
       return Files.exists(path.resolve(LAYOUT_MARKER));

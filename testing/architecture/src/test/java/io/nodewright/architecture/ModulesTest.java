@@ -38,7 +38,7 @@ class ModulesTest {
           .orShould()
           .haveNameMatching("io.nodewright.(cli|operator|simulation)\\..*(Service|Handler)");
 
-  /// An `Optional` field must be private, and in the engine's internals or in the simulator.
+  /// `Optional` fields are allowed only in engine internals and the simulator, and only if private.
   @ArchTest
   static final ArchRule NO_OPTIONAL_FIELDS =
       fields()

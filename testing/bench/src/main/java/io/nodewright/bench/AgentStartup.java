@@ -39,7 +39,7 @@ record AgentStartup(Path host) {
           "-Xmx48m",
           "--enable-native-access=ALL-UNNAMED");
 
-  /// The cost of one start, until the step's first output is read from the agent's stdout.
+  /// The cost of one start, measured until the step's first output appears on the agent's stdout.
   ///
   /// @param cpuMillis excludes child processes
   /// @param residentMib the peak so far, excluding child processes

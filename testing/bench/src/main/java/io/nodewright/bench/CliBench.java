@@ -114,8 +114,8 @@ final class CliBench implements Callable<Integer> {
         .build();
   }
 
-  /// Waits for the API server to recover from creating the nodes, by repeating a command until it
-  /// stops getting faster.
+  /// Waits until the API server is no longer busy with the newly created nodes. Detects this by
+  /// repeating a command until it stops getting faster.
   private static void settle(CliRun measured) throws IOException, InterruptedException {
     long best = Long.MAX_VALUE;
     for (int alike = 0; alike < STABLE_RUNS; ) {

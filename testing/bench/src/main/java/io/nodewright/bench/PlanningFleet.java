@@ -108,7 +108,7 @@ final class PlanningFleet {
 
   /// A snapshot in which every node and Job is a new object.
   ///
-  /// @param restarts stored in each node record and Job, to make successive snapshots differ
+  /// @param restarts a restart count for each node record and Job; vary it so that snapshots differ
   FleetSnapshot snapshot(int restarts) {
     SortedMap<String, NodeView> nodes = new TreeMap<>();
     SortedMap<String, List<JobFacts>> jobs = new TreeMap<>();
@@ -157,7 +157,7 @@ final class PlanningFleet {
         new TreeMap<>());
   }
 
-  /// Runs the engine a few times and stores the statuses, for realistic compartments and batches.
+  /// Runs the engine a few times, so that the statuses have realistic compartments and batches.
   private void settle() {
     Engine engine = new Engine();
     for (int round = 0; round < 3; round++) {
@@ -195,7 +195,7 @@ final class PlanningFleet {
     return new PackageRef((which == 0 ? "base-" : "extra-") + nodeWright, "1.0.0");
   }
 
-  /// For each NodeWright, the node annotations for each [NodeProgress]. Nodes with equal
+  /// One map per NodeWright, from a node's progress to its annotations. Nodes with equal
   /// annotations share these objects, as they do in the operator.
   private static List<Map<NodeProgress, NodeAnnotations>> records(int restarts) {
     List<Map<NodeProgress, NodeAnnotations>> records = new ArrayList<>();

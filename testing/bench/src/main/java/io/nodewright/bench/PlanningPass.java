@@ -21,9 +21,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/// The JMH benchmark of one planning round: the engine decides all 10 NodeWrights of
-/// [PlanningFleet] in turn, on one thread. Nothing is parsed and no action is executed, but the
-/// resulting statuses are stored for the next round.
+/// The JMH benchmark of one planning round: the engine computes a decision for each of the 10
+/// NodeWrights of [PlanningFleet], on one thread. Nothing is parsed and no action is executed, but
+/// the resulting statuses are stored for the next round.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

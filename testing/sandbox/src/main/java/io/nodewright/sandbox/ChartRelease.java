@@ -65,7 +65,8 @@ public final class ChartRelease {
     return release;
   }
 
-  /// Installs or upgrades to `chart`, without hooks. The caller provides the [#agentImage].
+  /// Installs or upgrades to `chart`, without hooks. The caller must add the [#agentImage] to the
+  /// sandbox's images.
   ///
   /// @throws IOException if Helm fails; the message includes its output
   public static ChartRelease install(Sandbox sandbox, Path chart, List<String> values)
@@ -176,7 +177,7 @@ public final class ChartRelease {
     command.add("--set=controllerManager.podDisruptionBudget.minAvailable=0");
     command.add("--set=webhookService.ports[0].port=" + webhookPort);
     ProcessBuilder helm = new ProcessBuilder(command);
-    // The user's HELM_KUBE* variables would point Helm at another cluster.
+    // Clear the environment: the user's HELM_KUBE* variables could point Helm at another cluster.
     helm.environment().clear();
     helm.environment().put("HOME", sandbox.folder().resolve("helm").toString());
     return helm;
@@ -197,7 +198,7 @@ public final class ChartRelease {
       throw new IllegalStateException("the operator exited during startup");
     }
     try {
-      // Also try a dry-run create: the API server may not have loaded the webhooks' CA yet.
+      // A dry-run create proves that the API server has loaded the webhooks' CA and can call them.
       return operator.ready()
           && sandbox.client().resource(ADMISSION_PROBE).dryRun().create() != null;
     } catch (KubernetesClientException e) {

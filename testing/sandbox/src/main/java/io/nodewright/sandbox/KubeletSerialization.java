@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import tools.jackson.databind.ObjectMapper;
 
-/// Does not deserialize `managedFields`, which would take half the memory of each cached pod.
+/// A deserializer that skips `managedFields`, which would take half the memory of each cached pod.
 final class KubeletSerialization extends KubernetesSerialization {
 
   @Override

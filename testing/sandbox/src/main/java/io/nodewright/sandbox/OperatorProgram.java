@@ -117,9 +117,9 @@ final class OperatorProgram {
         "--enable-native-access=ALL-UNNAMED");
   }
 
-  /// The class path of this build's operator: the jars of its image, if the build has collected
-  /// them in `image-lib`, or else this JVM's class path. If the operator is in a jar, directories
-  /// are left out, because they prevent an AOT cache.
+  /// The class path of this build's operator. Uses the image's jars if the build has collected them
+  /// in `image-lib`. Otherwise uses this JVM's class path. If the operator itself is a jar, drops
+  /// the directories from that class path, because the JVM cannot create an AOT cache with them.
   static List<Path> currentBuild() {
     Path source = source();
     Path libraries = source.resolveSibling("image-lib");

@@ -14,7 +14,8 @@ import picocli.CommandLine.Mixin;
 /// Runs a sandbox in the foreground until SIGINT or SIGTERM.
 @Command(name = "run", description = "Run a sandbox in the foreground. Prints READY when it is up.")
 final class RunCommand implements Callable<Integer> {
-  /// The agent image to provide when the sandbox starts without an operator, for the user's own.
+  /// The agent image that a sandbox without an operator provides, so that users can run their own
+  /// operator against it.
   private static final String AGENT_IMAGE = "nodewright.local/agent:0.21.0";
 
   @Mixin private SandboxCliOptions size = new SandboxCliOptions();

@@ -85,7 +85,7 @@ public final class Sandbox implements AutoCloseable {
     return start(options, plane, plane::close);
   }
 
-  /// Starts a sandbox on a running control plane, and calls `releasePlane` when it closes.
+  /// Starts a sandbox on a running control plane. Closing the sandbox also closes `releasePlane`.
   static Sandbox start(SandboxOptions options, ControlPlane plane, Closeable releasePlane)
       throws IOException {
     Sandbox sandbox = new Sandbox(options, plane, releasePlane);

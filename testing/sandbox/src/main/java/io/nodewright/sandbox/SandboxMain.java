@@ -44,7 +44,7 @@ public final class SandboxMain {
 
   /// Runs one command, and exits with 0 on success.
   public static void main(String[] arguments) {
-    // Must be set before the first log call, or Logback loads the operator's configuration.
+    // Set this before the first log call, or Logback loads the operator's configuration.
     if (System.getProperty("logback.configurationFile") == null) {
       System.setProperty("logback.configurationFile", "io/nodewright/sandbox/sandbox-logback.xml");
     }

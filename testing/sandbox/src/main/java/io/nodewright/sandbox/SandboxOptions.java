@@ -43,7 +43,7 @@ public record SandboxOptions(
   /// Above this many nodes, heartbeats are sent less often.
   private static final int MANY_NODES = 200;
 
-  /// Keeps the leases of thousands of nodes from saturating a small control plane.
+  /// A cluster-wide limit, so that thousands of nodes do not saturate a small control plane.
   private static final int MAX_HEARTBEATS_PER_SECOND = 10;
 
   public SandboxOptions {

@@ -52,7 +52,7 @@ public record ImageContents(ImageDefinition program, Path root) {
         List.of(
             "--add-modules",
             String.join(",", program.javaModules()),
-            // --strip-debug would need an objcopy for the target architecture.
+            // Not --strip-debug, which needs an objcopy for the target architecture.
             "--strip-java-debug-attributes",
             "--no-man-pages",
             "--no-header-files",

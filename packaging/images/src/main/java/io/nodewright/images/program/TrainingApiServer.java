@@ -17,8 +17,8 @@ import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A fake API server for AOT training. Unless it is given objects, lists are empty and objects are
-/// not found. Watches stay silent, and writes succeed without being stored.
+/// A fake API server for AOT training. It serves the objects passed to its constructor; other reads
+/// get an empty list or "not found". Watches send no events. Writes succeed but are not stored.
 final class TrainingApiServer implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -43,7 +43,7 @@ final class TrainingApiServer implements AutoCloseable {
     server.start();
   }
 
-  /// A kubeconfig with a token, as a pod has.
+  /// A kubeconfig that authenticates with a token, as the operator's pod does.
   String tokenKubeconfig() throws IOException {
     return kubeconfig("token: training");
   }

@@ -17,8 +17,8 @@ public final class FixedTime {
 
   private FixedTime() {}
 
-  /// Sets the time on every file and directory below `folder`, to match what a container will see.
-  /// An AOT cache is only valid for jars with the same modification time as in training.
+  /// Sets the modification time of everything below `folder` to [#AT], as it will be in the image.
+  /// The JVM rejects an AOT cache if a jar's time differs from its time during training.
   public static void stamp(Path folder) throws IOException {
     FileTime time = FileTime.from(AT);
     Files.walkFileTree(

@@ -8,7 +8,7 @@ public record Credentials(String user, String secret) {
   /// Anonymous access.
   public static final Credentials NONE = new Credentials("", "");
 
-  /// False for anonymous access.
+  /// Whether there is a password or token; false for anonymous access.
   public boolean known() {
     return !secret.isEmpty();
   }

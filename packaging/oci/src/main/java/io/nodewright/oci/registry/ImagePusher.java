@@ -94,8 +94,8 @@ public final class ImagePusher {
     }
   }
 
-  /// The fallback for registries without the referrers API: lists the artifact in an index that is
-  /// tagged with the subject's digest.
+  /// Links an artifact to its image on a registry without the OCI referrers API. Adds `entry` to an
+  /// index whose tag is the image's digest, `subject`.
   private void addToReferrersTag(String subject, Map<String, Object> entry, String digest)
       throws IOException {
     String tag = subject.replace(':', '-');

@@ -38,7 +38,7 @@ final class RepositoryClient {
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
 
-  /// The slowest upload rate that the timeout allows for, in bytes per second.
+  /// In bytes per second. An upload's timeout is long enough to finish at this rate.
   private static final long SLOWEST_UPLOAD = 50_000;
 
   private static final int UPLOAD_ATTEMPTS = 4;
@@ -79,7 +79,7 @@ final class RepositoryClient {
 
   /// Stores a manifest under a tag or its digest.
   ///
-  /// @return whether the registry indexed the manifest's `subject` for the referrers API
+  /// @return whether the registry's referrers API now links the manifest to its `subject` image
   boolean putManifest(String reference, String mediaType, byte[] content) throws IOException {
     HttpResponse<String> response =
         send(
@@ -249,8 +249,8 @@ final class RepositoryClient {
     return copy.build();
   }
 
-  /// Detects a TLS registry on localhost, such as one behind a port forward. Go servers and nginx
-  /// both mention HTTPS when they reject a plain HTTP request.
+  /// Whether a registry that rejected plain HTTP expects HTTPS, as one behind a port forward on
+  /// localhost may. Go servers and nginx both mention "HTTPS" in that error response.
   private boolean requiresTls() throws IOException, InterruptedException {
     return http.send(
             HttpRequest.newBuilder(registry.uri("")).timeout(RESPONSE_TIMEOUT).build(),

@@ -31,7 +31,7 @@ public record BaseLayers(String name, ImageLayout layout, String architecture) {
     ConfinedTree tree = new ConfinedTree(Files.createTempDirectory(work, "merged"));
     Path merged = tree.resolve(PACKAGE);
     for (Path layer : layout.layerFiles(architecture)) {
-      // Apply a layer's whiteouts (deletions) before its files: they affect only lower layers.
+      // Apply a layer's whiteouts (deletions) first, so that they cannot delete its own files.
       if (Files.exists(merged)) {
         TarReader.eachInLayer(layer, (entry, _) -> applyWhiteout(tree, Path.of(entry.path())));
       }

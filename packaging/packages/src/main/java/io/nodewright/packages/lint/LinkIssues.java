@@ -12,7 +12,7 @@ import java.util.Set;
 /// Finds symlinks and special files that will not work on a node.
 record LinkIssues(Path folder, Set<String> paths) {
 
-  /// @param reported files that already have an error
+  /// @param reported files to skip, because they already have an error
   static List<Issue> of(Path folder, Set<String> reported) throws IOException {
     LinkIssues links = new LinkIssues(folder.toRealPath(), new PackageContents(folder).paths());
     List<Issue> issues = new ArrayList<>();

@@ -34,8 +34,8 @@ final class ManifestIssues {
         : issues;
   }
 
-  /// Whether the issue makes config.json invalid. Checks that depend on its content are then
-  /// skipped, because they would be misleading.
+  /// Whether the issue makes config.json invalid. If so, lint skips the checks that read
+  /// config.json, because their results would be misleading.
   static boolean invalidatesConfig(Issue issue) {
     return issue.level() == Issue.Level.ERROR && issue.file().equals(CONFIG);
   }

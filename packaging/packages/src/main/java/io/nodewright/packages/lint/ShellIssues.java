@@ -19,7 +19,7 @@ final class ShellIssues {
 
   private ShellIssues() {}
 
-  /// @param reported files that already have an error
+  /// @param reported files to skip, because they already have an error
   static List<Issue> of(PackageFiles files, Set<String> reported) throws IOException {
     List<Issue> issues = new ArrayList<>();
     for (String name : files.below("skyhook_dir")) {
@@ -71,8 +71,8 @@ final class ShellIssues {
     }
   }
 
-  /// Cuts the script after an unconditional `exit` or `exec`. The shell never reads further, and
-  /// self-extracting installers keep their data there.
+  /// Drops everything after an unconditional `exit` or `exec`. Self-extracting installers keep data
+  /// there, which the shell never reads but a syntax check would reject.
   private static String withoutPayload(String text, Shell shell) throws IOException {
     for (MatchResult exit : LAST_COMMAND.matcher(text).results().limit(MAX_EXITS).toList()) {
       String script = text.substring(0, exit.end());

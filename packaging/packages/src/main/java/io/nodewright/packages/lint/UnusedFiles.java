@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Finds files below `skyhook_dir` that no step mentions, directly or through other files.
-/// Mentioning a directory counts for everything in it.
+/// Finds files below `skyhook_dir` that no step mentions, directly or through other files. If a
+/// directory is mentioned, all files in it count as used.
 final class UnusedFiles {
 
   private static final String FOLDER = "skyhook_dir/";

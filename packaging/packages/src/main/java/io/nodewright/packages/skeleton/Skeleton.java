@@ -179,7 +179,8 @@ public record Skeleton(
     }
   }
 
-  /// The name as a valid `spec.packages` key: 2 to 43 characters, no underscore, a letter last.
+  /// Converts the name to a `spec.packages` key, which must have 2 to 43 characters, contain no
+  /// underscore and end in a letter.
   private String key() {
     String key = name.replace('_', '-');
     return key.matches(".+[a-z]") ? key : key.substring(0, Math.min(key.length(), 39)) + "-pkg";

@@ -15,7 +15,7 @@ final class AgentCommand {
 
   static final String MAIN = "io.nodewright.agent.AgentMain";
 
-  /// One class of each jar that the agent needs.
+  /// One class from each jar that the agent needs, used to locate that jar.
   private static final List<String> NEEDED = List.of(MAIN, "tools.jackson.core.JsonParser");
 
   private static final String LAUNCHER = "agent-launcher.sh";
@@ -29,8 +29,8 @@ final class AgentCommand {
     }
   }
 
-  /// The agent's class path entries to bind-mount into the container, as a flat list of pairs: a
-  /// path on this machine, then its name below `/opt/agent`.
+  /// The bind mounts for the agent's class path. The list alternates between a path on this machine
+  /// and its name below `/opt/agent` in the container.
   static List<String> mounts() {
     List<String> pairs = new ArrayList<>();
     for (Path source : sources()) {

@@ -12,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Creates the files besides `/usr` that programs need in a disposable root file system.
+/// Creates what programs need outside `/usr` in a disposable root file system.
 final class RootFileSystemSetup {
 
   /// Entries copied from this machine's `/etc`: linker configuration, users, alternatives and the
@@ -64,7 +64,7 @@ final class RootFileSystemSetup {
     try (Stream<Path> all = Files.walk(source)) {
       for (Path each : all.skip(1).toList()) {
         Path path = source.relativize(each);
-        // Keep the host's existing top-level entries, which include mount points and /usr links.
+        // Do not replace existing top-level entries: some are mount points or links into /usr.
         if (path.getNameCount() > 1
             || !Files.exists(work.resolve("host").resolve(path), LinkOption.NOFOLLOW_LINKS)) {
           tree.copy(each, location(path));
@@ -122,7 +122,7 @@ final class RootFileSystemSetup {
     for (String name : ETC_DIRECTORIES) {
       new ConfinedTree(etc).directory(name, 0755);
     }
-    // When this file exists, restartAllServices reloads sysctls through the `service` stub.
+    // This file makes the agent run `service procps force-reload` for restartAllServices.
     Files.writeString(etc.resolve("init.d/procps"), "");
     Files.writeString(etc.resolve("hostname"), "trial\n");
     Files.writeString(etc.resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 trial\n");

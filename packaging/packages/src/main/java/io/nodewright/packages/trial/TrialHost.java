@@ -84,7 +84,7 @@ final class TrialHost implements AutoCloseable {
                 "--",
                 "bash",
                 "-c",
-                // Wait until this JVM has written the namespace's uid_map and gid_map.
+                // `read` blocks until this JVM has written the namespace's uid_map and gid_map.
                 "read -r _; exec unshare --mount --pid --ipc --uts --net --fork --kill-child=KILL"
                     + " -- bash \"$0\" \"$@\"",
                 script.toString(),

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /// The inputs of a [TrialRun], which tests a package on a disposable local host.
 ///
-/// @param before at most one older version, to test an upgrade from
+/// @param before the older version to test an upgrade from; empty for none
 /// @param change new values for testing a config update; empty for none
 /// @param environment the package's `env` in the NodeWright
 /// @param interrupt the JSON payload that the operator would pass to the agent; empty for none

@@ -144,8 +144,8 @@ final class TrialStages {
   private StageOutcome outcome(String name, TrialHost.CommandResult result, HostSnapshot before)
       throws IOException {
     List<FileChange> changes = new ArrayList<>(before.changesTo(tree()));
-    // Ignore files from root_dir that were rewritten unchanged: the agent copies them to the host
-    // in every stage.
+    // The agent copies root_dir to the host in every stage. Do not report those files as changed if
+    // their content is the same.
     changes.removeIf(
         change -> change.rewrittenUnchanged() && installed().isInRootDir(change.path()));
     return result.code() == 0

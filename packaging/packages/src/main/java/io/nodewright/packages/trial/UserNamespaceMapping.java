@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Sets up a user namespace's ID mappings. When run as root, every ID maps to itself. Otherwise
-/// only root is mapped, to the calling user.
+/// Sets up a user namespace's ID mappings. If the caller is root, every ID maps to itself.
+/// Otherwise the namespace has one user, root, which maps to the caller.
 final class UserNamespaceMapping {
 
   private static final String ALL = "0 0 4294967295";

@@ -38,7 +38,8 @@ public record WorkFolder(Path path) implements AutoCloseable {
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
         throws IOException {
-      // Grant access first: steps may leave read-only directories, and overlayfs one of mode 000.
+      // Make the directory writable. Steps may leave read-only directories, and overlayfs leaves
+      // one with mode 000.
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
       return FileVisitResult.CONTINUE;
     }

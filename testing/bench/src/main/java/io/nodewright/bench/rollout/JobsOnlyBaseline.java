@@ -15,7 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// A lower bound for a rollout's cost: a client that only creates and awaits each node's Jobs.
+/// Creates and awaits each node's Jobs without an operator, to measure a rollout's minimum cost.
 final class JobsOnlyBaseline implements ResourceEventHandler<Job> {
 
   private static final String TEMPLATE_NODE = ClusterPopulator.node(0);

@@ -11,7 +11,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A source tree, with the operator image that its own `./nodewright` script built.
+/// A checkout of this project and the operator image built from it.
 record OperatorBuild(String name, Path root) {
 
   private static final String IMAGES = "target/bench-images";
@@ -40,7 +40,7 @@ record OperatorBuild(String name, Path root) {
     Path archive = Files.createDirectories(root).resolve("source.tar");
     run(Checkout.root(), "git", "archive", "-o", archive.toString(), id);
     run(root, "tar", "-xf", archive.toString(), "--exclude=*/src/test");
-    // Remove Error Prone, which older commits always run: it is slow and changes no classes.
+    // Older commits always run Error Prone. Remove it: it is slow and does not affect the classes.
     Path pom = root.resolve("pom.xml");
     Files.writeString(
         pom, Files.readString(pom).replaceAll("<arg>-Xplugin:ErrorProne.*</arg>", ""));

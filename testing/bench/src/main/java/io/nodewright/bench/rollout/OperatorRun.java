@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// One rollout by one build's operator.
+/// Runs and measures one rollout with the operator of an [OperatorBuild].
 ///
 /// The JVM sizes itself for the memory limit as in a container, and the run fails if its peak
 /// resident memory exceeds the limit. Unlike a cgroup limit, this check needs no root and counts

@@ -8,8 +8,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A NodeWright's progress, read from the columns of `kubectl get`. That response, a Table, stays
-/// small however large the status is.
+/// A NodeWright's progress. It is requested as a Table, like `kubectl get` does, because that
+/// response stays small however large the status is.
 record Progress(boolean complete, int completeNodes) {
 
   static final Progress NONE = new Progress(false, 0);

@@ -89,7 +89,7 @@ final class Scenario {
             drain ? "interrupt: {type: service, services: [containerd]}" : "");
   }
 
-  /// A policy no stricter than `--budget`, so that its checks cost time but hold no node back.
+  /// A MaintenancePolicy that never delays a node, so that only the cost of its checks is measured.
   String maintenancePolicy() {
     return """
         apiVersion: nodewright.nvidia.com/v1alpha1

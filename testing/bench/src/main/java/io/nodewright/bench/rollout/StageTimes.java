@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Measures the gaps between stages from inside the hollow kubelets, so that the API server needs
-/// no extra watch.
+/// Measures the time between a node's stages. It hooks into the hollow kubelets instead of watching
+/// pods, which would add load to the API server.
 final class StageTimes implements HollowStep.Rule {
 
   private static final HollowStep.Rule STEPS = HollowStep.succeedAfter(Duration.ofMillis(100));

@@ -36,8 +36,8 @@ final class StatusStaleness {
         .reduce(0, Math::max);
   }
 
-  /// Reads the completion times from the Nodes' conditions. The operator takes each timestamp
-  /// before it writes the condition, and rounds it down, so the staleness is overstated.
+  /// Reads the completion times from the Nodes' conditions. These are slightly early, which
+  /// overstates staleness: the operator reads the clock before the write, and rounds down.
   static List<Instant> completions(KubernetesClient client, String nodeWright) {
     List<Instant> times = new ArrayList<>();
     ListOptions options = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();

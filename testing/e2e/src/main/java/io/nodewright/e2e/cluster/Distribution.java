@@ -13,7 +13,7 @@ import java.util.List;
 /// @param chart Helm's arguments for the chart
 /// @param plugin the plugin, unpacked from its archive
 public record Distribution(List<String> chart, Plugin plugin) {
-  /// Whether the chart comes from the registry. A published chart needs no image overrides.
+  /// Whether the chart comes from the registry, in which case it already names the right images.
   public boolean published() {
     return chart.getFirst().startsWith("oci://");
   }
@@ -22,7 +22,7 @@ public record Distribution(List<String> chart, Plugin plugin) {
   public static Distribution install(Path dist, Path target) throws IOException {
     Files.createDirectories(target);
     Path chart = Files.copy(find(dist, "*.tgz"), target.resolve("chart.tgz"));
-    // Fall back to the `any` archive, the only one built if the JDK cannot link a runtime.
+    // If the JDK could not link a runtime, only the platform-independent `any` archive was built.
     Path archive = find(dist, "kubectl-nodewright-linux-*.tar.gz", "kubectl-nodewright-any.tar.gz");
     new ChildProcess(
             List.of(

@@ -31,8 +31,8 @@ final class NodeConfigFiles {
     Files.writeString(etc.resolve("kube-proxy.yaml"), proxy());
   }
 
-  /// Sets `restrict_oom_score_adj`, because lowering an OOM score needs `CAP_SYS_RESOURCE`, which
-  /// root may lack here.
+  /// containerd's configuration. It sets `restrict_oom_score_adj`, because lowering an OOM score
+  /// needs `CAP_SYS_RESOURCE`, which root may lack on this machine.
   private static String containerd(String pause) {
     return """
     version = 2

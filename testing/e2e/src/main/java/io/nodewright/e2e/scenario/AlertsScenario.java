@@ -21,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Tests the chart's alerts and dashboard with a real Prometheus. Every alert must fire when
-/// provoked, and every dashboard query must return series. Only the alerts' durations are
-/// shortened.
+/// provoked, and every dashboard query must return series. The alert rules are the chart's own,
+/// with shorter durations.
 ///
 /// @param token a ServiceAccount token that may read the metrics
 public record AlertsScenario(RealCluster cluster, HelmRelease install, Path chart, String token) {
@@ -32,11 +32,10 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
       "{\"metadata\":{\"annotations\":{\"%snodeState_alarm-unreadable\":%s}}}";
   private static final String DOWN = "NodeWrightOperatorDown";
 
-  /// Resources that provoke the alerts: a failing package under a policy that stops at the first
-  /// failure, a NodeWright whose only node is ignored, one with an unreadable state annotation, and
-  /// a step that hangs. The failing package selects all nodes so that its first failure comes
-  /// early: by default, failures stop a rollout only until half of its nodes have completed or
-  /// failed.
+  /// NodeWrights that provoke the alerts: one fails and stops its rollout, one selects only an
+  /// ignored node, one has an unreadable state annotation, and one hangs. The failing one selects
+  /// all nodes to stay below the default `safetyLimit`: once half of the nodes have finished,
+  /// failures no longer stop a rollout.
   private static final String SITUATIONS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -96,7 +95,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
       first.remove(DOWN);
       awaitFired(prometheus, first);
       queries = dashboard(prometheus);
-      // Check the DOWN alert's current state, not its history: it also fired at startup.
+      // DOWN already fired at startup, so check that it is firing now, not that it has fired.
       scale(0);
       cluster.until(DOWN + " fires", TIMEOUT, () -> fires(prometheus));
       scale(targets.size());

@@ -41,7 +41,7 @@ public record AuditLog(SortedSet<RbacPermission> used, List<String> refused) {
     JsonNode object = event.path("objectRef");
     String verb = event.path("verb").asString("");
     if (event.path("responseStatus").path("code").asInt(0) == FORBIDDEN) {
-      // Ignore rejected owner references to a new CRD: the API server can take 30 s to notice it.
+      // Not an RBAC denial: for up to 30 s, the API server rejects owner references to a new CRD.
       if (!event.at("/responseStatus/message").asString("").contains("cannot find RESTMapping")) {
         refused.add(verb + " " + event.path("requestURI").asString(""));
       }

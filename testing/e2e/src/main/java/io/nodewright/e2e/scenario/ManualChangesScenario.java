@@ -31,7 +31,7 @@ public record ManualChangesScenario(RealCluster cluster) {
   private static final String SECRET = "webhook-cert";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /// Two packages on one node: `word` writes its message to the host, and `slow` hangs.
+  /// Two packages for one node: `word` writes its configured message to the host, and `slow` hangs.
   private static final String PACKAGES =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1

@@ -56,8 +56,8 @@ public record MetricsScenario(RealCluster cluster, HelmRelease install) {
           subjects: [{kind: ServiceAccount, name: scraper, namespace: default}]
           """);
       AtomicReference<String> read = new AtomicReference<>("");
-      // Only the leader exports NodeWright series. Each attempt uses a new token, because the
-      // operator caches authorization results per token.
+      // Try every replica, because only the leader exports NodeWright series. Use a new token for
+      // each attempt, because the operator caches a token's authorization result.
       Await.until(
           "one of " + all + " serves NodeWright metrics to the scraper",
           GRANTED,

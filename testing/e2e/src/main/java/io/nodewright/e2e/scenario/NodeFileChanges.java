@@ -47,8 +47,8 @@ record NodeFileChanges(SortedMap<String, String> digests) {
     return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /// A file's digest or link target. Gives "no file" for the character device that marks a deleted
-  /// file in overlayfs.
+  /// A file's digest or a symlink's target. Returns "no file" for a deleted file, which overlayfs
+  /// represents as a character device.
   private static String content(Path file) throws IOException {
     if (Files.isSymbolicLink(file)) {
       return "link to " + Files.readSymbolicLink(file);

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// A conda-forge package that `conda-install.sh` pins.
 ///
-/// @param version empty if only one version is pinned
+/// @param version empty if the script pins only one version of the package
 record CondaPackage(String name, String version) {
   private static final String SCRIPT = "conda-install.sh";
   private static final int UNAVAILABLE = 3;
@@ -26,7 +26,7 @@ record CondaPackage(String name, String version) {
           case "kubelet", "kube-proxy" -> new CondaPackage("kubernetes-node", version);
           case "kubectl" -> new CondaPackage("kubernetes-client", version);
           case "helm", "helm4" -> new CondaPackage("kubernetes-helm", version);
-          // conda-forge lacks the versions in KubeProgram, so use the older ones in the script.
+          // conda-forge lacks the versions that KubeProgram names. Use the script's older ones.
           case "etcd" -> new CondaPackage("etcd", "");
           case "prometheus" -> new CondaPackage("prometheus", "");
           default -> null;

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// Each is built in a wrapper module that requires only the program's module. Go ignores the
 /// `replace` directives of dependencies, so [GoModule] generates equivalent ones.
 final class GoBuild {
-  /// Go flags for a faster build of a slower program. Not for programs that benchmarks measure.
+  /// Go flags that turn off optimization, to build faster. Not for programs in benchmarks.
   static final List<String> UNOPTIMIZED = List.of("-gcflags=all=-N -l -dwarf=false");
 
   private static final Logger LOG = LoggerFactory.getLogger(GoBuild.class);
@@ -97,7 +97,7 @@ final class GoBuild {
     builder
         .environment()
         .putAll(Map.of("CGO_ENABLED", "0", "GOFLAGS", "-mod=mod -buildvcs=false", "GOWORK", "off"));
-    // Turn off Go's GC below 1 GiB: it would take a quarter of the compiler's time.
+    // Run Go's GC only near 1 GiB of memory. By default it takes a quarter of the compiler's time.
     builder.environment().putAll(Map.of("GOGC", "off", "GOMEMLIMIT", "1GiB"));
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     try {

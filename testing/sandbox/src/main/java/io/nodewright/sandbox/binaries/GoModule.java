@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 
 /// Generates the `go.mod` of a wrapper module that builds one program.
 ///
-/// Kubernetes and etcd replace some requirements with directories in their own repository. Go
-/// honors only the main module's replacements, so the wrapper replaces each with its published
-/// module of the same release.
+/// Kubernetes and etcd have `replace` directives that point to directories in their own repository.
+/// Go ignores those in a dependency. The wrapper therefore has its own directives, which point to
+/// the published modules of the same release.
 final class GoModule {
   private static final Pattern LANGUAGE = Pattern.compile("^(go|godebug) \\S+$");
   private static final Pattern REQUIRED =

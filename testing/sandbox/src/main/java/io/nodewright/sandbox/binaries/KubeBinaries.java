@@ -29,9 +29,9 @@ public final class KubeBinaries {
                 .resolve(kubernetes.gitVersion() + (buildEtcd ? "-etcd3.6" : "")));
   }
 
-  /// Reads `XDG_CACHE_HOME`, `NODEWRIGHT_KUBERNETES` and `NODEWRIGHT_ETCD`. `NODEWRIGHT_ETCD=3.6`
-  /// builds etcd from source. conda-forge's etcd 3.4 lacks the watch progress requests that the API
-  /// server needs to serve consistent lists from its cache.
+  /// Reads `XDG_CACHE_HOME`, `NODEWRIGHT_KUBERNETES` and `NODEWRIGHT_ETCD`. Set
+  /// `NODEWRIGHT_ETCD=3.6` to build etcd from source. With conda-forge's etcd 3.4, which lacks
+  /// watch progress requests, the API server cannot serve consistent lists from its cache.
   ///
   /// @throws IllegalArgumentException if a version is not available
   public static KubeBinaries of(Map<String, String> environment) throws IOException {

@@ -110,7 +110,8 @@ public record KubeProgram(String name, String module, String version, String mai
     return flags.toString();
   }
 
-  /// The version of the modules published from this one's subdirectories, such as `k8s.io/api`.
+  /// The version of the modules, such as `k8s.io/api`, that are published from this module's
+  /// subdirectories. For Kubernetes v1.34.3 it is v0.34.3.
   String stagedVersion() {
     return partOfKubernetes() ? "v0." + version.substring("v1.".length()) : version;
   }

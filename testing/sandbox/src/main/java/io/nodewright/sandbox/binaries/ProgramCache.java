@@ -55,7 +55,7 @@ public record ProgramCache(Path folder) {
   /// Runs `work` while holding a lock that excludes other threads and processes.
   void exclusively(LockedAction work) throws IOException {
     Files.createDirectories(folder);
-    // A file lock throws instead of waiting when another thread of this process holds it.
+    // Synchronize too: a file lock throws if another thread of this process holds it.
     synchronized (ProgramCache.class) {
       try (FileChannel channel =
               FileChannel.open(

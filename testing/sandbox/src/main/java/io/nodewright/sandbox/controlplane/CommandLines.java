@@ -94,7 +94,8 @@ record CommandLines(
                 "--profiling=false"));
     words.addAll(settings.reach().nodes() ? realNodeFlags() : loopbackFlags());
     if (settings.audit()) {
-      // This plugin can take 30 s to notice a new CRD, so enable it only when auditing.
+      // Only when auditing, because this plugin rejects owner references to a new CRD for up to
+      // 30 seconds.
       words.add("--enable-admission-plugins=OwnerReferencesPermissionEnforcement");
       words.add("--audit-log-path=" + settings.auditLog());
       words.add("--audit-policy-file=" + settings.auditPolicy());
@@ -112,8 +113,8 @@ record CommandLines(
         "--endpoint-reconciler-type=none");
   }
 
-  /// Flags for real nodes. Aggregator routing calls webhooks at their pod IPs, because this machine
-  /// has no route to Service IPs.
+  /// Flags for real nodes. They enable aggregator routing, so that the API server calls webhooks at
+  /// their pod IPs: this machine has no route to Service IPs.
   private List<String> realNodeFlags() {
     return List.of(
         "--bind-address=0.0.0.0",
