@@ -26,7 +26,7 @@ final class ClusterReset implements AutoCloseable {
 
   private static final int MAX_ROUNDS = 10;
 
-  /// Objects that Kubernetes creates by itself, and would create again.
+  /// Objects that the reset leaves alone, because Kubernetes would create them again.
   private static final Pattern SYSTEM =
       Pattern.compile(
           "\\w+/kube-(system|public)/.*|serviceaccounts/(default|kube-node-lease)/default|configmaps/(default|kube-node-lease)/kube-root-ca.crt");
@@ -36,7 +36,7 @@ final class ClusterReset implements AutoCloseable {
 
   private final KubernetesClient client;
 
-  /// A fingerprint of each original object, keyed by UID: a CRD's generation, or else the labels.
+  /// Detects changes to the original objects: a CRD's generation or any other's labels, by UID.
   private final Map<String, String> original = new HashMap<>();
 
   private record Entry(ResourceDefinitionContext type, GenericKubernetesResource object) {

@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A temporary directory. JUnit's `@TempDir` warns about each link that points outside it, and node
-/// roots contain many.
+/// A temporary directory. Used instead of JUnit's `@TempDir`, which warns about each link that
+/// points outside it; a node's root directory contains many.
 public final class TestFolder implements AutoCloseable {
   private final Path path;
 

@@ -64,7 +64,7 @@ class TestSandboxesTest {
     }
   }
 
-  /// Tries to apply the objects, which fails while the API server still calls a deleted webhook.
+  /// Applies the objects. Returns false on failure, as when a deleted webhook is still called.
   private static boolean applied(Sandbox sandbox) {
     try {
       sandbox.apply("---\n" + OBJECTS);

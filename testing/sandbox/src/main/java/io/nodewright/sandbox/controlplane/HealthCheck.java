@@ -17,7 +17,6 @@ final class HealthCheck {
     this.request = HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(2)).build();
   }
 
-  /// A check that succeeds if `url` responds with 200.
   static HealthCheck at(HttpClient client, String url) {
     return new HealthCheck(client, url);
   }

@@ -7,7 +7,6 @@ import java.util.Base64;
 final class Kubeconfig {
   private Kubeconfig() {}
 
-  /// Returns the YAML, with the certificates and the key embedded.
   static String of(String server, String authority, CertificateAuthority.Identity identity) {
     return """
         apiVersion: v1

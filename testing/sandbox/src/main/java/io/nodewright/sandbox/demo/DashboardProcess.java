@@ -12,8 +12,8 @@ final class DashboardProcess {
 
   private DashboardProcess() {}
 
-  /// Starts the dashboard and returns its URL; empty unless `./nodewright` passed the plugin's path
-  /// in `nodewright.plugin`.
+  /// Starts the dashboard and returns its URL. Returns empty if the system property
+  /// `nodewright.plugin` (the plugin's path, set by `./nodewright`) is missing.
   static Optional<String> start(Sandbox sandbox) throws IOException {
     String plugin = System.getProperty("nodewright.plugin");
     if (plugin == null) {

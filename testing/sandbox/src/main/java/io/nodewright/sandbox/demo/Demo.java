@@ -128,7 +128,6 @@ final class Demo implements AutoCloseable {
     return Optional.of("The operator exited.");
   }
 
-  /// The current state of each package on each node.
   List<String> table() {
     FleetSnapshot seen = fleet.read();
     NodeWrightView view = Objects.requireNonNull(seen.nodeWrights().get(NODE_WRIGHT));

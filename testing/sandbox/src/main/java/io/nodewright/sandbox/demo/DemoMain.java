@@ -76,7 +76,7 @@ public final class DemoMain implements Callable<Integer> {
       try {
         succeeded = run(options, shutdown);
       } catch (IOException | RuntimeException e) {
-        // Ctrl-C also stops the control plane, which fails the requests in progress.
+        // Ignore errors after Ctrl-C: it also stops the control plane, so pending requests fail.
         if (!shutdown.received()) {
           throw e;
         }

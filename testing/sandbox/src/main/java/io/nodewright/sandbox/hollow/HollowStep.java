@@ -17,7 +17,7 @@ public record HollowStep(Duration takes, int exitCode) {
     HollowStep of(Pod pod, Container container, int attempt);
   }
 
-  /// A rule under which every container succeeds: init containers after `each`, others immediately.
+  /// A rule under which init containers succeed after the duration `each`, and others immediately.
   public static Rule succeedAfter(Duration each) {
     return (pod, container, _) ->
         new HollowStep(pod.getSpec().getContainers().contains(container) ? Duration.ZERO : each, 0);

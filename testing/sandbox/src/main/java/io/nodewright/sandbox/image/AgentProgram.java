@@ -30,12 +30,12 @@ final class AgentProgram {
           "-Xmx48m",
           "--enable-native-access=ALL-UNNAMED");
 
-  /// The script that starts the agent in its image. Agents of earlier releases run without it.
+  /// The script that starts the agent in its image. It is installed only for this build's agent.
   private static final String LAUNCHER = "agent-launcher.sh";
 
   private AgentProgram() {}
 
-  /// The agent's entries on this JVM's class path.
+  /// The entries of this JVM's class path that the agent needs.
   static List<Path> currentBuild() {
     return NEEDED.stream().map(AgentProgram::source).toList();
   }

@@ -52,8 +52,8 @@ final class ClientPodApi implements PodApi {
   private static Result interpret(Pod pod, ApiRequests.Response answer) {
     return switch (answer.status()) {
       case NOT_FOUND -> Result.GONE;
-      // A 409 means that the pod was replaced only if it reports a UID mismatch. Otherwise the
-      // write kept conflicting with other writers.
+      // A 409 that reports a UID mismatch means that the pod was replaced. Any other 409 is a
+      // conflict with another writer, so retry.
       case CONFLICT ->
           ANOTHER_UID.matcher(answer.problem()).find() ? Result.GONE : Result.TRY_AGAIN;
       case INVALID -> {

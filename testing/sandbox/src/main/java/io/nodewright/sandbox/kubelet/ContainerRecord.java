@@ -15,7 +15,6 @@ record ContainerRecord(
     before = List.copyOf(before);
   }
 
-  /// A container that has not started yet.
   static ContainerRecord waiting(String reason) {
     return new ContainerRecord(new Waiting(reason, ""), List.of(), 0, "");
   }

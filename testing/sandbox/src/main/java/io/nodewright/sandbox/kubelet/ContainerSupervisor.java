@@ -19,7 +19,6 @@ final class ContainerSupervisor {
     NODE_LOST
   }
 
-  /// The restart policy of one container.
   enum RestartPolicy {
     ALWAYS,
     ON_FAILURE,
@@ -48,7 +47,7 @@ final class ContainerSupervisor {
     }
   }
 
-  /// The kubelet resets the back-off of a container that ran for twice the maximum delay.
+  /// A run this long (twice the maximum back-off) resets the container's back-off, as in a kubelet.
   private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
   private static final Duration CREATE_RETRY_DELAY = Duration.ofSeconds(1);

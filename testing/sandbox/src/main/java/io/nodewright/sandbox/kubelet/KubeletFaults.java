@@ -19,7 +19,7 @@ public final class KubeletFaults {
     refusals.put(new PodDisposition.Rejected(reason, message), which);
   }
 
-  /// Stops rejecting pods. Does not reset [#delayPodStatus].
+  /// Undoes [#refuse]. A delay set with [#delayPodStatus] stays in effect.
   public void clear() {
     refusals.clear();
   }

@@ -72,8 +72,8 @@ final class PodWorker implements Runnable {
     }
   }
 
-  /// Restores the state of a pod that ran before a kubelet restart, which killed its containers.
-  /// Returns true if there was such a run and the restart policy `Never` forbids another.
+  /// Restores the container states of a pod whose containers a kubelet restart killed. Returns true
+  /// if the pod had started and cannot run again, because its restart policy is `Never`.
   private boolean recoveredAsLost() {
     boolean started =
         pod.getStatus().getStartTime() != null && progress.recover(pod, Instant.now());
@@ -190,7 +190,7 @@ final class PodWorker implements Runnable {
           case PHASES -> phase != PodPhase.PENDING || anythingRuns(facts);
           case END -> phase.terminal();
         };
-    // PHASES and END write the status once per phase, not at every container change.
+    // With PHASES or END reporting, write the status once per phase, not per container change.
     String phaseKey = phase.text() + disposition.get();
     boolean fresh = !phaseKey.equals(reportedPhase.get());
     if (reportable && (reporting == ContainerRuntime.Reporting.EVERY_CHANGE || fresh)) {

@@ -77,7 +77,7 @@ public final class ContainerProcess {
     if (!problem.isEmpty()) {
       return CompletableFuture.completedFuture(new Termination.NotStarted(problem));
     }
-    // If `up()` is still true, no shutdown killed the container: a shutdown clears it first.
+    // A shutdown clears `up()` before killing containers, so if it is true, this is a real exit.
     if (machine.up()) {
       return CompletableFuture.completedFuture(new Termination.Exited(code));
     }
@@ -98,9 +98,9 @@ public final class ContainerProcess {
   /// Kills processes that the container left behind. They are found by mount namespace, because
   /// there is no cgroup.
   ///
-  /// Does nothing if a running container has the same namespace ID: the kernel reuses an ID only
-  /// once its namespace is empty. Processes of running containers are always spared, because a
-  /// container that is starting may not have recorded its ID yet.
+  /// If a running container has the same namespace ID, nothing is left: the kernel reuses an ID
+  /// only once its namespace is empty. A starting container may have reused the ID without
+  /// recording it yet, so descendants of running containers are never killed.
   private void killLeftovers() {
     RUNNING.remove(this);
     String name = namespace();

@@ -109,7 +109,7 @@ public final class RootSkeleton {
     }
   }
 
-  /// Some distributions keep the JDK's configuration in /etc.
+  /// Copies `/etc/java*`, where some distributions keep the JDK's configuration.
   private static void copyJava(Path to) throws IOException {
     try (var found = Files.newDirectoryStream(Path.of("/etc"), "java*")) {
       for (Path folder : found) {

@@ -134,9 +134,10 @@ public final class Heartbeats implements AutoCloseable {
       return this;
     }
 
-    /// Records a renewal, and returns whether to resend the node's status. After a gap longer than
-    /// `bound`, as in an outage or system sleep, the node may have been marked not ready. Resending
-    /// continues for a while, because the node controller can take a minute to see leases again.
+    /// Records a lease renewal, and returns whether to resend the node's status. After a gap longer
+    /// than `bound` (an outage or system sleep), the node controller may mark the node not ready.
+    /// It can take a minute to see leases again, so the status is resent for
+    /// [#STATUS_RESEND_WINDOW].
     private synchronized boolean recordRenewalAndCheckResend(Duration bound) {
       Instant now = Instant.now();
       if (Duration.between(last, now).compareTo(bound) > 0) {

@@ -68,7 +68,6 @@ final class NodeRegistrar {
     return patch(identity, NodeObjects.status(identity, kubelet, architecture, Instant.now()));
   }
 
-  /// Sets the node's `Ready` condition to false.
   void markNotReady(NodeIdentity identity, String message) {
     String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     Map<String, String> notReady =

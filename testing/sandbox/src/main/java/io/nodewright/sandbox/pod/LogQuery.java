@@ -36,7 +36,7 @@ record LogQuery(boolean follow, boolean previous, long tailLines, long limitByte
         Long.parseLong(options.getOrDefault("limitBytes", unlimited)));
   }
 
-  /// Copies the requested part of `file`; with `follow`, until the container stops `running`.
+  /// Copies the requested part of `file`. With `follow`, keeps copying while `running` is true.
   void copy(Path file, OutputStream out, BooleanSupplier running)
       throws IOException, InterruptedException {
     try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r")) {

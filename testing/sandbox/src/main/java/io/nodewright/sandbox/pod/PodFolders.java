@@ -41,7 +41,6 @@ record PodFolders(Path here, String inNode, Path logs) {
     return inNode + "/" + containerPath(name, attempt);
   }
 
-  /// The log file of one run of a container.
   Path log(String name, int attempt) {
     return logs.resolve(logPath(name, attempt));
   }

@@ -49,7 +49,7 @@ public final class AotCache {
       return List.of();
     }
     Path cache = file(keep, command, classPath);
-    // Record this use in the modification time. Setting it fails if the cache does not exist.
+    // Touch the file so that cleanup sees it as recently used. This fails if it does not exist.
     return cache.toFile().setLastModified(System.currentTimeMillis()) ? List.of(cache) : List.of();
   }
 

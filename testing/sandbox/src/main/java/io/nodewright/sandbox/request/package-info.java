@@ -1,6 +1,6 @@
-/// Raw API requests for heartbeats and pod statuses, which are sent thousands of times. The client
-/// library would read each object before patching it and parse the response; these requests need
-/// neither.
+/// Raw API requests for heartbeats and pod statuses, which are sent thousands of times. They avoid
+/// the client library's overhead of reading each object before patching it and of parsing the
+/// response.
 @NullMarked
 package io.nodewright.sandbox.request;
 

@@ -149,7 +149,6 @@ class EnvironmentTest {
         .of(container);
   }
 
-  /// A cluster with one ConfigMap and one Secret.
   private static final class FakeClusterData implements ClusterData {
     @Override
     public Optional<Map<String, byte[]>> configMap(String namespace, String name) {

@@ -58,8 +58,8 @@ public final class DisruptionBudgetController implements Evictor {
     budgets.put(app, new Budget(needed));
   }
 
-  /// Deletes all budgets, as a user would to unblock a drain. A budget would block the drain of the
-  /// last schedulable node forever, because its Pods have nowhere to go.
+  /// Deletes all budgets, as a user would to unblock a drain. Otherwise the drain of the last
+  /// schedulable node could wait forever, because evicted Pods cannot be replaced on another node.
   public void deleteAll() {
     budgets.clear();
   }

@@ -108,7 +108,6 @@ final class FinishedPodCounter {
     return succeeded + failed > 0;
   }
 
-  /// Whether `uncountedTerminatedPods` is empty.
   boolean allCounted() {
     return uncountedSucceeded.isEmpty() && uncountedFailed.isEmpty();
   }

@@ -30,7 +30,6 @@ final class JobPodWrites {
     return client;
   }
 
-  /// Whether every write so far succeeded.
   boolean allSucceeded() {
     return allSucceeded;
   }

@@ -44,7 +44,7 @@ public final class NodeLifecycleController {
   }
 
   private void changed(Change<Node> change) {
-    // A kubelet that comes back sets Ready itself, so only the taints need removing.
+    // Recheck a tainted node: its kubelet may have set Ready again, and the taints must then go.
     if (change.type() != Change.Type.DELETED && tainted(change.object())) {
       enqueue(change.name());
     }

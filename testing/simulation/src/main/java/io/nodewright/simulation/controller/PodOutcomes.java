@@ -36,8 +36,8 @@ final class PodOutcomes {
     return !terminal(pod) && Metadata.deleting(pod);
   }
 
-  /// Whether the Pod counts as failed. A terminating Pod does too, unless `podReplacementPolicy` is
-  /// `Failed`.
+  /// Whether the Pod counts as failed: its phase is `Failed`, or it is terminating without having
+  /// succeeded and the Job's `podReplacementPolicy` is not `Failed`.
   static boolean failed(Pod pod, Job job) {
     if (phase(pod).equals("Failed")) {
       return true;
@@ -66,8 +66,8 @@ final class PodOutcomes {
     return condition(pod, "Ready").map(each -> "True".equals(each.getStatus())).orElse(false);
   }
 
-  /// When the Pod's last container finished, which starts the back-off. If its main containers
-  /// never ran, returns the time when `Ready` became False, which is the Pod's start.
+  /// The time from which the Job's back-off is measured: when the Pod's last container finished. If
+  /// its main containers never ran, it is when `Ready` became False, that is, when the Pod started.
   static Instant finishedAt(Pod pod) {
     return ofContainers(status(pod).getContainerStatuses())
         .or(
@@ -80,7 +80,6 @@ final class PodOutcomes {
         .orElse(Instant.EPOCH);
   }
 
-  /// The total restart count of the Pod's containers.
   static int restarts(Pod pod) {
     int restarts = 0;
     for (ContainerStatus each : NullDefaults.list(status(pod).getInitContainerStatuses())) {

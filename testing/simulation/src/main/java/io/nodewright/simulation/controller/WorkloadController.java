@@ -67,8 +67,8 @@ public final class WorkloadController {
                 || stranded(workload, pod));
   }
 
-  /// Deletes, as a user would, the replicas on nodes whose drain has not finished. They may have
-  /// been scheduled there after the drain timed out and someone uncordoned the node.
+  /// Deletes, as a user would, the replicas on nodes whose drain has not finished. Replicas can
+  /// land on such a node if its drain timed out and someone then uncordoned it.
   public void removeStrandedReplicas() {
     removeWhere(this::stranded);
   }

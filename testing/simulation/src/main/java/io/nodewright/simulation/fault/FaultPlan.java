@@ -36,7 +36,7 @@ public interface FaultPlan {
     return StepOutcome.SUCCEEDS;
   }
 
-  /// Whether the agent keeps the step markers of other package versions, as older agents did.
+  /// Whether the agent keeps the "step done" files of other package versions, as older agents did.
   default boolean keepsStaleMarkers() {
     return false;
   }

@@ -13,7 +13,7 @@ public sealed interface PodAdmission {
   /// @param after the delay from when the kubelet sees the Pod
   record Accepted(Duration after) implements PodAdmission {}
 
-  /// The kubelet never reports a status for the Pod, until it restarts.
+  /// An injected fault: the kubelet reports no status for the Pod until the kubelet restarts.
   record NeverAcknowledged() implements PodAdmission {}
 
   /// The kubelet rejects the Pod: its phase is Failed, with no container statuses.

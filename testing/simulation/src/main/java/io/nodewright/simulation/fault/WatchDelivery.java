@@ -14,8 +14,8 @@ public sealed interface WatchDelivery {
   /// only the last is delivered.
   record Merged(Duration lag) implements WatchDelivery {}
 
-  /// The event is delivered twice. The second delivery briefly shows the subscriber the old
-  /// version, and is followed by the latest version that it had received.
+  /// The event is delivered twice. The repeat may take the subscriber back to an outdated version
+  /// of the object, so the newest version already delivered is then sent again.
   ///
   /// @param again the time from the first delivery to the second
   record Redelivered(Duration lag, Duration again) implements WatchDelivery {}

@@ -3,8 +3,8 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-budget: a package starts on a node only once the NodeWright's status lists the node as a batch
-/// member. Otherwise a new leader would not count that node against the budget.
+/// Invariant `V-budget`: a package starts on a node only once the NodeWright's status lists the
+/// node as a batch member. Otherwise a new leader would not count that node against the budget.
 final class BatchMembershipInvariant implements Invariant {
 
   @Override
@@ -16,7 +16,7 @@ final class BatchMembershipInvariant implements Invariant {
   public void changed(CheckContext context, Change<?> change, Findings findings) {
     for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
       NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
-      // Skip uninstalls: after a reset, they are recorded before the node joins a batch.
+      // Skip uninstalls: after a state reset, the operator records one before its node is batched.
       if (!entry.created()
           || entry.after().getFirst().inUninstallCycle()
           || nodeWright == null

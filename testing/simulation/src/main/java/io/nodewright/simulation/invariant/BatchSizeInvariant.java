@@ -26,11 +26,11 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// V-budget: no batch admits more nodes than its compartment's current batch size.
+/// Invariant `V-budget`: no more nodes join a batch than the compartment's batch size allows.
 ///
 /// Checked whenever a stored status has new batch members. The previous batch must have finished,
-/// unless all nodes may run at once. After a failed batch, the size shrinks while progress is below
-/// the safety limit.
+/// unless all nodes may run at once. A failed batch shrinks the next one, unless the percentage of
+/// finished nodes has reached the strategy's `safetyLimit`.
 final class BatchSizeInvariant implements Invariant {
 
   /// The longest wait before the operator rechecks a Job name that an unrelated Job has taken.
@@ -133,7 +133,7 @@ final class BatchSizeInvariant implements Invariant {
   }
 
   /// Whether the NodeWright already has a cordon, unfinished Job or stage, or pending health check
-  /// on the node. Such a node only rejoins its batch, and does not count as newly admitted.
+  /// on the node. Such a node is resuming work, so it does not count against the batch size.
   private static boolean inProgress(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
@@ -153,7 +153,7 @@ final class BatchSizeInvariant implements Invariant {
             .anyMatch(entry -> entry.state().open());
   }
 
-  /// Whether a batch member is still eligible, and has neither completed nor failed.
+  /// Whether a member delays the next batch: it is not excluded, blocked, complete or failed.
   private boolean runs(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
@@ -204,8 +204,8 @@ final class BatchSizeInvariant implements Invariant {
                     || !slot.nodeWright().equals(view.name()));
   }
 
-  /// Whether the node may be blocked because an unrelated Job has a name that one of the node's
-  /// Jobs needs. The block lasts until the operator rechecks that name.
+  /// Whether the node may be blocked by a name clash between one of its Jobs and an unrelated Job.
+  /// The block outlasts the unrelated Job, until the operator rechecks the name.
   private static boolean nameTaken(CheckContext context, NodeWrightView view, Node node) {
     String name = node.getMetadata().getName();
     return context.state().entries(node, view.name()).keySet().stream()
@@ -225,8 +225,8 @@ final class BatchSizeInvariant implements Invariant {
         .isBefore(context.decidedAt().minus(context.liveReadLag()));
   }
 
-  /// A drain timeout counts as a failure as soon as it expires, before the node's status shows it.
-  /// The operator measures it on its own clock, which may be ahead.
+  /// Whether the node's drain may have timed out. The operator counts that as a failure at once,
+  /// before the node's status shows it, and by its own clock, which may be ahead.
   private boolean drainTimedOut(CheckContext context, NodeWrightView view, Node node) {
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     String began = annotations.get(Keys.drainStart(view.name()));

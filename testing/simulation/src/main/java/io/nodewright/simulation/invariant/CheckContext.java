@@ -17,17 +17,17 @@ import java.util.Optional;
 record CheckContext(
     Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
 
-  /// Whether the fact has been true for so long that the operator must have seen it.
+  /// Whether the condition has been true for so long that the operator must have seen it.
   boolean known(TrackedCondition fact) {
     return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
   }
 
-  /// Whether the fact is true, or was so recently that the operator's cache may still show it.
+  /// Whether the condition is true, or was so recently that the operator's cache may still show it.
   boolean possible(TrackedCondition fact) {
     return state.since(fact).isPresent() || mayBeUnknown(state.ceased(fact));
   }
 
-  /// Whether a change at that time is so recent that the operator may have decided without it.
+  /// Whether a change made at `then` may not have reached the operator before it decided.
   boolean mayBeUnknown(Instant then) {
     return !then.isBefore(decidedAt.minus(lag));
   }
@@ -38,7 +38,7 @@ record CheckContext(
     return !state.workedUntil(nodeWright, node).isBefore(decidedAt.minus(liveReadLag));
   }
 
-  /// Whether the operator must have seen the object's latest change by another client.
+  /// Whether the operator must have seen the latest change that another client made to the object.
   boolean knewLatest(String kind, String name) {
     return !mayBeUnknown(state.lastTouched(kind, name));
   }

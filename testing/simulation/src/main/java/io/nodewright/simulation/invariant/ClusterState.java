@@ -80,12 +80,12 @@ public final class ClusterState {
     }
   }
 
-  /// Since when the fact has been true; empty if it is false.
+  /// When the condition became true; empty if it is false now.
   public Optional<Instant> since(TrackedCondition fact) {
     return Optional.ofNullable(since.get(fact));
   }
 
-  /// When the fact last became false; [Instant#MIN] if it never has.
+  /// When the condition last became false; [Instant#MIN] if it never has.
   Instant ceased(TrackedCondition fact) {
     return ceased.getOrDefault(fact, Instant.MIN);
   }
@@ -138,7 +138,6 @@ public final class ClusterState {
     return workedUntil.getOrDefault(new NodeWrightOnNode(nodeWright, node), Instant.MIN);
   }
 
-  /// The operator's Job of that name, if there is one.
   Optional<JobFacts> job(String name) {
     return Optional.ofNullable(jobs.get(name));
   }
@@ -268,8 +267,8 @@ public final class ClusterState {
     return true;
   }
 
-  /// Whether later NodeWrights must wait for this one on the node. If it is being deleted, they
-  /// wait only while it may have something to uninstall there.
+  /// Whether later NodeWrights must wait for this one on the node. If this one is being deleted,
+  /// they wait only while it may have a package to uninstall there.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
       return !complete(nodeWright, node) || awaitsConfig(nodeWright, node);
@@ -385,7 +384,7 @@ public final class ClusterState {
     }
   }
 
-  /// Recomputes the facts that depend on which nodes await the runtime-required taint.
+  /// Recomputes the tracked conditions that depend on which nodes await the runtime-required taint.
   private void autoTaintChanged(Instant at) {
     nodes.forEach(
         (name, node) -> set(TrackedCondition.awaitsAutoTaint(name), awaitsAutoTaint(node), at));
@@ -429,8 +428,8 @@ public final class ClusterState {
     }
   }
 
-  /// Whether a record that a user wrote has been removed or changed, other than by advancing
-  /// normally. An unreadable annotation counts as unchanged, since a user may restore it.
+  /// Whether a user-written record was removed or changed in a way that [#sameOrAdvanced] rejects.
+  /// An unreadable annotation counts as unchanged, since a user may restore it.
   private boolean moved(Map.Entry<RecordKey, PackageRecord> each, Node after) {
     return record(after, each.getKey().nodeWright)
             instanceof NodeState.Known(SortedMap<PackageRef, PackageRecord> entries)
@@ -461,7 +460,7 @@ public final class ClusterState {
         && Objects.equals(before.getSpec(), after.getSpec());
   }
 
-  /// Whether the node's boot ID differs from the last one that `REAPPLY_ON_REBOOT` handled.
+  /// Whether the node has rebooted since the operator stored its boot ID for `REAPPLY_ON_REBOOT`.
   static boolean rebootUnhandled(NodeWrightView nodeWright, Node node) {
     String handled = rollout(node, nodeWright.name()).bootId();
     if (handled.isEmpty()) {

@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// V-complete: a completed stage never becomes `erroring`.
+/// Invariant `V-complete`: a completed stage never becomes `erroring`.
 final class CompletedStageInvariant implements Invariant {
 
   @Override

@@ -16,9 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// V-configmap: a package's ConfigMap is not updated while its NodeWright is paused or disabled,
-/// while the package is being uninstalled, or while its current data is still rolling out without
-/// failures.
+/// Invariant `V-configmap`: a package's ConfigMap is not updated while its NodeWright is paused or
+/// disabled, while the package is being uninstalled, or while its current data is still rolling out
+/// without failures.
 final class ConfigMapUpdateInvariant implements Invariant {
 
   private Instant selectorChanged = Instant.MIN;

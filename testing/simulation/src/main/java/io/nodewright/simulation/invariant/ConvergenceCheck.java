@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/// Checks that rollouts have finished (V-live): the nodes, statuses and hosts match the specs, and
-/// nothing is left over.
+/// Invariant `V-live`: rollouts finish. The nodes, statuses and hosts then match the specs, and no
+/// cordon or other temporary state is left over.
 public final class ConvergenceCheck {
 
   private final ClusterState state;

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// V-cordon: the operator evicts a Pod only after seeing the node's cordon, and with the right
-/// grace period. It never evicts protected, DaemonSet or mirror Pods. It never drops its last
-/// cordon annotation from a node that stays cordoned, or claims someone else's cordon.
+/// Invariant `V-cordon`: the operator evicts a Pod only after seeing the node's cordon, and with
+/// the right grace period. It never evicts protected, DaemonSet or mirror Pods. It never leaves its
+/// own cordon without an ownership annotation, or adds that annotation to someone else's cordon.
 final class CordonInvariant implements Invariant {
 
   private final Map<String, Instant> cordonedSince = new HashMap<>();

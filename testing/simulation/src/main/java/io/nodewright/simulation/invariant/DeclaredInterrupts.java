@@ -21,13 +21,13 @@ import java.util.TreeSet;
 /// still in the spec. An entry that was removed with its key, or added later, does not count.
 final class DeclaredInterrupts {
 
-  /// A change of the key that reaches a host after `since` requires these interrupts.
+  /// The interrupts required when a change to one config key reaches a host after `since`.
   record Declaration(List<Interrupt.Of> interrupts, Instant since) {}
 
   private final Map<Installation, SortedMap<String, Declaration>> declared = new HashMap<>();
   private final Map<Installation, SortedMap<String, String>> lastConfig = new HashMap<>();
 
-  /// The package's declarations by config key, including removed keys that a wildcard matches.
+  /// The package's declarations, keyed by config key, including removed keys matched by a wildcard.
   SortedMap<String, Declaration> of(Installation installation) {
     return declared.getOrDefault(installation, Collections.emptySortedMap());
   }

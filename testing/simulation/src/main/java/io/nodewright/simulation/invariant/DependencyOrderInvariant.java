@@ -6,7 +6,8 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-dag: no install stage of a package begins before its dependencies are done on that node.
+/// Invariant `V-dag`: no install stage of a package begins before its dependencies are done on that
+/// node.
 final class DependencyOrderInvariant implements Invariant {
 
   @Override

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// V-drained: when an interrupt Job is created or resumed, its node is cordoned and has no
-/// evictable or protected Pod, not even a terminating one. Pods too new for the operator to have
+/// Invariant `V-drained`: when an interrupt Job is created or resumed, its node is cordoned and has
+/// no evictable or protected Pod, not even a terminating one. Pods too new for the operator to have
 /// seen are exempt.
 final class DrainBeforeInterruptInvariant implements Invariant {
 

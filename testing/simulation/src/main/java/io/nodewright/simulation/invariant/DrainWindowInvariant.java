@@ -15,9 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// V-window: a node that is still draining when the maintenance window closes is not interrupted.
-/// It counts as still draining if a Pod that blocked the interrupt terminated after the window
-/// closed, and no Job had been created on the node since its cordon.
+/// Invariant `V-window`: a node that is still draining when the maintenance window closes is not
+/// interrupted. It counts as still draining if a Pod that blocked the interrupt terminated after
+/// the window closed, and no Job had been created on the node since its cordon.
 final class DrainWindowInvariant implements Invariant {
 
   private record PodTermination(Pod pod, Instant at) {}
@@ -28,7 +28,8 @@ final class DrainWindowInvariant implements Invariant {
     private final List<PodTermination> departures = new ArrayList<>();
     private boolean hadJob;
 
-    /// When the drain ended; `MAX` unless all windows stayed closed from then until the first Job.
+    /// When the last Pod that blocked the interrupt terminated, if no window was open between then
+    /// and the node's first Job; otherwise `MAX`.
     private Instant endedOutside = Instant.MAX;
 
     Drain(Instant cordoned) {
@@ -88,7 +89,7 @@ final class DrainWindowInvariant implements Invariant {
         && maintenance.limits().stream().anyMatch(limit -> limit.selects(zone));
   }
 
-  /// Whether the Job is on this node and unfinished, or failed for the version still in the spec.
+  /// Whether the Job is on this node, and is unfinished or has failed for the spec's version.
   private static boolean inProgress(CheckContext context, JobFacts job, Node node) {
     NodeWrightView view = context.state().nodeWrights().get(job.key().nodeWright());
     PackageSpec spec = view == null ? null : view.spec().packages().get(job.key().ref().name());

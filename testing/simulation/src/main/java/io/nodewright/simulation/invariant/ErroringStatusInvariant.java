@@ -11,9 +11,9 @@ import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 import java.util.Optional;
 
-/// V-erroring: a node's status becomes `erroring` only if a stage is out of retries, or a drain or
-/// health check may have timed out. A stage is out of retries if its record is `erroring` and its
-/// Job is finished, failing or gone.
+/// Invariant `V-erroring`: a node's status becomes `erroring` only if a stage is out of retries, or
+/// a drain or health check may have timed out. A stage is out of retries if its record is
+/// `erroring` and its Job is finished, failing or gone.
 final class ErroringStatusInvariant implements Invariant {
 
   private static final String ERRORING = "erroring";

@@ -3,8 +3,8 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.server.Change;
 
-/// V-exclusive: while an interrupt Job is active, no other Job of the operator is active on its
-/// node.
+/// Invariant `V-exclusive`: while an interrupt Job is active, no other Job of the operator is
+/// active on its node.
 final class ExclusiveInterruptInvariant implements Invariant {
 
   @Override

@@ -98,7 +98,7 @@ final class ExpectedCompartments {
     return threshold == null ? 0 : threshold;
   }
 
-  /// The largest batch that may be admitted now.
+  /// The most nodes that may join the next batch.
   ///
   /// @param population the number of nodes in the compartment
   /// @param unprocessed how many of them are certainly neither complete nor failed

@@ -11,9 +11,9 @@ import io.nodewright.simulation.server.Kind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the removal of a NodeWright's finalizer. V-delete requires that its status and cordon
-/// keys are gone from all nodes. V-uninstalled requires that no selected node still records a
-/// package that can be uninstalled. V-live checks that the finalizer is eventually removed.
+/// Checks that a deleted NodeWright's finalizer is eventually removed (invariant `V-live`). By
+/// then, no node may have the NodeWright's status or cordon keys (`V-delete`), and no selected node
+/// may still record a package that can be uninstalled (`V-uninstalled`).
 final class FinalizerInvariant implements Invariant {
 
   @Override

@@ -20,13 +20,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// V-first: in each rollout of a package version, exactly one node runs with `SKYHOOK_NODE_ORDER`
-/// 0, and it is the first to start. The numbers are read from the Jobs; [PackageRollouts] decides
-/// which rollout a Job belongs to.
+/// Invariant `V-first`: in each rollout of a package version, exactly one node runs with
+/// `SKYHOOK_NODE_ORDER` 0, and it is the first to start. The numbers are read from the Jobs;
+/// [PackageRollouts] decides which rollout a Job belongs to.
 ///
-/// When several nodes start together, another Job may precede the one with order 0: briefly, or for
-/// longer under faults. Order 0 may be missing only if a user changes a Node or NodeWright
-/// meanwhile.
+/// When several nodes start together, the Job with order 0 may be created a little later than the
+/// others ([JobCreationDelays]). It may be missing altogether only if a user changed a Node or
+/// NodeWright as the rollout started.
 final class FirstNodeInvariant implements Invariant {
 
   private final JobCreationDelays delays;

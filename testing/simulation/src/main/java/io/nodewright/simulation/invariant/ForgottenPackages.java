@@ -12,13 +12,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Tracks the packages that the operator is allowed to have forgotten on a host. Until such a
-/// package is installed again, the operator need not uninstall it and may treat it as new. A reset
-/// alone is no reason to forget a package. The valid reasons are:
+/// Tracks the packages that are on a host but that the operator may have lost track of. Until such
+/// a package is installed again, the operator need not uninstall it and may treat it as new.
+/// Resetting a node's state is not enough to excuse that. The valid reasons are:
 ///
 /// - the package is in no spec, and the Node has no record of it;
 /// - a user overwrote the Node's record with something unreadable;
-/// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that it lost its changes.
+/// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that a reboot undoes packages.
 final class ForgottenPackages {
 
   private record PackageOnNode(String node, Installation installation) {}
@@ -28,8 +28,8 @@ final class ForgottenPackages {
   private final Set<PackageOnNode> reinstalling = new HashSet<>();
   private final Map<PackageOnNode, Instant> reinstalled = new HashMap<>();
 
-  /// The time from which the operator must remember changes to the package on that host. Returns
-  /// [Instant#MIN] if the package was never forgotten, and [Instant#MAX] if it is forgotten now.
+  /// When the package was installed again on that host after the operator lost track of it. Returns
+  /// [Instant#MIN] if it was never forgotten, and [Instant#MAX] if it is forgotten now.
   Instant knownSince(String node, Installation installation) {
     PackageOnNode key = new PackageOnNode(node, installation);
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// V-health: while a node keeps failing its policy's health check after an interrupt, the node is
-/// not complete and the NodeWright that interrupted it is not `Ready`. Under `AfterHealthy`, the
-/// node also stays cordoned.
+/// Invariant `V-health`: while a node keeps failing its policy's health check after an interrupt,
+/// the node is not complete and the NodeWright that interrupted it is not `Ready`. Under
+/// `AfterHealthy`, the node also stays cordoned.
 final class HealthCheckInvariant implements Invariant {
   private final MaintenanceSetup maintenance;
   private final SlotExemptNodes exempt;

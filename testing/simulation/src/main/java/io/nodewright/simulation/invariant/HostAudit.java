@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Compares a spec with a host's files, both those on disk and those that the last reboot or
-/// service restart loaded. It ignores the progress that the operator has recorded.
+/// Compares a spec with a host's files: those on disk, and those in effect since the last reboot or
+/// service restart. The progress that the operator has recorded is not taken as evidence.
 final class HostAudit {
 
   private final ClusterState state;
@@ -190,7 +190,7 @@ final class HostAudit {
       return host.installed(installation());
     }
 
-    /// The files in effect since the last reboot or restart of the kind in the spec's `interrupt`.
+    /// The files that the host loaded at its last interrupt of the kind that the spec declares.
     List<Installed> running() {
       return spec.interrupt() instanceof Interrupt.Of own
           ? host.inEffect(installation(), own)

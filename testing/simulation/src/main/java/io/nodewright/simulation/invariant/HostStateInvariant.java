@@ -6,9 +6,9 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-running: when a NodeWright becomes Ready, and when a run has converged, every selected host
-/// has the spec's files and has had the interrupts that they require. V-delete: once a NodeWright
-/// is deleted, its packages that can be uninstalled are gone from the hosts.
+/// Invariant `V-running`: when a NodeWright becomes Ready, and when a run has converged, every
+/// selected host has the spec's files and has had the interrupts that they require. Invariant
+/// `V-delete`: deleting a NodeWright removes its packages from the hosts, if they allow uninstall.
 final class HostStateInvariant implements Invariant {
 
   private final HostAudit audit;

@@ -6,8 +6,7 @@ import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 
-/// A rule that must hold in every run. It sees each stored change before that is applied to the
-/// [ClusterState].
+/// A rule that must hold in every run. It sees each change before [ClusterState] applies it.
 interface Invariant {
 
   /// The id under which violations are reported.

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/// Runs all per-step invariants. Those that concern a whole run are in the `run` package: V-live,
-/// V-quiet, V-crash, V-isolation and V-status.
+/// Runs the invariants that are checked after every step. Those that concern a whole run (`V-live`,
+/// `V-quiet`, `V-crash`, `V-isolation` and `V-status`) are in the `run` package.
 public final class Invariants {
 
   private final EventQueue queue;

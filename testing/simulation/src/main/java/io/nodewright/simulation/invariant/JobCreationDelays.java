@@ -11,7 +11,7 @@ import java.time.Instant;
 /// stage starts when it is recorded, so invariants that watch Jobs must allow for this delay.
 record JobCreationDelays(Scenario scenario) {
 
-  /// The delay without faults. The operator may have to delete an old Job first.
+  /// The longest delay without faults. It allows time for the operator to delete an old Job first.
   static final Duration USUAL = Duration.ofSeconds(5);
 
   /// Extra time after a disturbance, for an operator restart, a Job name conflict or a back-off.

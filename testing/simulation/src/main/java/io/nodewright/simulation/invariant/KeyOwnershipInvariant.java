@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// V-own-keys: a Node write for one NodeWright changes only that NodeWright's labels and
-/// annotations, and the operator's shared ones.
+/// Invariant `V-own-keys`: a Node write for one NodeWright changes only that NodeWright's labels
+/// and annotations, and the operator's shared ones.
 final class KeyOwnershipInvariant implements Invariant {
 
   @Override
@@ -56,8 +56,8 @@ final class KeyOwnershipInvariant implements Invariant {
     }
   }
 
-  /// The Node's spec without the cordon and the runtime-required taint, which V-uncordon and
-  /// V-taint check.
+  /// The Node's spec without the cordon and the runtime-required taint. Other invariants check
+  /// those.
   private static @Nullable NodeSpec ofOthers(Node node) {
     if (node.getSpec() == null) {
       return null;

@@ -8,9 +8,9 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-leftover: the record of a package or version that is no longer in the spec is unchanged until
-/// another version supersedes it or it is uninstalled. The result of its last Job may still be
-/// recorded.
+/// Invariant `V-leftover`: once a package or version has left the spec, the operator leaves its
+/// record alone until the package is uninstalled or another version supersedes it. The operator may
+/// still record the result of that version's last Job.
 final class LeftoverRecordInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;

@@ -17,10 +17,11 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Each new cordon respects the budget (V-unavailable), topology (V-topology), windows (V-window)
-/// and control-plane limit (V-quorum) of the node's MaintenancePolicies. Unavailable nodes are
-/// counted from the Nodes, not from the policy's slots. They include nodes that are soaking,
-/// unhealthy, tainted for removal by an autoscaler, or deleted during an interrupt.
+/// Checks each new cordon against the node's MaintenancePolicies: budget (invariant
+/// `V-unavailable`), topology (`V-topology`), windows (`V-window`) and control-plane limit
+/// (`V-quorum`). Unavailable nodes are counted from the Nodes, not from the policy's slots. They
+/// include nodes that are in their `soak` time, unhealthy, tainted for removal by an autoscaler, or
+/// deleted during an interrupt.
 final class MaintenancePolicyInvariant implements Invariant {
   /// The least time for which the operator keeps a deleted node's slot, allowing for clock skew.
   private static final Duration KEPT = Duration.ofMinutes(5);
@@ -65,7 +66,7 @@ final class MaintenancePolicyInvariant implements Invariant {
       vanish(context, gone);
     }
     if (change.kind() == Kind.MAINTENANCE_POLICY && !CheckContext.byOperator(change)) {
-      // Forget deleted Nodes: only the policy's status has their slots, and a user may erase it.
+      // Stop counting deleted Nodes: this edit may have erased their slots from the status.
       vanished.clear();
     }
     if (!(change.after() instanceof Node stored)) {

@@ -9,9 +9,9 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// V-new-record: a package record is never reconstructed from a Job or Pod. A new record is in
-/// progress, has no restarts, and is at `apply`, at `upgrade`, or at the `uninstall` of a version
-/// that is still on the host.
+/// Invariant `V-new-record`: the operator never rebuilds a package record from a Job or Pod. To
+/// check this, each new record must be in progress, with no restarts, at a first stage: `apply`,
+/// `upgrade`, or the `uninstall` of a version that is still on the host.
 final class NewRecordInvariant implements Invariant {
 
   @Override

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// node-order: a node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, shares it with no other
-/// node, and passes it to its Jobs. [FirstNodeInvariant] checks which node gets 0.
+/// Invariant `node-order`: a node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, shares it
+/// with no other node, and passes it to its Jobs. [FirstNodeInvariant] checks which node gets 0.
 final class NodeOrderInvariant implements Invariant {
 
   /// One order number in one rollout of a package.

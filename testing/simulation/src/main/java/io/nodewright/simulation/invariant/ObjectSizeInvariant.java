@@ -6,8 +6,8 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 
-/// V-size: the operator's writes stay well below the API server's limits, with at most 128 KiB of
-/// annotations on a Node and 16 KiB in a condition's message.
+/// Invariant `V-size`: the operator's writes stay well below the API server's limits, with at most
+/// 128 KiB of annotations on a Node and 16 KiB in a condition's message.
 final class ObjectSizeInvariant implements Invariant {
 
   private static final int ANNOTATIONS = 128 << 10;

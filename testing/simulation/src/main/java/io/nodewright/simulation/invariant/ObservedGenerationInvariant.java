@@ -6,8 +6,8 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Objects;
 
-/// V-generation: `observedGeneration` changes only while the status is `complete`, and never
-/// exceeds the generation.
+/// Invariant `V-generation`: `observedGeneration` changes only while the status is `complete`, and
+/// never exceeds the generation.
 final class ObservedGenerationInvariant implements Invariant {
 
   @Override

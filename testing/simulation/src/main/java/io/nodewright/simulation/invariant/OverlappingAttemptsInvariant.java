@@ -11,8 +11,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// V-once: after deleting a Job, the operator does not re-create it while one of the old Job's Pods
-/// may still run. Two attempts of a stage would then run on one host.
+/// Invariant `V-once`: after deleting a Job, the operator does not re-create it while one of the
+/// old Job's Pods may still run. Two attempts of a stage would then run on one host.
 final class OverlappingAttemptsInvariant implements Invariant {
 
   private static final Set<String> TERMINAL_PHASES = Set.of("Succeeded", "Failed");

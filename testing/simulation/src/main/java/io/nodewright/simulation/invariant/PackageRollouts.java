@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 /// (`SKYHOOK_NODE_ORDER`) in the current one.
 ///
 /// A new rollout always begins after a reset, or when a node starts a different version from the
-/// one last started. One may also have begun, without any Job to show it, if the spec's version
-/// changed or all records were removed. In that case, a second node with order 0 marks a new
-/// rollout instead of a violation.
+/// one last started. If the spec's version changed or all records were removed, the Jobs may not
+/// show whether a new rollout began. A second node with order 0 is then taken as the start of a new
+/// rollout, not as a violation.
 final class PackageRollouts {
 
   /// The creation of a Job.
   ///
-  /// @param knew the operator created the Job knowing every change made before this time
+  /// @param knew when it created the Job, the operator had seen all changes made before this time
   record JobStart(String node, String version, int order, Instant at, Instant knew) {}
 
   /// The version of each node's last `apply` or `upgrade` Job.
@@ -57,8 +57,8 @@ final class PackageRollouts {
     unattributedZero.clear();
   }
 
-  /// Handles a re-created NodeWright: the versions that nodes already have need no new order 0,
-  /// since their rollouts continue.
+  /// Handles a re-created NodeWright. It continues the rollouts of the versions that nodes already
+  /// have, so no node needs to get order 0 for those versions again.
   void inherit() {
     unattributedZero.addAll(versionOn.values());
   }
@@ -89,8 +89,8 @@ final class PackageRollouts {
     return claim(job);
   }
 
-  /// Like [#installs], for any other Job. A node that started in an earlier rollout may still have
-  /// its old order.
+  /// Like [#installs], for any other Job. Order 0 counts only if the node started in the current
+  /// rollout, because other nodes may still have their order from an earlier one.
   Optional<String> continues(JobStart job) {
     boolean member =
         first != null && first.version().equals(job.version()) && members.contains(job.node());

@@ -6,7 +6,6 @@ import io.nodewright.api.value.NullDefaults;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A snapshot of a NodeWright's package versions.
 record PackageVersions(SortedMap<String, String> byPackage) {
 
   PackageVersions {

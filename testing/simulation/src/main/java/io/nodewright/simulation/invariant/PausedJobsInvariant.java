@@ -9,8 +9,8 @@ import io.nodewright.simulation.server.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/// V-hold: no Job is created and no Pod is evicted on an ignored node, or for a paused or disabled
-/// NodeWright. No Job is resumed while its NodeWright is paused.
+/// Invariant `V-hold`: no Job is created and no Pod is evicted on an ignored node, or for a paused
+/// or disabled NodeWright. No Job is resumed while its NodeWright is paused.
 final class PausedJobsInvariant implements Invariant {
 
   @Override
@@ -57,7 +57,6 @@ final class PausedJobsInvariant implements Invariant {
     }
   }
 
-  /// Checks the eviction of a workload Pod.
   private void pod(CheckContext context, Change<?> change, Findings findings) {
     Optional<String> nodeWright = ClientNames.nodeWright(change.who());
     if (nodeWright.isEmpty()

@@ -3,9 +3,9 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.simulation.server.Change;
 import java.util.List;
 
-/// V-hold-stage: no stage starts while the NodeWright is paused or disabled, the node is ignored,
-/// or its state is unreadable. Moving a record back to an earlier stage does not count as a start,
-/// and neither does entering `uninstall-interrupt`.
+/// Invariant `V-hold-stage`: no stage starts while the NodeWright is paused or disabled, the node
+/// is ignored, or its state is unreadable. Moving a record back to an earlier stage does not count
+/// as a start, and neither does entering `uninstall-interrupt`.
 final class PausedStagesInvariant implements Invariant {
 
   @Override

@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Until a config edit is in effect on a host, its NodeWright counts as incomplete there: later
-/// NodeWrights install nothing (V-order), and the runtime-required taint stays (V-taint).
+/// Until a config edit is in effect on a host, its NodeWright counts as incomplete there. Later
+/// NodeWrights install nothing (invariant `V-order`), and the runtime-required taint stays
+/// (`V-taint`).
 final class PendingConfigInvariant implements Invariant {
 
   /// A user's last write to a NodeWright, with the package versions from before that write.
@@ -55,7 +56,7 @@ final class PendingConfigInvariant implements Invariant {
 
   private void begins(CheckContext context, PackageRecordChange entry, Findings findings) {
     NodeWrightView subject = context.state().nodeWrights().get(entry.nodeWright());
-    // Skip work already under way: the earlier NodeWright's edit may be waiting for other nodes.
+    // Exempt started work: the earlier NodeWright may need this node's maintenance slot to finish.
     if (subject == null || PriorityOrderInvariant.passesBarriers(context, subject, entry.node())) {
       return;
     }

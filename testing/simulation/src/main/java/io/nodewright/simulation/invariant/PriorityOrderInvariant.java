@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// V-order: no stage starts on a node while an earlier NodeWright is paused there, or is neither
-/// complete nor disabled. With `sequencing: all`, the earlier one must be complete on all its
-/// nodes. A NodeWright that is being deleted blocks others only where it has something to
+/// Invariant `V-order`: a stage starts on a node only if each earlier NodeWright there is complete
+/// or disabled, and is not paused. With `sequencing: all`, the earlier one must be complete on all
+/// its nodes. A NodeWright that is being deleted blocks others only where it has something to
 /// uninstall, since it never completes elsewhere.
 final class PriorityOrderInvariant implements Invariant {
 
@@ -114,7 +114,7 @@ final class PriorityOrderInvariant implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
-    // Work already under way need not wait for `other`'s config edit, which may await other nodes.
+    // Started work need not wait for `other`'s config edit, which may be waiting for other nodes.
     boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
     return waitsFor(context, other, subject, node)
         .filter(name -> context.known(TrackedCondition.holdsBack(other.name(), name)))
@@ -124,7 +124,8 @@ final class PriorityOrderInvariant implements Invariant {
         .map(name -> other.name() + " is not complete on " + name);
   }
 
-  /// The nodes on which the operator must have waited for `other` before starting `subject` here.
+  /// The nodes that `other` must complete before `subject` starts on `node`, except those with a
+  /// change that the operator may not have seen.
   static Stream<String> waitsFor(
       CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
     boolean passes = passesBarriers(context, subject, node);

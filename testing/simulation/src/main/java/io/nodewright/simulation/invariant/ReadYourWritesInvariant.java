@@ -20,8 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// V-stale: no reconcile decides on a version of a Node that is older than the process's last write
-/// to it, even if the response was lost. Checked only in runs with a single operator process.
+/// Invariant `V-stale`: no reconcile decides on a version of a Node that is older than the
+/// process's last write to it, even if the response was lost. Checked only in runs with a single
+/// operator process.
 final class ReadYourWritesInvariant implements Invariant {
 
   private final boolean oneProcess;

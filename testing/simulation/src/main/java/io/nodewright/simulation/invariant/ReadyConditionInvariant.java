@@ -9,8 +9,8 @@ import io.nodewright.simulation.server.Change;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// V-ready: `Ready` becomes True, or `observedGeneration` catches up with the generation, only when
-/// every selected host has the spec's package versions and config on disk.
+/// Invariant `V-ready`: `Ready` becomes True, or `observedGeneration` catches up with the
+/// generation, only when every selected host has the spec's package versions and config on disk.
 final class ReadyConditionInvariant implements Invariant {
   private final Function<String, Optional<Host>> hosts;
 
@@ -50,7 +50,7 @@ final class ReadyConditionInvariant implements Invariant {
     findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
       Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));
-      // For an uninstall, check only the record: V-running checks that the host's files are gone.
+      // For an uninstall, check only the record. Invariant `V-running` checks the host's files.
       boolean done =
           ClusterState.uninstallRequested(view, spec)
               ? !ClusterState.recorded(spec, context.state().entries(node, view.name()))

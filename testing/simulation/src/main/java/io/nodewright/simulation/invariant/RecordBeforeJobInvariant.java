@@ -12,7 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// V-record-first: a stage is recorded on the Node as unfinished before its Job is created.
+/// Invariant `V-record-first`: a stage is recorded on the Node as unfinished before its Job is
+/// created.
 final class RecordBeforeJobInvariant implements Invariant {
 
   private final Map<String, LastWrite> written = new HashMap<>();

@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The nodes that were interrupted and uncordoned, and still use a slot of a MaintenancePolicy
-/// because they are soaking or unhealthy. When in doubt, a slot counts as free.
+/// The nodes that were interrupted and uncordoned, but keep their MaintenancePolicy slot because
+/// they are unhealthy or in their `soak` time. When in doubt, a slot counts as free.
 final class RecoveringNodes {
 
-  /// Allows for a slot's start time being stored in whole seconds.
+  /// A margin for rounding: a slot's start time is stored in whole seconds.
   private static final Duration ROUNDING = Duration.ofSeconds(1);
 
   /// An upper bound on how long the operator caches the result of a health check.
@@ -40,7 +40,7 @@ final class RecoveringNodes {
     }
   }
 
-  /// Stops tracking a node that was deleted, ignored or exempt, or that may have left its policies.
+  /// Stops tracking a node that is deleted, ignored, needs no slot, or may have left its policies.
   void release(String node) {
     interrupted.remove(node);
     returned.remove(node);

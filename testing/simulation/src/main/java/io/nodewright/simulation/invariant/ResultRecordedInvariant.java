@@ -13,8 +13,8 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Optional;
 
-/// V-result-first: a Job's result is stored on the Node before the Job gets its `state-recorded`
-/// annotation. Otherwise the stage could remain in progress forever.
+/// Invariant `V-result-first`: a Job's result is stored on the Node before the Job gets its
+/// `state-recorded` annotation. Otherwise the stage could remain in progress forever.
 final class ResultRecordedInvariant implements Invariant {
 
   @Override

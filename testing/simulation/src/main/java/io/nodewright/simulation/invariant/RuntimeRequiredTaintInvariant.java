@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// V-taint: the runtime-required taint is removed only when every enabled `runtimeRequired`
-/// NodeWright that selects the node is complete there, and is neither paused nor being deleted. It
-/// is added, with the auto-taint annotation, only to a new node or to a rebooted one whose packages
-/// are reapplied. A new node gets the taint before any other annotation of the operator.
+/// Invariant `V-taint`: the operator removes the runtime-required taint only when every enabled
+/// `runtimeRequired` NodeWright that selects the node is complete there, and is neither paused nor
+/// being deleted. It adds the taint, with the auto-taint annotation, only to a new node or to a
+/// rebooted one whose packages are reapplied. It taints a new node before any other annotation.
 final class RuntimeRequiredTaintInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;

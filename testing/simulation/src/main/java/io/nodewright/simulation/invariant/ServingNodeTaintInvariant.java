@@ -9,8 +9,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// V-taint: the operator never taints a node as new, even after a reset, if a NodeWright that still
-/// exists has run a stage on it. Only a reboot under `REAPPLY_ON_REBOOT` is an exception.
+/// Invariant `V-taint`: once a NodeWright that still exists has run a stage on a node, the operator
+/// never taints the node as new, even after a reset, except after a reboot under
+/// `REAPPLY_ON_REBOOT`.
 final class ServingNodeTaintInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -36,7 +37,7 @@ final class ServingNodeTaintInvariant implements Invariant {
       Host.Milestone what,
       Host.StageRun run,
       Findings findings) {
-    // Skip a Node without our annotations: the Job was meant for an earlier Node of the same name.
+    // Skip a Node without operator annotations: it has replaced the Node that the Job was for.
     Node stored = context.state().nodes().get(node);
     if (stored != null && !ClusterState.untouched(stored)) {
       workedOn.computeIfAbsent(node, _ -> new HashSet<>()).add(run.nodeWrightUid());

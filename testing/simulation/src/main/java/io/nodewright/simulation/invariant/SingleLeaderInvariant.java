@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// one-leader: an operator process plans no more writes once its lease has expired. It is allowed
-/// the run's longest lag to notice the expiry, and writes planned earlier may still arrive.
+/// Invariant `one-leader`: an operator process decides on no more writes once its lease has
+/// expired. It has the run's longest watch delay to notice. Writes decided earlier may still
+/// arrive.
 final class SingleLeaderInvariant implements Invariant {
 
   /// The time of each process's first stored write, by process number. Processes lead in that

@@ -8,8 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// V-one-job: a NodeWright has at most one unfinished Job for each package and node. A delayed
-/// create request from the previous leader is exempt, because no precondition can reject it.
+/// Invariant `V-one-job`: a NodeWright has at most one unfinished Job for each package and node. A
+/// delayed create request from the previous leader is exempt, because no precondition can reject
+/// it.
 final class SingleUnfinishedJobInvariant implements Invariant {
 
   private final Map<String, JobCreation> creators = new HashMap<>();

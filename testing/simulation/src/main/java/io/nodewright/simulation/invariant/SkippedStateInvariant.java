@@ -4,7 +4,7 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// V-skipped: only the `interrupt` stage is ever recorded as `skipped`.
+/// Invariant `V-skipped`: only the `interrupt` stage is ever recorded as `skipped`.
 final class SkippedStateInvariant implements Invariant {
 
   @Override

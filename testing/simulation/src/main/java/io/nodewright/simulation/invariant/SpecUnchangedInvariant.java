@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// V-spec: the operator never changes what users write: a NodeWright's spec, labels, generation and
-/// annotations other than its own, or any part of a DeploymentPolicy.
+/// Invariant `V-spec`: the operator never changes what users write: a NodeWright's spec, labels,
+/// generation and annotations other than its own, or any part of a DeploymentPolicy.
 final class SpecUnchangedInvariant implements Invariant {
 
   @Override

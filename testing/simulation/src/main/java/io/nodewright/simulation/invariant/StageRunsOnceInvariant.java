@@ -22,9 +22,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// V-once: a stage that has completed on a host runs there again only if the package's spec or
-/// config changed, a user edited the node's state or a Job whose result was not yet recorded, or
-/// the host rebooted under `REAPPLY_ON_REBOOT`.
+/// Invariant `V-once`: a stage that has completed on a host runs there again only if:
+///
+/// - the package's spec or config changed;
+/// - a user edited the node's state, or a Job whose result was not yet recorded; or
+/// - the host rebooted under `REAPPLY_ON_REBOOT`.
 final class StageRunsOnceInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -211,8 +213,8 @@ final class StageRunsOnceInvariant implements Invariant {
 
   /// A stage run that passed its checks.
   ///
-  /// @param knew the operator created the Job knowing every change made before this time, so those
-  ///   changes do not justify a rerun
+  /// @param knew when it created the Job, the operator had seen all changes made before this time,
+  ///   so those changes do not justify a rerun
   private record FinishedRun(Host.StageRun run, Instant knew) {}
 
   private record RunKey(String node, String nodeWrightUid, String ref, String stage) {}

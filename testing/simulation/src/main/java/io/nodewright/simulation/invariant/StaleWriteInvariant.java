@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// V-stale: the operator never overwrites a change that was made after it decided on the write.
-/// This covers Node annotations, a NodeWright's status, and writes to a re-created Node or Job.
+/// Invariant `V-stale`: the operator's write never overwrites a change made after the write was
+/// decided. This covers Node annotations, a NodeWright's status, and a re-created Node or Job.
 ///
 /// An annotation that others changed and then restored is exempt, because no precondition on its
 /// value can detect that.

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the nodes on which a NodeWright's work has started but not finished. Only such work may
-/// continue past a `sequencing: all` barrier.
+/// continue while an earlier NodeWright with `sequencing: all` is incomplete on other nodes.
 final class StartedWork {
   private record NodeWrightOnNode(String nodeWright, String node) {}
 

@@ -18,10 +18,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// V-stop: a compartment stops only at its policy's failure threshold, and then admits no nodes. It
-/// stays stopped until a user resets it or changes the policy, or, with
-/// `resetBatchStateOnCompletion`, until a package version changes or the rollout completes.
-/// Meanwhile the `RolloutStopped` condition names the compartment and the command that resumes it.
+/// Invariant `V-stop`: a compartment stops only at its policy's failure threshold, and then no node
+/// joins a batch in it. It stays stopped until a user resets it or changes the policy. With
+/// `resetBatchStateOnCompletion`, a new package version or a completed rollout also ends the stop.
+/// While stopped, the `RolloutStopped` condition names the compartment and the command to resume
+/// it.
 final class StoppedRolloutInvariant implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";

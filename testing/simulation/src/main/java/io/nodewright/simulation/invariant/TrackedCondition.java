@@ -1,7 +1,7 @@
 package io.nodewright.simulation.invariant;
 
-/// A yes-or-no fact, such as "this node is ignored", whose history [ClusterState] tracks. It is not
-/// a Kubernetes condition. String fields that do not apply to its [Type] are empty.
+/// A boolean property, such as "this node is ignored", whose history [ClusterState] tracks. It is
+/// not a Kubernetes condition. String fields that do not apply to its [Type] are empty.
 record TrackedCondition(Type what, String nodeWright, String name, String node) {
 
   enum Type {

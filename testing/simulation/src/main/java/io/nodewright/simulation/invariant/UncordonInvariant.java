@@ -8,8 +8,8 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 
-/// V-uncordon: the operator uncordons a node only for a NodeWright that holds its cordon, and only
-/// if no other holds it.
+/// Invariant `V-uncordon`: the operator uncordons a node only for a NodeWright that has a cordon
+/// annotation on it, and only if no other NodeWright has one.
 final class UncordonInvariant implements Invariant {
 
   @Override

@@ -7,8 +7,8 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// V-uninstall-interrupt: a package leaves `uninstall-interrupt` only when that stage is complete,
-/// or when its spec no longer has an interrupt.
+/// Invariant `V-uninstall-interrupt`: a package leaves `uninstall-interrupt` only when that stage
+/// is complete, or when its spec no longer has an interrupt.
 final class UninstallInterruptInvariant implements Invariant {
 
   @Override

@@ -4,7 +4,8 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
-/// V-uninstall-start: `uninstall` never starts while another stage of the package is in progress.
+/// Invariant `V-uninstall-start`: `uninstall` never starts while another stage of the package is in
+/// progress.
 final class UninstallStartInvariant implements Invariant {
 
   @Override

@@ -7,7 +7,8 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.List;
 
-/// V-toleration: no stage starts on a node with a taint that the NodeWright does not tolerate.
+/// Invariant `V-toleration`: no stage starts on a node with a taint that the NodeWright does not
+/// tolerate.
 final class UntoleratedTaintInvariant implements Invariant {
 
   @Override

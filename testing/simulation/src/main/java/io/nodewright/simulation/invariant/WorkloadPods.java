@@ -21,7 +21,7 @@ final class WorkloadPods {
     return !phase.equals("Succeeded") && !phase.equals("Failed");
   }
 
-  /// Whether an interrupt must wait for the Pod, even if it is terminating.
+  /// Whether an interrupt must wait for the Pod to finish. Terminating Pods still count.
   static boolean blocksInterrupt(Pod pod, NodeWrightView nodeWright) {
     return isWorkload(pod) && alive(pod) && (isProtected(pod, nodeWright) || !skippedByDrain(pod));
   }

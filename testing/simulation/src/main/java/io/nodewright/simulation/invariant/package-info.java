@@ -2,8 +2,8 @@
 /// the operator's caches nor the engine's rules, so that they cannot share its bugs. A "record" is
 /// one package's entry in a node's `nodeState` annotation.
 ///
-/// The operator's caches lag, so an invariant expects a write to respect only the facts that were
-/// older than the run's longest watch delay when the write was decided ([CheckContext#known]).
+/// The operator's caches lag. It "must have seen" a change only if, when it decided on a write, the
+/// change was older than the run's longest watch delay ([CheckContext#known]).
 @NullMarked
 package io.nodewright.simulation.invariant;
 

@@ -93,7 +93,7 @@ final class DrainMutations {
     return job.restartAllowance() <= 0 ? job : job.toBuilder().restartAllowance(0).build();
   }
 
-  /// Makes a reset of a node's state also remove the annotation that marks the cordon as ours.
+  /// Makes a reset of a node's state also remove the operator's cordon ownership annotation.
   private static NodeActions withoutOwnership(NodeActions list) {
     List<Action> actions = new ArrayList<>();
     for (Action action : list.actions()) {

@@ -68,7 +68,7 @@ final class MutantApi implements KubeApi {
     try {
       T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, body) : body);
       if (node && off(Safeguard.READ_YOUR_WRITES)) {
-        // Make the response look old, so that the cache ignores it and misses this write.
+        // Give the response an old resourceVersion, so that the cache discards it and stays stale.
         patched = Kind.<T>of(ref.type()).copy(patched);
         patched.getMetadata().setResourceVersion("1");
       }

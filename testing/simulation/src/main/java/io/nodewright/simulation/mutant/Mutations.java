@@ -81,8 +81,7 @@ final class Mutations {
     return decision;
   }
 
-  /// Starts the stages of the next reconcile now, as if this reconcile's batch membership were
-  /// already stored.
+  /// Starts stages one reconcile early, before the batch membership that allows them is stored.
   private Decision withoutWaitingForMembership(FleetSnapshot seen, Decision decision, Instant now) {
     for (Action action : decision.own()) {
       if (action instanceof Action.WriteStatus write) {

@@ -5,14 +5,13 @@ import java.util.Optional;
 
 /// The safeguards that `--mutant` can disable.
 public enum Safeguard {
-  /// A reconcile never decides on a version of an object older than this process's own last write
-  /// to it.
+  /// A reconcile never reads an object version older than this process's last write to that object.
   READ_YOUR_WRITES("read-your-writes"),
-  /// A Node patch tests the old value of each key that it changes.
+  /// A Node patch fails if a key that it changes no longer has the value that the reconcile saw.
   NODE_PRECONDITION("node-precondition"),
-  /// A Node patch tests the Node's UID.
+  /// A Node patch fails if the Node's UID has changed.
   NODE_UID("node-uid"),
-  /// A status patch tests the resourceVersion that the decision was based on.
+  /// A status patch fails if the resourceVersion has changed since the decision.
   STATUS_VERSION("status-version"),
   /// Job names are deterministic, so a duplicate cannot be created.
   JOB_NAMES("job-names"),
@@ -20,15 +19,15 @@ public enum Safeguard {
   JOB_UID("job-uid"),
   /// The name of a deleted Job is free only after its Pods are gone.
   FOREGROUND_DELETION("foreground-deletion"),
-  /// A Pod whose Job was deleted still blocks a new attempt of its stage.
+  /// The operator does not retry a stage while a Pod of the stage's deleted Job remains.
   LOST_PODS("lost-pods"),
-  /// A deleted, unfinished Job stays in the cache until the Pods that it left behind are cached.
+  /// The operator keeps a deleted, unfinished Job cached until the Job's remaining Pods are cached.
   LEFT_PODS("left-pods"),
   /// A new leader lists the previous leader's Jobs from the API server.
   INITIAL_SYNC("first-look"),
   /// The operator asks the API server whether a node or pod is really gone before relying on that.
   CONFIRMED_ABSENCE("confirmed-absence"),
-  /// The operator rereads a Node from the API server before it deletes anything based on its state.
+  /// Before a deletion that depends on a Node's state, the operator rereads the Node, uncached.
   CONFIRMED_NODE("confirmed-node"),
 
   /// A Job's result is stored on the Node before the Job gets its `state-recorded` annotation.
@@ -53,7 +52,7 @@ public enum Safeguard {
   CORDON_BEFORE_DRAIN("cordon-before-drain"),
   /// An interrupt waits until terminating Pods are gone.
   TERMINATING_PODS("terminating-pods"),
-  /// Resetting a node's state keeps the annotation that marks the cordon as ours.
+  /// Resetting a node's state keeps the annotation that shows that the operator owns the cordon.
   CORDON_KEPT_AT_RESET("cordon-kept-at-reset"),
   /// An interrupt fails only after its allowed restarts.
   RESTART_ALLOWANCE("restart-allowance"),
@@ -64,7 +63,7 @@ public enum Safeguard {
   /// The runtime-required taint is removed only when all `runtimeRequired` NodeWrights on the node
   /// are complete.
   GATE_OF_ALL("gate-of-all"),
-  /// A new node gets the runtime-required taint before any other write.
+  /// The operator's first write to a new node adds the runtime-required taint.
   GATED_FIRST("gated-first"),
   /// A node's `SKYHOOK_NODE_ORDER` is stored on the Node.
   PINNED_ORDER("pinned-order"),
@@ -72,9 +71,9 @@ public enum Safeguard {
   ORDER_AT_START("order-at-start"),
   /// The interrupts that a config edit requires are recorded on the Node, not only in the status.
   OWED_ON_NODE("owed-on-node"),
-  /// A config edit that no node has started does not delay the next one.
+  /// If no node has started to apply a config edit, the next edit replaces it without waiting.
   EDITS_WITHDRAWN("edits-withdrawn"),
-  /// A stopped compartment stays stopped.
+  /// A compartment that stopped at its failure threshold does not resume by itself.
   STOPS("stops"),
   /// A batch is no larger than its policy allows.
   BATCH_SIZE("batch-size"),
@@ -94,7 +93,7 @@ public enum Safeguard {
   SLOT_VERSION("slot-version"),
   /// `Ready` waits for a changed configMap to reach the hosts.
   READY_AFTER_CONFIG("ready-after-config"),
-  /// Before it starts work, the agent removes the step markers of the package's other versions.
+  /// Before it starts, the agent removes the "step done" files of the package's other versions.
   STALE_MARKERS("stale-markers"),
   /// An unchanged status is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");

@@ -1,5 +1,5 @@
-/// Disables one safeguard at a time, to show that the invariants notice. Mutants wrap the engine
-/// and the API port; production code has no such switches.
+/// Disables one safeguard at a time, to show that the invariants notice. Each such "mutant" wraps
+/// the engine or the API client; production code has no such switches.
 @NullMarked
 package io.nodewright.simulation.mutant;
 
