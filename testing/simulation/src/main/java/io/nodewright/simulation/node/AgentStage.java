@@ -15,7 +15,8 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The work and check containers of one Pod. The agent's [StepProgress] decides which steps run.
+/// Simulates the agent's work and check containers in one Pod. The real agent's [StepProgress]
+/// decides which steps run.
 final class AgentStage {
 
   private final Kubelet kubelet;
@@ -31,7 +32,7 @@ final class AgentStage {
     this.mode = Mode.of(identity.packaged().stage().word()).orElseThrow();
   }
 
-  /// Starts the stage and stops in mid-step, so that a failure or a kill leaves a step half done.
+  /// Starts the stage and leaves one step running, so that a later failure or kill interrupts it.
   void start(Host.StageRun run) throws AgentFailure {
     StepProgress journal = journal(mode);
     if (!kubelet.faults().keepsStaleMarkers()) {
@@ -75,7 +76,7 @@ final class AgentStage {
   }
 
   /// Opens the agent's record of finished steps. The record is named after the package's image, so
-  /// two packages with the same image share their step markers.
+  /// two packages with the same image share it.
   private StepProgress journal(Mode of) throws AgentFailure {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();

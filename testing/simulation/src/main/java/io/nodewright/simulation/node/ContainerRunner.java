@@ -17,7 +17,7 @@ final class ContainerRunner {
   private static final Duration MAIN_TAKES = Duration.ofMillis(100);
   private static final int KILLED = 137;
 
-  /// How long the agent waits for the shutdown that it requested.
+  /// How long the agent waits for a requested reboot to begin before it fails.
   private static final Duration NO_SHUTDOWN = Duration.ofSeconds(10);
 
   private static final String ENDS = "container ends";
@@ -163,8 +163,8 @@ final class ContainerRunner {
                 });
       }
       case StepOutcome.Hangs _ -> {
-        // Power off at once. After a delay, the scenario's final repair might already have run, and
-        // nothing would power the machine on again.
+        // Simulate a node that never returns from its reboot. Power off at once: the scenario
+        // powers machines on when its faults end, and a delayed power-off could come after that.
         timer =
             kubelet.after(
                 Duration.ZERO,

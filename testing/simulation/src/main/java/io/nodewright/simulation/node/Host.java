@@ -63,8 +63,8 @@ public final class Host {
     return files == null ? Installed.NOTHING : files.contents();
   }
 
-  /// The package's files as last loaded by each target of the interrupt. The list has one element
-  /// per named service, one for a reboot or a restart of all services, and none for a `noop`.
+  /// The package's files that are in effect for whatever `interrupt` restarts. The list has one
+  /// element per named service, one for a reboot or a restart of all services, and none for `noop`.
   public List<Installed> inEffect(Installation installation, Interrupt.Of interrupt) {
     return running.of(installation, interrupt);
   }
@@ -80,7 +80,7 @@ public final class Host {
     listeners.forEach(each -> each.happened(Milestone.BEGAN, run));
   }
 
-  /// Registers a Pod, and returns how many Pods of its Job came to this host before it.
+  /// Registers a Pod, and returns how many Pods of the same Job reached this host earlier.
   int registerPod(String job, String podUid) {
     List<String> pods = podsOfJob.computeIfAbsent(job, _ -> new ArrayList<>());
     if (!pods.contains(podUid)) {

@@ -72,7 +72,7 @@ public final class Kubelet {
     return up;
   }
 
-  /// Starts the kubelet, after a boot or while its containers are still running.
+  /// Starts the kubelet, either at boot or after a restart of the kubelet alone.
   public void start(boolean booted) {
     start(booted, Duration.ofMillis(200));
   }
@@ -112,7 +112,7 @@ public final class Kubelet {
       workers.clear();
       deferred.clear();
     }
-    // After a restart, the kubelet treats the Pods that it ignored as new.
+    // Forget the Pods that an injected fault made the kubelet ignore, so a restart picks them up.
     workers.values().removeIf(PodWorker::ignored);
   }
 
@@ -212,7 +212,7 @@ public final class Kubelet {
     }
   }
 
-  /// Cancels the Pod's action that [#whenUp] deferred.
+  /// Cancels the action that [#whenUp] queued for this Pod.
   void forget(ContainerRunner run) {
     deferred.remove(run);
   }

@@ -31,7 +31,8 @@ final class LoadedFiles {
     atRestartOf.put(unit, new HashMap<>(disk));
   }
 
-  /// Counts a first installation's config as loaded, since `configInterrupts` apply only to edits.
+  /// Marks a first installation's config as loaded without a restart. Only later edits need one,
+  /// through `configInterrupts`.
   void firstConfigured(Installation installation, SortedMap<String, String> config) {
     List<Map<Installation, Installed>> all = new ArrayList<>(atRestartOf.values());
     all.addAll(List.of(atBoot, atRestartOfAll));

@@ -55,7 +55,7 @@ final class MemoryStateTree implements StateTree {
     files.put(path.substring(0, path.lastIndexOf('/') + 1) + newName, file);
   }
 
-  /// Writes in memory leave no temporary files.
+  /// Does nothing, because writes in memory leave no temporary files.
   @Override
   public void sweep(String directory) {}
 

@@ -23,9 +23,9 @@ final class PackageFiles {
   private final Map<String, Instant> configChanged = new HashMap<>();
   private boolean configChecked;
 
-  /// The versions whose uninstall removes all of the package's files: the one that was configured
-  /// last, and those installed since. Any other version's uninstall removes only its own files.
-  /// While the set is empty, nothing is fully installed, and any uninstall removes everything.
+  /// The versions whose uninstall removes all of the package's files: the last configured version
+  /// and any installed since. Uninstalling another version removes only that version's files. An
+  /// empty set means that nothing is fully installed, so any uninstall removes everything.
   private final Set<String> removers = new HashSet<>();
 
   void start(PackageStep script, Host.StageRun run) {
@@ -99,7 +99,7 @@ final class PackageFiles {
     configChecked = true;
   }
 
-  /// Whether no `config` stage has passed its checks yet in this installation.
+  /// Whether no `config` stage has passed its checks since the last uninstall began, or ever.
   boolean firstConfig() {
     return !configChecked;
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The steps of every simulated package, in execution order. [PackageFiles] models their effects.
-/// Simulated check steps inspect nothing, so only the invariants can notice an incorrect host.
+/// Simulated check steps do not inspect the host, so only the invariants can detect wrong files.
 enum PackageStep {
   /// Skipped if the agent has marked it as done.
   INSTALL_PAYLOAD(Mode.APPLY, false),

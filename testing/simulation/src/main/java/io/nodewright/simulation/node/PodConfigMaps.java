@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The ConfigMaps that one Pod uses. Volumes are read once, when they are mounted, and environment
-/// variables whenever a container starts.
+/// The ConfigMaps that one Pod uses. Volumes are read once, at mount time. Environment variables
+/// are read whenever a container starts.
 final class PodConfigMaps {
 
   private static final String CONFIG_FILES = "/skyhook-package/configmaps/";

@@ -20,7 +20,7 @@ final class PodStatuses {
 
   private PodStatuses() {}
 
-  /// The status of an admitted Pod.
+  /// The status of a Pod that the kubelet has accepted.
   ///
   /// @param stored the current Pod. Conditions that are unchanged or that other controllers set are
   ///   copied from it.

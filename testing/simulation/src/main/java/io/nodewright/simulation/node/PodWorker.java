@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The kubelet's handling of one Pod, from admission to termination.
+/// The kubelet's handling of one Pod, from first seeing it to its termination.
 final class PodWorker {
 
   private static final int TERMINATED = 143;
@@ -38,11 +38,11 @@ final class PodWorker {
   }
 
   private enum State {
-    /// Seen, but not yet admitted.
+    /// Seen, but not yet accepted or rejected.
     NEW,
-    /// Ignored by the kubelet, which reports no further status.
+    /// An injected fault makes the kubelet ignore the Pod and report no status for it.
     IGNORED,
-    /// Admitted and running.
+    /// Accepted and running.
     WORKING,
     /// Its containers are terminating.
     TERMINATING,
@@ -54,7 +54,7 @@ final class PodWorker {
     return state == State.IGNORED;
   }
 
-  /// Admits, rejects or ignores a new Pod, as the fault plan decides.
+  /// Accepts, rejects or ignores a new Pod, depending on the injected faults.
   void admit() {
     switch (kubelet.faults().pod(steps.facts())) {
       case PodAdmission.NeverAcknowledged _ -> {
@@ -68,9 +68,9 @@ final class PodWorker {
     }
   }
 
-  /// Resumes a Pod that was admitted before a reboot, which killed its containers.
+  /// Resumes a Pod after a reboot has killed its containers.
   ///
-  /// @param newMachine whether they ran on an earlier machine with the same name
+  /// @param newMachine whether the containers ran on an earlier machine with the same name
   void takeOver(boolean newMachine) {
     state = State.WORKING;
     report.startedAt(Times.parse(pod.getStatus().getStartTime()).orElse(kubelet.now()));

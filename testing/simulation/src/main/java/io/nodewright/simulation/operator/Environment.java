@@ -9,7 +9,7 @@ import io.nodewright.simulation.time.EventQueue;
 /// The parts of the simulated cluster that an operator process uses.
 ///
 /// @param faults the faults between the process and the API server
-/// @param origin tells the invariants when the operator decided on the write being served
+/// @param origin tells the invariants when the operator decided to make the current write
 public record Environment(
     EventQueue queue,
     ApiServer server,

@@ -24,13 +24,13 @@ import java.util.TreeMap;
 /// One operator process: the production [Controller], with stand-ins for leader election and the
 /// Java Operator SDK's reconcile loop.
 final class OperatorProcess implements ReconcileHooks {
-  /// Longer than any run: scenarios decide when leadership ends.
+  /// The lease duration. It outlasts any run, so that only the scenario ends a leadership.
   private static final Duration LEASE = Duration.ofDays(365);
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-  /// No more nodes start while this many wait for the API server or the Job controller. Lower than
-  /// in production, so that small simulated clusters reach the limit.
+  /// The operator starts no more nodes while this many are waiting for the API server or the Job
+  /// controller. Lower than in production, so that small simulated clusters reach the limit.
   private static final int MAX_BACKLOG = 4;
 
   private final EventQueue queue;

@@ -41,7 +41,7 @@ public final class OperatorProcesses {
     begin().lead();
   }
 
-  /// Kills the leader, and starts a new process with empty caches after `until`.
+  /// Kills the leader, and starts a new process with empty caches after the delay `until`.
   public void killLeader(Duration until) {
     if (processes.isEmpty()) {
       return;

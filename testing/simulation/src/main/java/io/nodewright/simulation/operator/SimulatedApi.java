@@ -71,7 +71,7 @@ final class SimulatedApi implements KubeApi {
   public <T extends HasMetadata> T create(T object) {
     fence.check();
     if (object instanceof Event event) {
-      // Events bypass the injected faults, so that checks can rely on exact event counts.
+      // Kubernetes Events bypass the injected faults, so that checks can count them exactly.
       environment
           .server()
           .as(instance)

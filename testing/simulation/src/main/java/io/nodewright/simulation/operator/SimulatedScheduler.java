@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The tasks of one process, as coroutines in virtual time. A frozen process resumes them late, and
-/// a dead one never does.
+/// Runs the tasks of one operator process as coroutines in virtual time. Tasks are delayed while
+/// the process is frozen, and never resume once it is dead.
 final class SimulatedScheduler implements Scheduler {
   private final EventQueue queue;
   private final SeededRandom random;
@@ -27,8 +27,8 @@ final class SimulatedScheduler implements Scheduler {
   private boolean dead;
   private long draws;
 
-  /// The reconcile on whose behalf code is running. Tasks inherit it, so that invariants can
-  /// attribute writes.
+  /// Identifies the reconcile that started the running code. Tasks inherit it from their parent, so
+  /// that invariants can trace each write to its reconcile.
   record ReconcileOrigin(String nodeWright, Instant decidedAt) {}
 
   SimulatedScheduler(EventQueue queue, SeededRandom random) {

@@ -2,8 +2,8 @@ package io.nodewright.simulation.operator;
 
 import java.time.Instant;
 
-/// Tells the invariants when the operator decided on the write that the API server is serving. A
-/// write may arrive much later, and must be checked only against what the operator knew then.
+/// Tells the invariants when the operator decided to make the write that the API server is
+/// handling. A write may arrive much later, and must be judged by what the operator knew then.
 public final class WriteDecisionTime {
 
   private Instant decidedAt = Instant.MAX;

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.operator;
 
 /// Injects a crash or a lost response at one chosen write. Writes are numbered across all operator
-/// processes of a run, so each can be targeted in turn.
+/// processes of a run, so that any write can be chosen.
 public final class WriteFaultPlan {
 
   private final long hit;

@@ -8,11 +8,11 @@ import io.nodewright.simulation.random.SeededRandom;
 import io.nodewright.simulation.scenario.Scenario;
 import java.util.List;
 
-/// Checks the invariant V-crash: a run in which the operator dies just before or after one write,
-/// or loses one response, ends in the same state as the run without that fault.
+/// Checks the invariant `V-crash`: if the operator dies just before or after one write, or loses
+/// one response, the run ends in the same state as it does without that fault.
 ///
 /// The scenario's own disturbances are left out, because their results depend on timing. Ordinary
-/// runs combine crashes with other disturbances, and check that the cluster converges (V-live).
+/// runs combine crashes with other disturbances, and check convergence (invariant `V-live`).
 final class CrashComparison {
 
   private static final String ID = "V-crash";

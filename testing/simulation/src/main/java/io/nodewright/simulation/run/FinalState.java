@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The state at the end of a run, for comparing runs: node annotations without restart counts,
-/// statuses, ConfigMaps and hosts.
+/// The state at the end of a run, for comparing runs: statuses, ConfigMaps, hosts and node
+/// annotations. Restart counts are removed from the annotations.
 ///
 /// Annotations that depend on timing are omitted. For example, `rebooted_<nodewright>` depends on
 /// whether a reboot was recorded before a reset, `runtimeRequiredCordon` on when a user uncordoned

@@ -15,11 +15,11 @@ final class HotLoopDetector {
 
   private static final Duration SPAN = Duration.ofMinutes(1);
 
-  /// The limit for each node and NodeWright. A stage causes about 150 events, and takes at least
-  /// three seconds.
+  /// The events allowed per minute for each pair of node and NodeWright. A stage causes about 150
+  /// events, and takes at least three seconds.
   private static final long MAX_EVENTS_PER_NODE = 3_000;
 
-  /// Above this count, events are also counted by name for the report.
+  /// Once a minute has more events than this, further ones are counted by name for the report.
   private final long suspicious;
 
   private final long limit;

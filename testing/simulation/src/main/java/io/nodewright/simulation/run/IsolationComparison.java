@@ -17,9 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// Checks the invariant V-isolation: without budgets or `sequencing: all`, a broken node delays no
-/// other node, and a NodeWright that fails everywhere delays no NodeWright ordered before it.
-/// Healthy nodes must complete at most 30 seconds later than in a run without faults.
+/// Checks the invariant `V-isolation`. Without budgets or `sequencing: all`, a broken node must not
+/// delay other nodes, and a failing NodeWright must not delay those ordered before it. Healthy
+/// nodes must complete at most 30 seconds later than in a run without faults.
 final class IsolationComparison {
 
   private static final String ID = "V-isolation";

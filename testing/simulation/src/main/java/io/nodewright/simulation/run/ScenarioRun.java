@@ -26,13 +26,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a scenario. It injects the disturbances, repairs everything, and then requires the
-/// cluster to converge in time (V-live) and the operator to stop writing (V-quiet). It ends at the
-/// first violation.
+/// One run of a scenario. It injects the disturbances and then repairs everything. The cluster must
+/// then converge in time (invariant `V-live`), and the operator must stop writing (invariant
+/// `V-quiet`). The run ends at the first violation.
 public final class ScenarioRun {
 
-  /// The time allowed for convergence after the faults end. Failed Jobs are kept for up to ten
-  /// minutes, and an attempt takes up to two.
+  /// The time allowed for convergence after the faults end. It must cover several retries: a failed
+  /// Job is kept for up to ten minutes, and each attempt takes up to two minutes.
   private static final Duration CONVERGENCE_TIMEOUT = Duration.ofMinutes(90);
 
   /// Extra time for each node and NodeWright, since they may have to run one after another.

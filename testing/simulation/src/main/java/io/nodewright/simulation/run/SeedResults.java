@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The combined results of many seeds. Only the counts of a passing seed are kept, so a run of any
-/// length fits in memory.
+/// The combined results of many seeds. For a passing seed only its coverage counts are kept, so
+/// that a run of any length fits in memory.
 public final class SeedResults {
 
   private final CoverageReport report = new CoverageReport();

@@ -57,7 +57,7 @@ public final class SeedRun {
       return run.violations().isEmpty() && compared.violations().isEmpty();
     }
 
-    /// All violations. Those of comparisons come first, because they name the cause.
+    /// All violations. Those found by comparing runs come first, because they name the cause.
     public List<Findings.Violation> violations() {
       return Stream.concat(compared.violations().stream(), run.violations().stream()).toList();
     }

@@ -143,14 +143,15 @@ public final class SimulatedSystem {
     }
   }
 
-  /// Repeats the repairs that may be needed again while the cluster is converging.
+  /// Repeats the repairs for problems that can recur after the faults end, such as stopped
+  /// rollouts.
   void recoverAgain() {
     users.recoverAgain();
     workloads.removeStrandedReplicas();
   }
 
-  /// Builds a MaintenancePolicy. A disabled safeguard's field is left out, so that the operator
-  /// ignores that rule while the invariants still expect it.
+  /// Builds a MaintenancePolicy. To disable a safeguard, it omits the corresponding field: the
+  /// operator then ignores that rule, but the invariants still check it.
   private MaintenancePolicy policy(MaintenanceSetup.Limit limit) {
     MaintenancePolicy policy = new MaintenancePolicy();
     policy.getMetadata().setName(limit.name());

@@ -8,7 +8,8 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.util.List;
 
-/// Checks V-status: erasing statuses breaks no invariant and changes no host's final state.
+/// Checks the invariant `V-status`: erasing statuses must not violate another invariant or change
+/// any host's final state.
 ///
 /// Erasing a status may delay the rollout, so later user actions can have different results: the
 /// webhook may reject one, or a deselected node may keep an older version. A host is therefore
@@ -19,7 +20,7 @@ final class StatusComparison {
 
   private StatusComparison() {}
 
-  /// Runs the scenario again without the actions that erase statuses, if it has any.
+  /// If the scenario erases statuses, runs it again without doing so, and compares the two runs.
   static void compare(ScenarioRun.Outcome wiped, Safeguards safeguards, Findings findings) {
     Scenario scenario = wiped.scenario();
     List<Disturbance> others =

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Puts a scenario's budget under pressure: more nodes than slots, and another controller that
-/// taints nodes for a while, as a network agent or an autoscaler does.
+/// Tests a scenario's interruption budget with more nodes than it allows at once. Another
+/// controller also taints nodes for a while, as a network agent or an autoscaler does.
 final class BudgetGenerator {
   private final SeededRandom random;
   private final Scenario base;

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Generates a small cluster in which a [ChangeSequence] is most likely to expose bugs: packages
+/// Generates a small cluster in which a [ChangeSequence] is likely to expose bugs. It has packages
 /// with config interrupts, often a MaintenancePolicy, and sometimes `sequencing: all` or the
-/// runtime-required taint. Most have no other faults, so that rollouts advance between the changes.
+/// runtime-required taint. Most clusters get no other faults, so rollouts advance between changes.
 final class ChangeGenerator {
 
   private static final List<String> INTERRUPTS =
@@ -54,7 +54,7 @@ final class ChangeGenerator {
         base.nodeWrights().stream().limit(2).map(this::configured).toList();
     if (nodeWrights.stream()
         .anyMatch(each -> NullDefaults.flag(each.getSpec().runtimeRequired(), false))) {
-      // Add a node that registers already tainted, and so never gets the auto-taint annotation.
+      // Add a node that registers already tainted, so it never gets the `autoTaint_` annotation.
       disturbances.add(
           new Disturbance.TimedAction(
               Disturbance.nextId(disturbances),

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/// Adds a sequence of changes to one package, each of which may arrive before the previous one has
-/// rolled out, and erases statuses along the way.
+/// Adds a sequence of changes to one package. A change may arrive before the previous one has
+/// rolled out. Some sequences also erase statuses.
 final class ChangeSequence {
 
   private static final List<String> KEYS = List.of("a.conf", "a.conf", "b.conf", "c.conf");
@@ -115,7 +115,7 @@ final class ChangeSequence {
         definition.uninstall() != null
             && NullDefaults.flag(definition.uninstall().enabled(), false);
     if (uninstalls) {
-      // The webhook accepts the lower version only once the uninstall has finished.
+      // Uninstall before rolling back, or the webhook would reject the lower version.
       next(new UserAction.SetUninstall(nodeWright, name, true));
       now = now.plus(between(20, 90));
     }
@@ -180,7 +180,7 @@ final class ChangeSequence {
             : new UserAction.WipeStatus(nodeWright));
   }
 
-  /// Adds an action, then waits about as long as a stage, one node's work or a whole rollout takes.
+  /// Adds an action, and delays the next by roughly a stage, one node's work or a whole rollout.
   private void next(UserAction action) {
     at(now, action);
     now = now.plus(between(0, pick(List.of(3, 15, 15, 70))));

@@ -6,7 +6,7 @@ import java.util.List;
 /// A user action or a period of faults in a scenario.
 public sealed interface Disturbance {
 
-  /// Identifies the disturbance within its scenario, as in `--without`.
+  /// Identifies the disturbance within its scenario. The `--without` option takes these ids.
   int id();
 
   /// When it starts, relative to the start of the run.

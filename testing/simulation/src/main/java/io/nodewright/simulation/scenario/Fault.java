@@ -33,7 +33,8 @@ public sealed interface Fault {
   /// Some watch events of a kind are delivered twice.
   record RedeliveredWatches(String kind, Duration again) implements Fault {}
 
-  /// The watch of a kind disconnects at random. With `emptyFirst`, the next list is wrongly empty.
+  /// The watch of a kind disconnects at random, and relists after the delay `until`. With
+  /// `emptyFirst`, the first list wrongly returns no objects.
   record BrokenWatches(String kind, double share, Duration until, boolean emptyFirst)
       implements Fault {}
 

@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Adds package interrupts, workloads, and disturbances of drains to a scenario.
+/// Adds package interrupts, workloads to drain, and drain-related disturbances to a scenario.
 final class InterruptGenerator {
 
   private static final Duration FIRST = Duration.ofMillis(500);

@@ -26,7 +26,7 @@ public enum MaintenanceCalendar {
     return begin;
   }
 
-  /// Two short windows that close during drains, then one that outlasts the run.
+  /// The maintenance windows: short ones that close during drains, then one that outlasts the run.
   public List<MaintenanceWindow> windows() {
     return this == ORDINARY
         ? List.of()
@@ -46,8 +46,8 @@ public enum MaintenanceCalendar {
 
   /// Whether a window is open at any time from `from` to `to`.
   public boolean openDuring(Instant from, Instant to) {
-    // 02:59 does not exist in spring, so that window opens at the clock change. In autumn, it opens
-    // only at the first 02:59.
+    // Short windows open at 01:59 and 02:59 Berlin time. In spring, 02:59 is skipped, so that
+    // window opens at the clock change. In autumn, 02:59 occurs twice, and only the first counts.
     List<Instant> starts =
         this == SPRING_FORWARD ? List.of(utc(0, 59), utc(1, 0)) : List.of(utc(0, 59));
     return !to.isBefore(lastOpening())

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Adds overlapping MaintenancePolicies, a crash and a second leader to a scenario with interrupts.
+/// Adds overlapping MaintenancePolicies, an operator crash and a leader takeover to a scenario.
 final class MaintenanceGenerator {
   private static final int MIN_NODES = 5;
 

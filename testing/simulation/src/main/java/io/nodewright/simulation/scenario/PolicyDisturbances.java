@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// Adds the cases that a MaintenancePolicy must handle: unhealthy nodes, nodes that an autoscaler
-/// removes, control-plane nodes, and nodes with workloads that get the runtime-required taint.
+/// removes, control-plane nodes, and nodes that are auto-tainted while they run workloads.
 record PolicyDisturbances(
     SeededRandom random, Scenario base, List<Scenario.NodePlan> nodes, List<Disturbance> all) {
 

@@ -27,7 +27,7 @@ final class PolicyGenerator {
     this.random = random;
   }
 
-  /// @param topic keys the random draws, so the same topic gives the same spec
+  /// @param topic seeds the random choices, so the same topic gives the same spec
   DeploymentPolicySpec spec(String topic) {
     SeededRandom of = random.part(topic);
     List<Compartment> compartments = new ArrayList<>();

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// Generates combinations of user actions and faults that cause a race only together, and would
-/// rarely coincide by chance. Each targets one of the operator's safeguards.
+/// Generates user actions and faults that together cause a race, but would rarely coincide by
+/// chance. Each combination tests one of the operator's safeguards.
 final class RaceGenerator {
 
   private static final Duration SLOW = Duration.ofSeconds(3);
@@ -44,8 +44,8 @@ final class RaceGenerator {
     return List.copyOf(race);
   }
 
-  /// A frozen leader's requests arrive after its successor has moved on, including the deletion of
-  /// a Job that the successor has re-created.
+  /// Freezes the leader, so that its requests arrive after a new leader has taken over. One of them
+  /// may delete a Job that the new leader has re-created.
   private void lateLeader() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.SlowSteps("", Duration.ofSeconds(10)));
@@ -66,7 +66,7 @@ final class RaceGenerator {
     during(new Fault.LateWatches("", Duration.ofSeconds(30)));
   }
 
-  /// A write that was decided for one Node reaches a new Node with the same name.
+  /// Replaces Nodes, so that a write meant for the old Node reaches a new one with the same name.
   private void newNode() {
     during(new Fault.SlowApi(SLOW));
     during(new Fault.LateWatches("Node", LATE));
@@ -88,8 +88,8 @@ final class RaceGenerator {
     }
   }
 
-  /// Stages restart while their old Pods are stuck terminating. Meanwhile a Pod list comes back
-  /// empty, or a user deletes a Job.
+  /// Stages restart while their old Pods are stuck terminating. Meanwhile, an injected fault makes
+  /// the operator's Pod list come back empty, or a user deletes a Job.
   private void stuckAttempt() {
     during(new Fault.PodsStuck(""));
     during(new Fault.SlowSteps("", Duration.ofSeconds(30)));

@@ -76,7 +76,7 @@ public record Scenario(
     return with(others, faultsEnd);
   }
 
-  /// A copy with other disturbances, whose faults end at `until`.
+  /// A copy with other disturbances, and with `faultsEnd` set to `until`.
   public Scenario with(List<Disturbance> others, Duration until) {
     return new Scenario(
         seed, settings, nodes, policies, nodeWrights, workloads, others, until, maintenance);

@@ -14,8 +14,8 @@ public final class ScenarioGenerator {
   /// One in this many scenarios gets a combination of faults from [RaceGenerator].
   private static final int WITH_RACE = 4;
 
-  /// One in this many scenarios, except large ones, has interrupts and workloads. These come from a
-  /// separate random source, so the rest of the scenario is unchanged.
+  /// One in this many scenarios, except large ones, has interrupts and workloads. They use a
+  /// separate random source, so adding them does not change the rest of the scenario.
   private static final int INTERRUPTING = 5;
 
   /// One in this many scenarios is extended by [RolloutGenerator], also from a separate random
@@ -64,8 +64,8 @@ public final class ScenarioGenerator {
     return random.part("rollouts").roll(ROLLING_OUT, "has") == 0 ? rollingOut(scenario) : scenario;
   }
 
-  /// A basic scenario of that size, without interrupts. It usually differs from what [#of(long)]
-  /// returns for the seed.
+  /// A basic scenario of that size, without interrupts. [#of(long)] usually returns a different
+  /// scenario for the same seed.
   public static Scenario of(long seed, ScenarioSize size) {
     return new ScenarioGenerator(new SeededRandom(seed), size).make(seed);
   }

@@ -6,7 +6,7 @@ import java.time.Duration;
 /// Something that a user, tool, machine or process does to the cluster. An action on a missing
 /// object has no effect. Where present, `name` is a package name.
 ///
-/// The record names appear in timelines, and the coverage report lists them as strings.
+/// Timelines print the record names. If you rename a record, also update the coverage report.
 public sealed interface UserAction {
 
   // Edits of NodeWrights and policies. An edit that the webhook rejects is not retried.
@@ -14,12 +14,12 @@ public sealed interface UserAction {
   /// Sets a package's version, also in the `dependsOn` of other packages.
   record ChangeVersion(String nodeWright, String name, String version) implements UserAction {}
 
-  /// Sets a config key. An empty text removes it, with any `configInterrupts` entry that would
-  /// match no key afterwards.
+  /// Sets a config key. An empty text removes the key, and also any `configInterrupts` entry that
+  /// then matches no key.
   record ChangeConfig(String nodeWright, String name, String key, String text)
       implements UserAction {}
 
-  /// Sets a config key, and in the same edit its entry in `configInterrupts`.
+  /// Sets a config key and its `configInterrupts` entry in a single edit.
   record AddConfigKey(String nodeWright, String name, String key, String text, String interrupt)
       implements UserAction {}
 
@@ -83,11 +83,11 @@ public sealed interface UserAction {
 
   // Commands of the kubectl plugin.
 
-  /// The plugin's `package rerun` command. An empty stage starts the package over.
+  /// The plugin's `package rerun` command. If `stage` is empty, the package starts over.
   record Rerun(String nodeWright, String name, String stage, String node) implements UserAction {}
 
-  /// `node reset` if a node is named. Otherwise `reset`, which covers all nodes and the batch
-  /// state.
+  /// The plugin's `node reset` command if `node` is set. Otherwise its `reset` command, which
+  /// resets all nodes and the batch state.
   record Reset(String nodeWright, String node) implements UserAction {}
 
   record ResetPackage(String nodeWright, String name) implements UserAction {}

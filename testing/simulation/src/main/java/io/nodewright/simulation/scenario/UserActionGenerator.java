@@ -5,8 +5,7 @@ import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 
-/// Generates random user actions. An action that must be undone is paired with a later one that
-/// undoes it.
+/// Generates random user actions. A temporary action is paired with a later one that undoes it.
 final class UserActionGenerator {
 
   private static final List<String> VERSIONS =
@@ -26,7 +25,7 @@ final class UserActionGenerator {
 
   /// One action, or a pair of related ones.
   ///
-  /// @param number the group's index, which keys its random draws
+  /// @param number the index of this action or pair, which seeds its random choices
   List<ScheduledAction> actions(int number, Duration at) {
     return switch (random.roll(10, "family", number)) {
       case 0, 1, 2 -> specs(number, at);

@@ -55,8 +55,8 @@ public final class ApiClient {
   /// Updates an object without preconditions. Simulated controllers and users call this instead of
   /// building a patch.
   ///
-  /// @param change receives a copy and may mutate its metadata. To change the spec or status,
-  ///   replace them, because they are shared with the stored object.
+  /// @param change receives a shallow copy and may mutate its metadata. It must replace the spec or
+  ///   status instead of mutating them, because they are shared with the stored object.
   /// @throws ApiFailure 404, 422 or 403
   public <T extends HasMetadata> T edit(
       Kind<T> kind, String name, ObjectPart part, UnaryOperator<T> change) {

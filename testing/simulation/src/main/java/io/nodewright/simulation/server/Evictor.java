@@ -11,6 +11,6 @@ public interface Evictor {
   /// @throws ApiFailure 404; 409 if the Pod has another UID; 429 if the budget does not allow it
   void evict(ApiClient client, String pod, DeleteRequest deletion);
 
-  /// A dry run: the budget's refusal, or empty if the Pod could be evicted.
+  /// Dry-runs an eviction. Returns why a PodDisruptionBudget forbids it, or empty if none does.
   Optional<String> refusal(String pod);
 }

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A JSON Patch (RFC 6902), applied atomically as by the API server. A `test` for null passes if
-/// only the last segment of its path is absent, and fails if a parent is absent too.
+/// A JSON Patch (RFC 6902), applied atomically as by the API server. A `test` for null passes on a
+/// missing field, but fails if the field's parent is also missing.
 final class JsonPatch {
 
   private final List<Operation> operations = new ArrayList<>();

@@ -62,7 +62,7 @@ final class PatchApplier {
     }
   }
 
-  /// A resourceVersion in a merge patch is a precondition. A JSON Patch needs a `test` for that.
+  /// Enforces a merge patch's resourceVersion as a precondition. JSON Patches use `test` instead.
   private static <T extends HasMetadata> void checkVersion(
       Kind<T> kind, T stored, T next, PatchKind form) {
     String version = stored.getMetadata().getResourceVersion();

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Caches the decoded views of stored objects for the cluster state and all invariants. Stored
-/// objects are immutable, so they are looked up by identity.
+/// Decodes each stored object once, and shares the result between the cluster state and all
+/// invariants. Stored objects are immutable, so the cache compares them by identity.
 public final class StoredViews {
 
   private final ViewCache<NodeWright, NodeWrightView> nodeWrights =

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One subscriber's list and watch of one kind, with the delays and faults of the fault plan.
-/// Events are never reordered, and a list replaces everything delivered before it.
+/// One subscriber's list and watch of one kind, with injected delays and faults. Events are never
+/// reordered, and a list replaces everything delivered before it.
 public final class WatchStream<T extends HasMetadata> {
 
   private static final Duration LIST_LATENCY = Duration.ofMillis(5);
@@ -130,8 +130,8 @@ public final class WatchStream<T extends HasMetadata> {
       return;
     }
     CoalescedEvent<T> waiting = merging.get(change.name());
-    // Coalesce undelivered events of the same object (not just the same name). Keep a creation and
-    // its deletion separate, since a real watch never reports only the deletion.
+    // Coalesce undelivered events of one object, but not of a re-created object with the same name.
+    // Never merge a creation into its deletion: a real watch would not report only the deletion.
     if (waiting != null
         && waiting.entry.pending()
         && sameObject(waiting.latest, change)

@@ -55,8 +55,8 @@ public final class AdmissionRules implements Admission {
             stored, updated, around(recorded(stored.getMetadata().getName())));
   }
 
-  /// Treats every DeploymentPolicy as present, so that scenarios can exercise rollouts that wait
-  /// for a missing one.
+  /// Tells the webhook's rules that every DeploymentPolicy exists. Scenarios can then refer to a
+  /// missing policy, and test that the rollout waits for it.
   private static Surroundings around(RecordedPackages recorded) {
     return new Surroundings(recorded, _ -> PolicyPresence.PRESENT);
   }

@@ -34,9 +34,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// The kubectl plugin's Node edits, with the same writes as `io.nodewright.cli.edit`. Simulated
-/// users never pass `--abandon-uninstall` or run `update-state`: those are deliberate overrides,
-/// after which no invariant could check the host. Methods return false if the plugin would refuse.
+/// Simulates the kubectl plugin's Node edits, with the same writes as `io.nodewright.cli.edit`.
+/// Methods return false if the plugin would refuse. `--abandon-uninstall` and `update-state` are
+/// not simulated: after such a manual override, no invariant could check the host.
 final class NodeStateCommands {
 
   private final ApiClient client;
@@ -262,8 +262,8 @@ final class NodeStateCommands {
     return client.get(Kind.NODEWRIGHT, name).map(NodeWrightViews::of);
   }
 
-  /// The node's package records; empty if the annotation is unreadable, since the plugin skips such
-  /// a node.
+  /// The package states in the node's `nodeState` annotation. Empty if it is unreadable, since the
+  /// plugin skips such a node.
   private static SortedMap<PackageRef, PackageRecord> entries(Node node, String nodeWright) {
     String text =
         NullDefaults.map(node.getMetadata().getAnnotations()).get(Keys.nodeState(nodeWright));

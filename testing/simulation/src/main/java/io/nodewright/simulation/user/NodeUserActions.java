@@ -167,7 +167,7 @@ final class NodeUserActions {
           stored.getMetadata().setAnnotations(annotations);
           String uid = stored.getMetadata().getUid();
           CorruptedRecord known = corrupted.get(node + " " + key);
-          // A record that is corrupted twice is repaired to its original value.
+          // If the annotation is already corrupt, keep its original value for the repair.
           String first =
               known != null && known.uid.equals(uid) && known.text.equals(before)
                   ? known.before
@@ -183,13 +183,13 @@ final class NodeUserActions {
     }
   }
 
-  /// Powers on all machines, restarts kubelets, repairs corrupted records, and removes the labels
-  /// and taints that block work.
+  /// Powers on all machines, restarts kubelets, repairs corrupted `nodeState` annotations, and
+  /// removes the labels and taints that block work.
   void recover() {
     corrupted.values().forEach(this::repair);
     corrupted.clear();
     for (Machine machine : cluster.machines().values()) {
-      // A restart makes the kubelet pick up the Pods that it ignored.
+      // Restart the kubelet, so that it picks up Pods that an injected fault made it ignore.
       if (machine.on()) {
         machine.kubelet().stop(false);
         machine.kubelet().start(false);

@@ -166,7 +166,7 @@ final class ObjectUserActions {
     foreign.clear();
   }
 
-  /// Deletes the Jobs with conflicting names, and force-deletes Pods that are stuck terminating.
+  /// Deletes the unrelated Jobs that occupy the operator's Job names, and force-deletes stuck Pods.
   void recover() {
     deleteConflictingJobs();
     forceStuckPods();

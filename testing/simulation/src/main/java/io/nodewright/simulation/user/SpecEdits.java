@@ -110,7 +110,7 @@ final class SpecEdits {
         });
   }
 
-  /// Has no effect on a package whose uninstall is not enabled.
+  /// Sets or clears `uninstall.apply`, unless the package's uninstall is not enabled.
   void askUninstall(UserAction.SetUninstall edit) {
     packages(
         edit.nodeWright(),

@@ -220,7 +220,8 @@ final class ApiServerCases {
     assertEquals(UNPROCESSABLE, strategic(cluster, node, other).code());
   }
 
-  /// Uses a ConfigMap, because controllers would change a new Node's resourceVersion.
+  /// Checks that a no-op write keeps the resourceVersion. Uses a ConfigMap, because controllers
+  /// would write to a new Node.
   private static void noChange(ClusterFixture cluster) {
     String name = cluster.name("same");
     cluster.create(aConfigMap(name, Map.of("k", "v")));

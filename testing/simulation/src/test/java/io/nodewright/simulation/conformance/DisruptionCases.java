@@ -90,7 +90,7 @@ final class DisruptionCases {
     job.untilIs("Complete");
     assertEquals(0, job.failed());
     assertEquals(1, job.pods().size());
-    // The disrupted Pod counts towards the back-off, but not towards backoffLimit.
+    // The evicted Pod delays its replacement by a back-off, but does not use up `backoffLimit`.
     long gap =
         Duration.between(JobUnderTest.created(pod), JobUnderTest.created(job.pod(0))).toSeconds();
     assertBetween(cluster, 10, 15, gap);

@@ -103,7 +103,7 @@ final class JobUnderTest {
     cluster.until(name + " has Pods: " + count, TIMEOUT, () -> pods().size() >= count);
   }
 
-  /// Waits until the Pods are deleted. A Job can finish earlier, as soon as its Pods have stopped.
+  /// Waits until the Job's Pods are gone, which can be later than the Job finishes.
   void untilNoPods() {
     cluster.until(name + " has no Pods", TIMEOUT, () -> pods().isEmpty());
   }

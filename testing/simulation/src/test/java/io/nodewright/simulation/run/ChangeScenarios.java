@@ -19,8 +19,8 @@ final class ChangeScenarios {
 
   private ChangeScenarios() {}
 
-  /// The config is edited before the installation's reboot, so that reboot and the one that the
-  /// edit needs belong to the same NodeWright generation.
+  /// Edits the config before the initial installation has rebooted the node. The installation and
+  /// the edit then each need a reboot within the same NodeWright generation.
   static ScenarioBuilder heldEditRequiresAReboot() {
     return nodes(1)
         .aide(draft -> draft.interrupt("reboot").configInterrupt("a.conf", "reboot"))
@@ -103,8 +103,8 @@ final class ChangeScenarios {
         .at(20, OPEN);
   }
 
-  /// The nodes register already tainted. They therefore lack the operator's `autoTaint_`
-  /// annotation, which a reset would leave in place.
+  /// Resets nodes that registered already tainted. They lack the `autoTaint_` annotation, which
+  /// would survive the reset and keep the operator from tainting them again.
   static ScenarioBuilder resetOfServingNodes() {
     return nodes(0)
         .interrupt("reboot")
@@ -124,7 +124,7 @@ final class ChangeScenarios {
         .aide(draft -> draft.uninstall(false, false))
         .policy(0)
         // Pause at first, so that the workload's Pods exist well before the first cordon. Otherwise
-        // they would look like Pods that were re-created on the cordoned node.
+        // the invariants would mistake them for Pods re-created on the cordoned node.
         .at(0, new UserAction.Pause("alpha", true))
         .at(5, new UserAction.Pause("alpha", false))
         .from(0, new Fault.NodesFail("alpha", "1.1.0", 1))
@@ -135,7 +135,8 @@ final class ChangeScenarios {
         .at(260, CLOSE);
   }
 
-  /// Injected conflicts delay the ConfigMap update, so that for a while only the spec has the edit.
+  /// Edits `alpha` and `beta` at once. Injected conflicts delay the update of `alpha`'s ConfigMap,
+  /// so for a while its config edit is only in the spec.
   static ScenarioBuilder barrierAndSuccessorEditedTogether() {
     return nodes(2)
         .thenBeta("all")
@@ -144,7 +145,7 @@ final class ChangeScenarios {
         .at(60, new UserAction.ChangeVersion("beta", "aide", "2.0.0"));
   }
 
-  /// `n0` finishes its initial `config` stage while a config edit is held back, waiting for `n1`.
+  /// `n0` finishes its first `config` stage while a config edit must wait for `n1` to complete.
   static ScenarioBuilder newNodeFinishesDuringAHeldEdit() {
     return nodes(2).budget(1).runtimeRequired().at(3, EDIT);
   }

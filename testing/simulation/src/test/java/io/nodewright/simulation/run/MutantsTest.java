@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Tests that a scenario passes with each safeguard, and violates an invariant without it.
+/// Tests that each safeguard is needed: a scenario passes with it, and fails an invariant without.
 class MutantsTest {
   /// Many scenarios depend on a race, so each is run with up to this many different timings.
   private static final int TIMINGS = 40;
 
-  /// The columns are the safeguard, the invariant, the scenario, and any second safeguard that must
-  /// be disabled because it would mask the first.
+  /// Each row has a safeguard, the invariant that fails without it, and the scenario. An optional
+  /// second safeguard is disabled too, because it would prevent the failure.
   private static final String MUTANTS =
       """
       RECORD_BEFORE_MARKER,      V-result-first, ONE_NODE_AT_A_TIME,

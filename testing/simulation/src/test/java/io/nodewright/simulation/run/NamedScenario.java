@@ -9,8 +9,8 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 
-/// Hand-written scenarios that exercise the operator's safeguards. Unlike generated scenarios, they
-/// test the same situation when the generator or the controller's timing changes.
+/// Hand-written scenarios that exercise the operator's safeguards. Unlike generated ones, they keep
+/// testing the same situation even if the generator or the controller's timing changes.
 enum NamedScenario {
   ONE_NODE_AT_A_TIME(nodes(3).budget(1)),
   TWO_LEADERS_WANT_THE_LAST_SLOT(

@@ -9,7 +9,7 @@ import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
 import java.util.List;
 
-/// The [NamedScenario]s in which a node could get around a MaintenancePolicy.
+/// The [NamedScenario]s in which the operator risks violating a MaintenancePolicy.
 final class PolicyScenarios {
   private PolicyScenarios() {}
 

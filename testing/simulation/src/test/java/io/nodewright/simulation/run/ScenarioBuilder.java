@@ -140,7 +140,7 @@ final class ScenarioBuilder {
     return this;
   }
 
-  /// Repeats an action for a minute, to hit a short race window.
+  /// Repeats an action at this interval during the first minute, to hit a short race window.
   ScenarioBuilder every(int seconds, UserAction action) {
     for (int second = seconds; second <= 60; second += seconds) {
       at(second, action);

@@ -22,7 +22,7 @@ final class AdmissionLoad implements AutoCloseable {
       spec: {default: {budget: {count: 1}}}
       """;
 
-  /// Only the webhook can reject this, because the CRD schema cannot check that a policy exists.
+  /// A NodeWright whose DeploymentPolicy is missing. Only the webhook can detect that.
   private static final String REFUSED =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1

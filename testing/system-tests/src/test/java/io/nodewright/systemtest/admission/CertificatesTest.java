@@ -309,8 +309,8 @@ class CertificatesTest {
         () -> requests.tryCreate("deploymentpolicies", policy).accepted());
   }
 
-  /// The certificates in the distinct CA bundles of this release's webhooks; an empty string for an
-  /// empty bundle.
+  /// The CA certificates that this release's webhook configurations trust. Identical bundles count
+  /// once, and an empty bundle yields an empty string.
   private List<String> trusted() {
     return bundles("nodewright").stream()
         .distinct()

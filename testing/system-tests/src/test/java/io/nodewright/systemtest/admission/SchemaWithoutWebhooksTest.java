@@ -33,7 +33,7 @@ class SchemaWithoutWebhooksTest {
 
   private static final YAMLMapper YAML = YAMLMapper.builder().build();
 
-  /// Objects that violate nearly all rules. They are stored before the rules are installed.
+  /// Objects that violate nearly all CEL rules. They are created before the CRDs have those rules.
   private static final String INVALID =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1

@@ -72,8 +72,8 @@ final class ChartInstallation implements AutoCloseable {
     }
   }
 
-  /// Whether to skip an object: the Deployment's image is not available, and the webhook Service
-  /// cannot reach a local process.
+  /// Whether to skip applying a chart object. Skips the Deployment, whose image is not available,
+  /// and the webhook Service, which cannot reach a local process.
   private static boolean skipped(JsonNode object) {
     String kind = object.path("kind").asString();
     return kind.equals("Deployment")

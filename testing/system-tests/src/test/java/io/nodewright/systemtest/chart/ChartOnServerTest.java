@@ -94,7 +94,7 @@ class ChartOnServerTest {
     "update, nodewrights.nodewright.nvidia.com, nodewright, no",
     "delete, nodewrights.nodewright.nvidia.com, nodewright, no",
     "get, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
-    // Needed to mirror legacy Skyhook policies.
+    // The operator copies legacy Skyhook policies to new DeploymentPolicies.
     "create, deploymentpolicies.nodewright.nvidia.com, nodewright, yes",
     "delete, deploymentpolicies.nodewright.nvidia.com, nodewright, no",
     "update, jobs.batch, nodewright, no",

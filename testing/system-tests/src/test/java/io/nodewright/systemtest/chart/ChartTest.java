@@ -413,8 +413,8 @@ class ChartTest {
     assertEquals(List.of("30443"), found("Service", "/spec/ports/0/nodePort", values + port));
   }
 
-  /// A value overrides only its own field, and `null` removes it. An empty `limitRange` disables
-  /// the LimitRange.
+  /// Each `limitRange` setting overrides only that field of the defaults, and `null` removes the
+  /// field. An empty `limitRange` disables the LimitRange.
   @ParameterizedTest(name = "limitRange: {0}")
   @CsvSource(
       delimiter = '|',
@@ -479,8 +479,8 @@ class ChartTest {
     assertEquals(List.of("ALL"), found(pod(), security + "/capabilities/drop/0"));
   }
 
-  /// With `--reuse-values`, an upgraded release lacks newer values. The templates take those from
-  /// `files/defaults.yaml`, which must therefore match `values.yaml`.
+  /// `helm upgrade --reuse-values` omits the values that a newer chart has added. The templates
+  /// take those from `files/defaults.yaml`, which must therefore match `values.yaml`.
   @Test
   void valuesOfOlderChartsRender() throws IOException {
     JsonNode values = Helm.tree(Files.readString(Helm.CHART.resolve("values.yaml")));

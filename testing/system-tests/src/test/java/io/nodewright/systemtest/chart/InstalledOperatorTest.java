@@ -273,8 +273,8 @@ class InstalledOperatorTest {
         .toList();
   }
 
-  /// Counts the events of each kind. Omits the count of stage events on a NodeWright: it varies,
-  /// because one event covers all nodes that change in the same reconcile.
+  /// Counts events by object kind, reason, action and type. A NodeWright's stage events are listed
+  /// without a count, which varies because one event covers all nodes changed in a reconcile.
   private static String summarize(List<Event> events) {
     SortedMap<String, Integer> counts = new TreeMap<>();
     for (Event event : events) {

@@ -100,7 +100,7 @@ abstract class BlockedRollout {
     client.policy().v1().podDisruptionBudget().inNamespace("default").delete();
   }
 
-  /// Checks that the pod terminated once, and that no early kill or reboot cut its grace period.
+  /// Checks that the pod terminated once, and that no kill or reboot cut its grace period short.
   final void assertEvicted(String pod) {
     assertEquals(
         List.of(false),

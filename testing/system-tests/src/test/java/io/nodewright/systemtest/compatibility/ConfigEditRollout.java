@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A config edit that needs a reboot, under a MaintenancePolicy with two slots.
+/// A config edit that needs a reboot, under a MaintenancePolicy that allows two nodes at once.
 ///
-/// When it is blocked, node-0 has finished, node-1 is draining, node-2 has run `config` and has not
-/// rebooted yet, and node-3 waits for a slot. The package has no interrupt of its own, so only the
-/// edit can cause a reboot.
+/// When the rollout is blocked, node-0 has finished, node-1 is draining, node-2 has run `config`
+/// but not rebooted, and node-3 is waiting for its turn. The package has no interrupt of its own,
+/// so only the edit can cause a reboot.
 final class ConfigEditRollout extends BlockedRollout {
   static final String SETTING = "/etc/base-setting";
   static final List<String> NODES = List.of("node-0", "node-1", "node-2", "node-3");

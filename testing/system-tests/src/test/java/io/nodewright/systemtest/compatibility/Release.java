@@ -18,7 +18,7 @@ enum Release {
     return commit;
   }
 
-  /// Committed recordings of the release, so that the default suite needs no git history.
+  /// The directory with the release's recorded state, which lets tests run without git history.
   Path fixtures() {
     return Checkout.root().resolve("testing/system-tests/src/test/releases").resolve(commit);
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// This build takes over a rollout from each earlier release in the middle of a drain.
+/// Tests that this build can take over each earlier release's rollout in the middle of a drain.
 @Tag("sandbox")
 @ParameterizedClass(name = "{0}")
 @EnumSource(Release.class)
@@ -101,8 +101,8 @@ class UpgradeTest {
     }
   }
 
-  /// Removes node-0's state annotation, so that the node starts over. The records that the previous
-  /// agent left on the host must make the new agent skip `apply` and run only `apply-check`.
+  /// Removes node-0's state annotation, so that the node starts over. The new agent must see from
+  /// the old agent's files on the host that `apply` is done, and run only `apply-check`.
   private void assertHonorsHostRecords() {
     int before = rollout.journal("node-0").size();
     Edits.edit(

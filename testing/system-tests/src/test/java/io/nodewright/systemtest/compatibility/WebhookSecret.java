@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Keeps the webhook's private key out of the recordings.
 ///
-/// On load, the certificates are reissued with new keys, using the recorded ones as templates. The
-/// operator's own certificate code is not used, or a change to its format would go unnoticed.
+/// On load, the recorded certificates are reissued with new keys. This avoids the operator's own
+/// certificate code, because using it would hide a change to the certificate format.
 final class WebhookSecret {
   private static final String CA = "ca.crt";
   private static final String CERTIFICATE = "tls.crt";

@@ -45,8 +45,8 @@ final class KillDrill implements AutoCloseable {
   private static final String LEASE = "3c22c1ae.nvidia.com";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  /// A step is finished once its expected state is reached and no write has arrived for this long.
-  /// Must exceed the operator's delays for status updates and for correcting node labels.
+  /// A scenario step ends once its expected state is reached and the operator has not written for
+  /// this long. Must exceed the operator's delays for updating statuses and correcting node labels.
   private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -156,7 +156,7 @@ final class KillDrill implements AutoCloseable {
     }
   }
 
-  /// Whether the operator is ready and leads. Resets the idle timer when this becomes true.
+  /// Whether the operator is ready and is the leader. Resets the idle timer when that becomes true.
   private boolean leaderReady() {
     if (!working && kills.leads() && operator.ready()) {
       working = true;

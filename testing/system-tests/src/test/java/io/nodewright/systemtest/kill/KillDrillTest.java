@@ -96,7 +96,7 @@ class KillDrillTest {
         new Step(new Rerun("tool"), INSTALLED));
   }
 
-  /// One scenario with one run of kills: short enough for CI.
+  /// Runs one scenario with kills only once, which is short enough for CI.
   @Test
   void aRerunEndsTheSameAfterOneRound() throws IOException, InterruptedException {
     String wanted = drill.runWithoutKills(rerun());

@@ -49,7 +49,7 @@ final class KillSchedule implements WriteInterceptor {
     this.story = story;
   }
 
-  /// Starts recording the writes of the run without kills, as the kill points for later runs.
+  /// Starts recording the writes of a run without kills. Later runs should kill at each of them.
   synchronized void expect() {
     expecting = true;
   }
@@ -106,9 +106,8 @@ final class KillSchedule implements WriteInterceptor {
     return Duration.ofNanos(System.nanoTime() - lastWrite);
   }
 
-  /// The recorded writes at which the operator has not yet been killed both before and after, each
-  /// listed with its kills so far. Excludes status updates, which depend on which node is faster,
-  /// and writes that the API server rejects.
+  /// The recorded writes that still lack a kill before them or a kill after them, each listed with
+  /// its kills so far. Excludes rejected writes, and status updates, which vary with node timing.
   synchronized List<String> survivors() {
     List<String> survivors = new ArrayList<>();
     for (String write : expected) {

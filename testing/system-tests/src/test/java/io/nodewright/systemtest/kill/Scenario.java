@@ -15,7 +15,7 @@ record Scenario(String name, List<Step> before, Step step) {
 
   /// A user action, and the state that each node must reach.
   ///
-  /// @param records entries as `package|version stage state`, sorted by package
+  /// @param records the package states, as `package|version stage state`, sorted by package
   record Step(UserAction action, List<String> records) {}
 
   sealed interface UserAction {
@@ -26,7 +26,7 @@ record Scenario(String name, List<Step> before, Step step) {
     /// order is the same in every run.
     record Delete() implements UserAction {}
 
-    /// Reruns a package as the CLI does, by removing its entries from the node state.
+    /// Reruns a package as the CLI does, by removing it from each node's `nodeState` annotation.
     record Rerun(String name) implements UserAction {}
   }
 }

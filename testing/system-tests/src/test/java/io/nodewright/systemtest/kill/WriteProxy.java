@@ -18,7 +18,7 @@ import javax.net.SocketFactory;
 
 /// An HTTP proxy between the operator and the API server. Reads and watches are forwarded
 /// unchanged; a [WriteInterceptor] decides what happens to each write. Each request uses its own
-/// connection, so nothing from a killed operator outlives its request.
+/// connection, so no connection of a killed operator is reused.
 final class WriteProxy implements Closeable {
 
   private static final List<String> READS = List.of("GET", "HEAD", "OPTIONS");

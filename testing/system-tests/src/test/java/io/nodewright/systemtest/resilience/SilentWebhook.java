@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Another team's fail-open webhook that accepts connections and never responds. It delays each
-/// write to a pod in one namespace by the default timeout of 10 s.
+/// Simulates a third-party webhook (`failurePolicy: Ignore`) that accepts connections but never
+/// responds. It delays each write to a pod in one namespace by the default timeout of 10 s.
 final class SilentWebhook implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -42,8 +42,8 @@ final class SilentWebhook implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final List<Socket> calls = new ArrayList<>();
 
-  /// Installs the webhook, and returns once it is active. To detect that, the same configuration
-  /// has a second webhook, which rejects Secrets.
+  /// Installs the webhook, and returns once it is active. A second webhook in the same
+  /// configuration rejects Secrets, so a rejected Secret shows that both are active.
   SilentWebhook(Sandbox sandbox, String namespace) throws IOException {
     server.setSoTimeout((int) TIMEOUT.toMillis());
     sandbox.apply(

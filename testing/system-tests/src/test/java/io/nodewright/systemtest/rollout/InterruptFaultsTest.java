@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Checks that an interrupt that cannot succeed on one node fails in time with a message naming the
+/// Makes an interrupt fail on one node. Checks that the failure is reported in time and names its
 /// cause, and that other nodes can still complete.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -118,7 +118,7 @@ class InterruptFaultsTest {
         took.compareTo(bound.plus(TOLERANCE)) < 0, () -> "the failure was reported after " + took);
   }
 
-  /// Waits until the engine's wait reason for the node's package names the cause.
+  /// Waits until the engine reports that the node's interrupt failed permanently with `cause`.
   private void awaitWaitReason(String nodeWright, String node, String cause) {
     FleetSnapshotReader fleet =
         new FleetSnapshotReader(

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A real API server responds with 422 both to a failed precondition and to an invalid write.
-/// Checks that the operator distinguishes the two.
+/// Checks that the operator distinguishes a failed JSON Patch precondition from an invalid write. A
+/// real API server responds to both with 422.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RejectedWritesTest {

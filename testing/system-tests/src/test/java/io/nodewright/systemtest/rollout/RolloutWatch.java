@@ -22,7 +22,7 @@ public final class RolloutWatch implements AutoCloseable {
   private int minHealthy;
   private int maxCordoned;
 
-  /// Watches all nodes, and the pods labeled `app` in the `default` namespace.
+  /// Watches all nodes, and the pods in the `default` namespace whose `app` label has this value.
   public RolloutWatch(KubernetesClient client, String app) {
     pods =
         client
