@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 final class RuntimeReport {
   private static final Logger LOG = LoggerFactory.getLogger(RuntimeReport.class);
 
-  /// Java is updated quarterly, so an older runtime has missed two updates.
+  /// Java is updated quarterly, so a runtime older than this has missed two updates.
   private static final Period MAX_AGE = Period.ofMonths(6);
 
   private RuntimeReport() {}

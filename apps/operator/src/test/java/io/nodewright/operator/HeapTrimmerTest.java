@@ -40,8 +40,8 @@ class HeapTrimmerTest {
     return Integer.parseInt(jvm.inputReader().readAllAsString().strip());
   }
 
-  /// Allocates 256 MiB, keeping the latest 8 MiB alive so that it reaches the old generation, and
-  /// prints the heap's size.
+  /// Allocates 256 MiB and prints the heap's size. The latest 8 MiB stay reachable, so that objects
+  /// are promoted to the old generation.
   static final class Garbage {
     private Garbage() {}
 

@@ -42,7 +42,7 @@ public final class Keys {
   /// Annotation: skips the NodeWright if its value is exactly [#TRUE].
   public static final String DISABLE = PREFIX + "disable";
 
-  /// Annotation: the version of the operator that last reconciled the NodeWright.
+  /// Annotation: the NVIDIA NodeWright release whose API the reconciling operator implements.
   public static final String OPERATOR_VERSION = PREFIX + "version";
 
   /// Annotation: JSON with each stopped compartment's count of consecutive failed batches.
@@ -97,7 +97,7 @@ public final class Keys {
   /// Label: the node's status across all NodeWrights.
   public static final String NODE_STATUS = NodeLabels.STATUS;
 
-  /// Label: the node has been complete at least once.
+  /// Label: the node's [#NODE_STATUS] has been `complete` at least once.
   public static final String BOOTSTRAPPED = NodeLabels.BOOTSTRAPPED;
 
   /// Annotation: when [#BOOTSTRAPPED] was set.
@@ -161,8 +161,8 @@ public final class Keys {
   /// termination message, saved because failing the Job deletes its Pod. Informational only.
   public static final String FAILURE_CAUSE = PREFIX + "failure-cause";
 
-  /// Annotation of Jobs: a log tail that earlier operators stored. Never written, and removed when
-  /// the Job's result is recorded.
+  /// Annotation of Jobs: a log tail, written only by earlier versions of the operator. It is
+  /// removed when the Job's result is recorded.
   public static final String LAST_LOGS = PREFIX + "last-logs";
 
   /// Annotation of package ConfigMaps: the package's name.
@@ -229,7 +229,7 @@ public final class Keys {
     return STATUS + nodeWright;
   }
 
-  /// Node annotation: the NVIDIA NodeWright API level of the last operator to write [#nodeState].
+  /// Node annotation: like [#OPERATOR_VERSION], for the operator that last wrote [#nodeState].
   public static String version(String nodeWright) {
     return VERSION + nodeWright;
   }
@@ -267,8 +267,7 @@ public final class Keys {
   }
 
   /// Node annotation: present if the operator added this taint when the node was new. A taint key
-  /// that does not fit into an annotation name, because of its prefix or length, is shortened and
-  /// hashed.
+  /// is shortened and hashed if its prefix or length makes it invalid in an annotation name.
   public static String autoTaint(String taintKey) {
     String marker = "autoTaint_";
     int room = 63 - marker.length();

@@ -48,7 +48,7 @@ public final class ReconcileLoop {
                 // The SDK needs these two settings to deliver annotation edits and deletions.
                 .withGenerationAware(false)
                 .withTriggerReconcilerOnAllEvents(true)
-                // Ignore updates here. Our cache enqueues them, as it can recognize our own writes.
+                // Ignore updates: our cache enqueues them, because it can tell which are our own.
                 .withOnUpdateFilter((_, _) -> false)
                 .withItemStore(controller.caches().nodeWrights())
                 .withInformerListLimit(KubeApi.PAGE_SIZE));

@@ -27,8 +27,8 @@ final class AdmissionServer implements AutoCloseable {
   private final AtomicBoolean draining = new AtomicBoolean();
 
   static {
-    // Let the client close idle connections first. If we close one while the API server is writing
-    // a request, it reports a failed webhook and does not retry.
+    // Let the API server close idle connections first. If we close one while a request is being
+    // sent, the API server reports a failed webhook and does not retry.
     System.setProperty("sun.net.httpserver.idleInterval", "3600");
     System.setProperty("sun.net.httpserver.maxIdleConnections", "1000");
     // Without TCP_NODELAY, a response's last packet waits for the client to acknowledge the first.
@@ -38,7 +38,7 @@ final class AdmissionServer implements AutoCloseable {
   /// Starts the server.
   ///
   /// @param tls supplies the current certificate to each handshake
-  /// @param answerers the webhooks, by URL path
+  /// @param answerers the webhooks, keyed by URL path
   /// @throws IOException if the port cannot be bound
   AdmissionServer(
       ListenAddress.HostPort at, SSLContext tls, Map<String, AdmissionWebhook> answerers)

@@ -3,7 +3,6 @@ package io.nodewright.operator.admission;
 @FunctionalInterface
 interface AdmissionWebhook {
 
-  /// Responds to a request. An internal error is thrown, which makes the API server reject the
-  /// write.
+  /// Responds to a request. If this method throws, the API server rejects the write.
   AdmissionResponse admit(AdmissionRequest request);
 }

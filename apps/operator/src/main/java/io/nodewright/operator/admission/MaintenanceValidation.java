@@ -65,9 +65,9 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
 
   private record ExpressionErrors(List<String> rejected, List<String> tolerated) {}
 
-  /// Checks the CEL expressions. A type error is tolerated if the expression is already stored or
-  /// passes on a node: it may be older than the type check. Otherwise, restoring such a policy from
-  /// a backup would fail and leave its nodes without a policy.
+  /// Checks the CEL expressions. One that is already stored or passes on a node may have a type
+  /// error, because it may predate type checking. Rejecting it would prevent restoring the policy
+  /// from a backup, and leave the nodes without a policy.
   private ExpressionErrors expressionErrors(Guardrails spec, JsonNode old) {
     List<String> stored =
         old.at("/spec/healthChecks")

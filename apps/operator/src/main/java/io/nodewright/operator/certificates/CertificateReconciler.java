@@ -72,9 +72,9 @@ public final class CertificateReconciler implements AutoCloseable {
     thread.start();
   }
 
-  /// Whether the serving certificate is valid and trusted by every `caBundle`. False if no
-  /// reconcile has succeeded for [CertificateTimes#overlap], because another replica may have
-  /// removed the certificate's CA since.
+  /// Whether the serving certificate is valid and trusted by every `caBundle`. False if the last
+  /// successful reconcile is older than [CertificateTimes#overlap], because another replica may
+  /// have removed the certificate's CA in that time.
   public boolean ready() {
     ServingCertificate now = served.get();
     Instant time = clock.instant();

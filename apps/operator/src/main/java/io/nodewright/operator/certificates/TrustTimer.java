@@ -10,7 +10,7 @@ final class TrustTimer {
   private @Nullable ServingCertificate tracked;
   private Instant since = Instant.MAX;
 
-  /// Records whether the certificate is trusted. Returns since when it has been, or else `now`.
+  /// Records whether the certificate is trusted. Returns when it became trusted; `now` if it isn't.
   Instant since(ServingCertificate certificate, boolean trusted, Instant now) {
     boolean same = tracked != null && tracked.leaf().equals(certificate.leaf());
     if (!trusted || !same || since.equals(Instant.MAX)) {

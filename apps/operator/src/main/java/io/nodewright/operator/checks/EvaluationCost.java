@@ -20,7 +20,7 @@ final class EvaluationCost {
   /// How many list element comparisons cost one unit. They are slower than comparing characters.
   private static final long ELEMENT_COMPARISONS = 10;
 
-  /// The most characters that one `format()` placeholder prints for a number, at 100 decimals.
+  /// The longest text that a `format()` placeholder can print: a number with 100 decimal places.
   private static final long LONGEST_CLAUSE = 410;
 
   /// Calls that cost one unit, because they return a value whose size was already counted.

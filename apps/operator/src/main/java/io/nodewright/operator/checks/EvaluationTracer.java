@@ -55,7 +55,7 @@ final class EvaluationTracer implements CelEvaluationListener {
   private final Map<Long, Object> results = new HashMap<>();
   private final Map<String, Object> variables = new HashMap<>();
 
-  /// The values of each loop's variables in its latest iteration, by the ID of the loop's step.
+  /// The values of each loop's variables in its latest iteration, keyed by the ID of its step.
   private final Map<Long, Map<String, Object>> iterations = new HashMap<>();
 
   private long cost;
@@ -100,7 +100,7 @@ final class EvaluationTracer implements CelEvaluationListener {
   }
 
   private void beforeCall(CelCall call) {
-    // Skip operands that were never evaluated, such as the `sets` in sets.contains().
+    // Skip operands that were never evaluated, such as the namespace `sets` in sets.contains().
     List<Object> operands =
         operands(call).map(operand -> results.get(operand.id())).filter(Objects::nonNull).toList();
     charge(EvaluationCost.ofCall(call.function(), operands));
@@ -117,8 +117,8 @@ final class EvaluationTracer implements CelEvaluationListener {
     }
   }
 
-  /// Rejects comparisons such as `"0" != 0`. `dyn()` or a computed field name hides them from the
-  /// type check.
+  /// Rejects comparisons such as `"0" != 0`, which the type check misses if an operand uses `dyn()`
+  /// or a computed field name.
   private void requireSameType(Object left, Object right) {
     if (!(left instanceof String text)) {
       return;

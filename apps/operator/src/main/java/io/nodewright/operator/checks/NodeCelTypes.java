@@ -45,7 +45,7 @@ final class NodeCelTypes implements CelTypeProvider {
     return node;
   }
 
-  /// The name of every field, by a path such as `node.spec.taints[].key`.
+  /// The name of every field, keyed by its path, such as `node.spec.taints[].key`.
   ImmutableSortedMap<String, String> fieldsByPath() {
     return fieldsByPath;
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Compiles and evaluates CEL expressions over a Node. CEL is loaded on first use of this class.
 public final class NodeExpressions {
-  /// Truncates CEL errors, so that a failure message has room for the Node's field values.
+  /// Length limit of a CEL error, so that a failure message has room for the Node's field values.
   private static final int MAX_ERROR = 150;
 
   private static final int MAX_CACHED = 256;
@@ -72,8 +72,8 @@ public final class NodeExpressions {
     try {
       CelAbstractSyntaxTree parsed = NodeCelEnvironment.CEL.parse(expression).getAst();
       try {
-        // Run the parsed tree. The type-checked tree was rewritten for the checker and treats a
-        // Node as a struct, whereas at run time a Node is a map.
+        // Run the parsed tree, not the type-checked one. The latter was rewritten to treat a Node
+        // as a struct, whereas at run time a Node is a map.
         return program(ListFunctions.bindSearches(parsed, TypeCheck.run(parsed)), "", false);
       } catch (CelException e) {
         if (!TypeCheck.passesUntyped(parsed)) {

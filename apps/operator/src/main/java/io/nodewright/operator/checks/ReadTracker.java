@@ -32,7 +32,7 @@ final class ReadTracker {
   /// Fields that tell the elements of a list apart, such as the type of a condition.
   private static final List<String> IDENTITIES = List.of("type", "key", "name");
 
-  /// Fields whose values are not shown: each heartbeat would then change the policy's status.
+  /// Fields whose values are hidden, so that a node heartbeat does not change the policy's status.
   private static final List<String> VOLATILE = List.of(".lastHeartbeatTime", ".resourceVersion");
 
   /// The values read, keyed by path, oldest first; null if missing. Reading a field replaces the
@@ -44,7 +44,7 @@ final class ReadTracker {
     return track(JSON.readValue(JSON.writeValueAsBytes(node), Map.class), List.of("node"), "");
   }
 
-  /// Records the loop variable of a macro such as `all`. Only scalars need this; see [TrackedMap].
+  /// Records a scalar loop variable of a macro such as `all`. [TrackedMap] covers objects.
   void noteVariable(String name, @Nullable Object value) {
     if (value instanceof String || value instanceof Number || value instanceof Boolean) {
       values.putLast(name, value);
@@ -176,8 +176,8 @@ final class ReadTracker {
       return get(key) != null;
     }
 
-    /// Records the map entry at which `all` or `exists` stopped. `key` is null if the loop used
-    /// only values; the first entry with `value` is then recorded.
+    /// Records the map entry at which `all` or `exists` stopped. If the loop used only values,
+    /// `key` is null and the first entry with `value` is recorded.
     void noteEntry(@Nullable Object key, Object value) {
       entries.entrySet().stream()
           .filter(

@@ -100,7 +100,7 @@ final class RegexFunctions {
     Matcher matcher = compile(regex).matcher(text);
     int previousEnd = -1;
     while (found.size() != limit && matcher.find()) {
-      // Go, and so Kubernetes, skips an empty match directly after another match.
+      // Skip an empty match directly after another match, as Kubernetes' Go implementation does.
       if (matcher.end() != previousEnd) {
         found.add(matcher.group());
       }

@@ -60,7 +60,7 @@ final class ResponseSanitizer {
     return Utf8.shorten(safe.replaceAll("[\\p{C}\\p{Z}]+", " ").strip(), MAX_QUOTED);
   }
 
-  /// A URL without its user and parameters, where sign-in pages keep tokens and one-time values.
+  /// The URL without its user info and parameters, which can hold a sign-in page's tokens.
   String quoteUrl(String url) {
     return quote(url.replaceFirst("[?#;].*", "").replaceFirst("//[^/]*@", "//"));
   }

@@ -84,9 +84,9 @@ final class TypeCheck {
     return error instanceof TypeCheckException mistake && mistake.misspelling;
   }
 
-  /// Whether the expression compiles with `node` as an untyped map. Earlier releases checked only
-  /// this, so such expressions exist in stored policies and must still run. [EvaluationTracer]
-  /// catches their type mismatches at run time.
+  /// Whether the expression compiles with `node` as an untyped map. Earlier releases required no
+  /// more, so stored policies may have expressions that pass only this check. They must still run;
+  /// [EvaluationTracer] catches their type mismatches at run time.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
         CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {

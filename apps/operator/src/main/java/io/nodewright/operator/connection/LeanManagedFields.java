@@ -11,12 +11,12 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
 
-/// Reads only the part of `managedFields` that shows who cordoned a node. The rest is about half of
-/// every object, and is skipped without being built.
+/// Reads only the part of `managedFields` that shows who cordoned a node. The rest makes up about
+/// half of each object, and is skipped without being deserialized.
 final class LeanManagedFields extends ValueDeserializer<List<ManagedFieldsEntry>> {
 
   /// Returns all entries, trimmed, if one owns `spec.unschedulable`; otherwise none. Only Nodes
-  /// have that field, so updating another kind of object cannot write trimmed entries back.
+  /// have that field, so other kinds never hold trimmed entries that an update would write back.
   @Override
   public List<ManagedFieldsEntry> deserialize(JsonParser json, DeserializationContext context) {
     List<ManagedFieldsEntry> entries = new ArrayList<>();

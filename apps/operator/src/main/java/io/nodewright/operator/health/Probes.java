@@ -18,8 +18,8 @@ public final class Probes implements AutoCloseable {
 
   /// Starts the server.
   ///
-  /// @param alive the checks behind `/healthz`, by name
-  /// @param ready the checks behind `/readyz`, by name
+  /// @param alive the checks behind `/healthz`, keyed by name
+  /// @param ready the checks behind `/readyz`, keyed by name
   /// @throws IOException if the port cannot be bound
   public Probes(
       ListenAddress.HostPort at,

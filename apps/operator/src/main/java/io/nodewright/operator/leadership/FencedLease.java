@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A leader election lock that opens the [WriteFence] on each successful renewal. It times another
-/// holder's lease from when we first saw the renewal, not from `renewTime`, to ignore clock skew.
+/// A leader election lock that opens the [WriteFence] on each successful renewal. To tolerate clock
+/// skew, another holder's lease counts from when we first saw its renewal, not from `renewTime`.
 final class FencedLease implements Lock {
 
   private final Lock lease;

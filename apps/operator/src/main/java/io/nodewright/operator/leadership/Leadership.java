@@ -31,8 +31,8 @@ public final class Leadership implements LeaderElection {
   /// How long after its last renewal the leader may still write.
   public static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
 
-  /// The minimum delay between attempts. fabric8's jitter makes candidates wait up to 2.2 times as
-  /// long, so the usual 2 s would be too slow to hand over leadership within 3 s.
+  /// The minimum delay between attempts to acquire or renew the lease. fabric8's jitter stretches
+  /// it up to 2.2 times, so with the usual 2 s a handover could miss our 3 s target.
   public static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
   /// Short enough that a failed lease request can be retried before the renew deadline.

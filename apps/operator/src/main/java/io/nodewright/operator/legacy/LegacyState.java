@@ -157,8 +157,8 @@ final class LegacyState {
     }
   }
 
-  /// Updates every listed object. One that is denied does not stop the others; the first denial is
-  /// thrown at the end.
+  /// Updates every listed object. If an update is denied, continues with the other objects and
+  /// throws the first denial at the end.
   private <T extends HasMetadata> void updateAll(
       Listable<? extends KubernetesResourceList<T>> objects, Consumer<T> update) {
     Optional<KubernetesClientException> denial = Optional.empty();

@@ -62,7 +62,8 @@ public final class Migration implements AutoCloseable {
   /// Whether a NodeWright may be reconciled now. Call this before taking the cluster snapshot.
   ///
   /// All NodeWrights wait while any Skyhook is being migrated, because ordering and the
-  /// runtime-required taint need the complete set. They do not wait for a step that keeps failing.
+  /// runtime-required taint depend on every NodeWright. A migration step that keeps failing does
+  /// not hold up the other NodeWrights.
   public boolean mayReconcile(String nodeWright) {
     return context.caches().nodeWrights().view(nodeWright).map(this::mayReconcile).orElse(true);
   }
@@ -106,7 +107,7 @@ public final class Migration implements AutoCloseable {
   }
 
   /// Whether all nodes with running Skyhook pods are known. Such pods can outlive their Skyhook and
-  /// are found only during adoption, so this waits until no NodeWright is still adopting.
+  /// are found only during adoption, so this is false until the initial adoptions have ended.
   private boolean occupiedNodesKnown() {
     if (!occupiedNodesKnown) {
       List<Takeover> started =

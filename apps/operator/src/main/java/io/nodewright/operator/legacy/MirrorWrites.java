@@ -66,8 +66,8 @@ record MirrorWrites(MigrationContext context) {
     }
   }
 
-  /// Copies the Skyhook's pending config changes and takes over its ConfigMaps, even while the
-  /// migration is on hold, because both would be deleted with the Skyhook.
+  /// Copies the Skyhook's pending config changes and takes over its ConfigMaps. This runs even
+  /// while the migration is on hold, because deleting the Skyhook would lose both.
   private void adoptBeforeDeletion(NodeWrightView nodeWright) {
     LegacyState state = new LegacyState(context);
     state.adoptConfigMaps(nodeWright);

@@ -51,7 +51,7 @@ final class Mirrors implements AutoCloseable {
     return skyhooks.pending() || policies.pending();
   }
 
-  /// `status.status` by name, for the Skyhooks that are not being deleted.
+  /// The `status.status` of each Skyhook that is not being deleted, keyed by Skyhook name.
   Map<String, String> skyhookStatuses() {
     return skyhooks.sources().stream()
         .collect(

@@ -66,7 +66,7 @@ final class Takeover implements Runnable {
     this.uid = nodeWright.uid();
   }
 
-  /// Whether adoption is under way and expected to finish.
+  /// Whether adoption is under way and has not failed persistently.
   boolean adopting() {
     return phase == Phase.ADOPTING && failure.isEmpty();
   }
@@ -163,8 +163,8 @@ final class Takeover implements Runnable {
       phase = Phase.DONE;
       return;
     }
-    // List pods before writing. If a write is denied, other NodeWrights stop waiting for this one,
-    // and must know which nodes to avoid.
+    // List pods before writing. If a write is denied, other NodeWrights resume without waiting for
+    // adoption, and they must avoid the nodes where Skyhook pods still run.
     setUnfinishedPods(state.packagePods(name).stream().filter(LegacyPods::unfinished).toList());
     state.adoptConfigMaps(nodeWright);
     // Copy node state only once. Copying it again after a user's reset would undo that reset.
@@ -190,8 +190,8 @@ final class Takeover implements Runnable {
     phase = Phase.ROLLBACK_WINDOW;
   }
 
-  /// Whether the NodeWright replaces a Skyhook of the same name. This includes a hand-written
-  /// NodeWright, which would otherwise rerun the packages that the Skyhook installed.
+  /// Whether the NodeWright replaces a Skyhook of the same name. A hand-written NodeWright counts
+  /// too: without adoption, it would rerun the packages that the Skyhook installed.
   private boolean replacesSkyhook(Map<String, String> annotations) {
     String label = LegacyKeys.of(Keys.status(name));
     return annotations.containsKey(Keys.MIRRORED_FROM)

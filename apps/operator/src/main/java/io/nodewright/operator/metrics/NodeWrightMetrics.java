@@ -62,7 +62,7 @@ final class NodeWrightMetrics implements MultiCollector {
       forget();
       return new MetricSnapshots();
     }
-    // Prune at scrape time: a reconcile still running at a deletion can add the series back.
+    // Drop deleted NodeWrights at scrape time: a reconcile in flight can re-add their series.
     byName.keySet().removeIf(exists.negate());
     Map<MetricFamily, List<Sample>> byFamily = new EnumMap<>(MetricFamily.class);
     for (MetricSamples each : byName.values()) {

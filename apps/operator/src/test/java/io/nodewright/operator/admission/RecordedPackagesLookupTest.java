@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Whether package state is read from the nodes or from the NodeWright's status.
+/// When package state is read from the nodes, and when from the NodeWright's status.
 class RecordedPackagesLookupTest {
 
   private static final PackageRef FOO = new PackageRef("foo", "1.0.0");

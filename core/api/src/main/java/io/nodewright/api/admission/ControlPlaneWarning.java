@@ -76,7 +76,7 @@ public record ControlPlaneWarning(
         : interrupts || !spec.configInterrupts().isEmpty();
   }
 
-  /// The control-plane nodes that the NodeWright may work on and no MaintenancePolicy selects.
+  /// The control-plane nodes that the NodeWright may work on, except those in a MaintenancePolicy.
   private List<String> exposed(NodeWrightSpec spec, List<NodeView> selected) {
     TaintTolerance tolerance =
         new TaintTolerance(

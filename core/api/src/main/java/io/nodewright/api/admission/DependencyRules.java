@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Each dependency must be in the spec at exactly the required version, and dependencies must not
-/// form a cycle. Uses the engine's own graph, so admission rejects exactly what could not run.
+/// Each dependency must be in the spec at exactly the required version, and there must be no cycle.
+/// Uses the engine's dependency graph, so the webhook rejects exactly what the engine cannot run.
 final class DependencyRules implements NodeWrightRule {
 
   @Override

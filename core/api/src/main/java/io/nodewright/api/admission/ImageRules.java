@@ -4,8 +4,8 @@ import io.nodewright.api.value.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An image must have no tag or digest. The version is the tag, and a digest belongs in
-/// `containerSHA`.
+/// `image` must have no tag or digest: the package's `version` is used as the tag, and a digest
+/// belongs in `containerSHA`.
 final class ImageRules {
 
   private ImageRules() {}

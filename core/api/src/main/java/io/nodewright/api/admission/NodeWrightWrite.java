@@ -63,12 +63,12 @@ final class NodeWrightWrite {
     return before == null || before.getSpec() == null ? EMPTY_SPEC : before.getSpec();
   }
 
-  /// The packages in the new spec, by name.
+  /// The packages in the new spec, keyed by name.
   SortedMap<String, PackageDefinition> packages() {
     return present(spec());
   }
 
-  /// The stored packages, by name; none on a create.
+  /// The stored packages, keyed by name; none on a create.
   SortedMap<String, PackageDefinition> storedPackages() {
     return present(specBefore());
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Warns about metadata that looks like `pause` or `disable` but does not stop the rollout.
+/// Warns about a mistyped `pause` or `disable` annotation, or one set as a label: it has no effect.
 final class PauseDisableWarnings {
 
   private PauseDisableWarnings() {}

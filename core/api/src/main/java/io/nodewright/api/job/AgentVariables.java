@@ -17,8 +17,8 @@ record AgentVariables(
 
   static AgentVariables of(JobSettings settings, StageJob stage) {
     JobKey key = stage.key();
-    // While a `configMap` edit is held back, the stage runs the old config from its own directory.
-    // Copying never deletes, so a shared directory would keep files that the edit removed.
+    // A stage that still runs the config from before a `configMap` edit gets its own directory.
+    // Copying never deletes, so sharing one with the new config would keep the removed files.
     String config = stage.heldConfig() ? "-" + stage.spec().checksum().hash() : "";
     return new AgentVariables(
         settings,

@@ -27,9 +27,9 @@ public final class AttemptViews {
 
   private AttemptViews() {}
 
-  /// Empty if the Pod is unscheduled, is controlled by something other than a Job, or does not
-  /// identify its package and stage. A Pod without a controller is included, because deleting a Job
-  /// can orphan its Pods.
+  /// Converts a Pod. Empty if it is unscheduled, has a controller other than a Job, or does not
+  /// identify its package and stage. A Pod without a controller is converted, because deleting a
+  /// Job can orphan its Pods.
   public static Optional<OwnedAttempt> of(Pod stored) {
     ObjectMeta meta = stored.getMetadata();
     Optional<OwnerReference> job = OwnerReferences.job(meta);
