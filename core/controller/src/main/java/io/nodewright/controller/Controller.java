@@ -148,8 +148,8 @@ public final class Controller {
     queue.enqueueAll();
   }
 
-  /// Call it each time this replica becomes the leader. Reconciles resume once the previous
-  /// leader's Jobs are cached.
+  /// Call this each time the replica becomes the leader. Reconciles resume once the Jobs that the
+  /// previous leader created are cached.
   public void startedLeading() {
     initialSync.begin();
     policies.startedLeading();

@@ -30,7 +30,7 @@ public final class JobLayout {
   /// The copy container's only environment variable: the host directory to copy the package to.
   public static final String COPY_DIR = "SKYHOOK_DIR";
 
-  /// Makes the agent rerun steps that it has flagged as done. Set after [#OPERATOR_VARIABLES].
+  /// Makes the agent rerun steps flagged as done. Follows [#OPERATOR_VARIABLES] in `env`.
   static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
 
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;

@@ -41,7 +41,7 @@ public final class JobPatches {
     return text.length() <= MAX_CAUSE_LENGTH ? text : text.substring(0, MAX_CAUSE_LENGTH);
   }
 
-  /// Stores in [Keys#TOLD] which of the Job's problems have been reported.
+  /// Records in the [Keys#TOLD] annotation which of the Job's problems have been reported.
   public static String note(Action.NoteOnJob action) {
     return Patches.merge(
         action.seen().uid(),
@@ -51,7 +51,7 @@ public final class JobPatches {
 
   /// Like [#note(Action.NoteOnJob)], and also stores why the Job's pod cannot be created.
   public static String note(Action.NoteOnJob action, List<Event> events) {
-    // Strip the pod name, which differs on each attempt and would make an unchanged cause look new.
+    // Strip the pod name. It differs on each attempt, so the same error would look like a new one.
     String message =
         events.stream()
             .max(Comparator.comparing(event -> NullDefaults.text(event.getLastTimestamp())))

@@ -33,8 +33,8 @@ public final class JobViews {
   private JobViews() {}
 
   /// The view of a Job, without its Pods. Empty if the Job does not identify its NodeWright,
-  /// package, stage and node, or if its controller is not the NodeWright in its label. The operator
-  /// ignores such a Job unless its name conflicts with a Job that the operator has to create.
+  /// package, stage and node, or if its controller reference and label name different NodeWrights.
+  /// The operator ignores such a Job, unless it needs the Job's name for a new Job.
   public static Optional<JobFacts> of(Job stored) {
     ObjectMeta meta = stored.getMetadata();
     JobSpec spec = stored.getSpec();
@@ -151,7 +151,7 @@ public final class JobViews {
         : Times.parse(status.getStartTime()).orElse(Instant.EPOCH);
   }
 
-  /// Splits [Keys#TOLD] into its lines, one for each problem that was already reported.
+  /// Splits the [Keys#TOLD] annotation, which has a line for each problem already reported.
   private static SortedSet<String> notes(@Nullable String text) {
     return text == null ? Collections.emptySortedSet() : new TreeSet<>(text.lines().toList());
   }

@@ -51,7 +51,8 @@ public record Owner(String name, String uid) {
   public enum Claim {
     /// This NodeWright controls the object.
     OURS,
-    /// A deleted NodeWright of the same name controls the object, which will be garbage-collected.
+    /// A deleted NodeWright of the same name controls the object. Garbage collection will remove
+    /// it.
     OUR_PREDECESSORS,
     /// The object has no controller.
     NOBODYS,

@@ -35,7 +35,7 @@ final class PodTolerations {
       all.add(equal(LEGACY));
     }
     for (Taint taint : UNHEALTHY) {
-      // A user's toleration of the same taint, with or without a time limit, replaces this default.
+      // Add this default only if no user toleration covers the taint, even for a limited time.
       if (additional.stream().noneMatch(each -> each.tolerates(taint))) {
         all.add(
             new TolerationBuilder()

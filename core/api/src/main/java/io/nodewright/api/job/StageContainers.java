@@ -23,8 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// stage and check it. The main container then exits at once, so that the Pod succeeds.
 final class StageContainers {
 
-  /// Needs only `/bin/sh`, `mkdir` and `cp` in the package's image. Running it again overwrites the
-  /// files.
+  /// The copy script. It needs only `/bin/sh`, `mkdir` and `cp` in the package's image. A second
+  /// run overwrites the files.
   private static final String COPY =
       "set -e; dst=\"/root${SKYHOOK_DIR:?}\"; mkdir -p \"$dst\"; cp -R /skyhook-package/* \"$dst\"";
 

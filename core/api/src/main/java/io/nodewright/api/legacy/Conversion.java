@@ -39,11 +39,11 @@ public final class Conversion {
     return target.set("spec", spec(source));
   }
 
-  /// A JSON Patch that updates a mirrored target, if the source changed since it was mirrored.
+  /// A JSON Patch that updates a target created from this source, if the source has since changed.
   ///
-  /// If a user has edited the target, it is overwritten only when the source's generation has
-  /// risen, as it can after a rollback to the Skyhook operator. A source that was merely recreated,
-  /// by a Helm hook or from a backup, never reverts the user's edits.
+  /// A target that a user has edited is overwritten only if the source's generation has increased,
+  /// which can happen after a rollback to the Skyhook operator. Merely recreating the source, by a
+  /// Helm hook or from a backup, never reverts the user's edits.
   public static Optional<String> update(JsonNode source, JsonNode target) {
     LegacyKind kind = kindOf(target);
     String wanted = SpecFingerprint.of(kind, source);

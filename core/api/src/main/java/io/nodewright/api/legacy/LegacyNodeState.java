@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Strategic merge patches that copy a Skyhook operator's state on a node to the current keys, and
-/// later remove the originals. Each is empty when there is nothing to change. Any other key with
-/// the legacy prefix belongs to the user and is left alone.
+/// later remove the originals. Each is empty when there is nothing to change. Keys that users added
+/// under the legacy prefix are left alone.
 ///
 /// @param name the name of the Skyhook and of its NodeWright
 public record LegacyNodeState(String name) {

@@ -40,8 +40,8 @@ public record LegacyRules(
     Review converted = validate(object);
     List<Violation> violations = new ArrayList<>(converted.violations());
     List<Warning> warnings = new ArrayList<>(converted.warnings());
-    // The NodeWright rules skip the length check for mirrored objects, so that existing Skyhooks
-    // can migrate. New Skyhooks are checked here instead.
+    // The NodeWright rules skip the length check for a NodeWright created from a Skyhook, so that
+    // existing Skyhooks can migrate. New Skyhooks are checked here instead.
     if (kind == LegacyKind.SKYHOOK && name.length() > MAX_NAME_LENGTH) {
       violations.add(
           new Violation(

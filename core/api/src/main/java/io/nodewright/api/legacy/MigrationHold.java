@@ -36,9 +36,9 @@ public record MigrationHold(String reason, String message) {
     return UNFINISHED.contains(status);
   }
 
-  /// The hold that Skyhooks in mid-rollout put on every NodeWright.
+  /// The hold on every NodeWright while any Skyhook is in mid-rollout.
   ///
-  /// @param statuses `status.status` by name, for the Skyhooks that are not being deleted
+  /// @param statuses the `status.status` of each Skyhook that is not being deleted, keyed by name
   public static Optional<MigrationHold> ofSkyhooks(Map<String, String> statuses) {
     List<String> holding =
         statuses.entrySet().stream()

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Hashes a spec semantically, so that `5m0s` equals `5m` and a default equals an absent field.
 ///
 /// A new release may hash the same spec differently, so the stored hash is refreshed whenever a
-/// legacy object and its mirror have equal specs.
+/// legacy object and the object converted from it have equal specs.
 final class SpecFingerprint {
   private SpecFingerprint() {}
 

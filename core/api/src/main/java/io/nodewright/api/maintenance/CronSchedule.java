@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A cron schedule in a time zone. A start time that daylight saving skips fires when the clocks
-/// change. A start time that occurs twice fires only the first time.
+/// A cron schedule in a time zone. If a daylight saving change skips a start time, the schedule
+/// fires when the clocks change. If a start time occurs twice, it fires only the first time.
 final class CronSchedule implements Window.Schedule {
   private static final Pattern SPACE = Pattern.compile("\\s+", Pattern.UNICODE_CHARACTER_CLASS);
 

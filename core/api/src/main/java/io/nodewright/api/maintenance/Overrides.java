@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The annotations that temporarily override a MaintenancePolicy. They are not spec fields, because
-/// GitOps tools would revert those.
+/// GitOps tools would revert an edit to the spec.
 public final class Overrides {
   /// How many characters of the override's reason are copied to conditions and events.
   public static final int MAX_REASON = 256;

@@ -32,7 +32,7 @@ public final class PolicyMarkers {
         .build();
   }
 
-  /// The names of the policies that own a marker, by UID.
+  /// The names of the policies that own a marker, keyed by policy UID.
   public static SortedMap<String, String> owners(Collection<ConfigMap> markers) {
     SortedMap<String, String> owners = new TreeMap<>();
     markers.stream()

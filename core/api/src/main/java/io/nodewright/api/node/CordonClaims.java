@@ -20,7 +20,7 @@ public final class CordonClaims {
   private static final String OPERATOR = "nodewright-operator";
 
   /// A field manager that owns one of these annotations cordoned the node for a NodeWright. That
-  /// manager is either this operator or an earlier one, such as the Skyhook operator.
+  /// manager is either this operator or a predecessor, such as the Skyhook operator.
   private static final List<String> OWNER_RECORDS =
       List.of(
           "f:" + Keys.cordon(""),
@@ -29,7 +29,7 @@ public final class CordonClaims {
 
   private CordonClaims() {}
 
-  /// The other field managers of `spec.unschedulable`, sorted.
+  /// The field managers of `spec.unschedulable` that did not cordon for a NodeWright, sorted.
   static List<String> of(ObjectMeta meta) {
     return NullDefaults.list(meta.getManagedFields()).stream()
         .filter(entry -> cordons(entry) && !ours(entry))
@@ -39,10 +39,10 @@ public final class CordonClaims {
         .toList();
   }
 
-  /// If `patch` ends a NodeWright's cordon but leaves the node unschedulable, extends it to give up
-  /// our ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after the other
-  /// field manager uncordons it. If this operator still needs the cordon for another reason, it
-  /// keeps its ownership and drops only an earlier operator's: see [#beforeRemoving].
+  /// If `patch` ends a NodeWright's cordon but leaves the node unschedulable, extends the patch to
+  /// give up our ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after
+  /// the other field manager uncordons it. If this operator still needs the cordon for another
+  /// reason, only a predecessor's ownership is dropped: see [#beforeRemoving].
   ///
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {
@@ -58,9 +58,9 @@ public final class CordonClaims {
     return new JsonPatch(operations);
   }
 
-  /// Drops an earlier operator's ownership of `spec.unschedulable`. Send it before removing that
-  /// operator's cordon annotation, or the cordon would look like a third party's and never be
-  /// lifted.
+  /// A patch that drops a predecessor operator's ownership of `spec.unschedulable`. Send it before
+  /// removing that operator's cordon annotation, or the cordon would look like a third party's and
+  /// never be lifted.
   public static Optional<JsonPatch> beforeRemoving(String annotation, Node node) {
     List<PatchOperation> operations = new ArrayList<>(disownEarlierOperator(node, annotation));
     if (operations.isEmpty()) {

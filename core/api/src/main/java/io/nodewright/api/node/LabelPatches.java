@@ -31,8 +31,8 @@ public final class LabelPatches {
     return new JsonPatch(tests);
   }
 
-  /// Adds the label changes to a patch. Only the old value of `bootstrapped` is tested. Testing the
-  /// other labels would fail a rollout's patch whenever the background loop corrects one of them.
+  /// Adds the label changes to a patch, testing the old value of only the `bootstrapped` label.
+  /// Testing the others would fail a rollout's patch whenever `NodeLabelLoop` corrects one of them.
   static void add(
       NodeEdit.Relabel edit,
       NodeView seen,

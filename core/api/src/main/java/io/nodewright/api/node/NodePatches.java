@@ -109,9 +109,9 @@ public final class NodePatches {
     return new JsonPatch(tests);
   }
 
-  /// Whether the patch releases a cordon or allows scale-down, which depends on no other NodeWright
-  /// having added a cordon annotation. Such a patch tests the node's resourceVersion, so reread the
-  /// node first: a heartbeat may have made the cached version stale.
+  /// Whether the patch releases a cordon or allows scale-down. Both are safe only if no other
+  /// NodeWright has added a cordon annotation, so such a patch tests the node's resourceVersion.
+  /// Reread the node first: a heartbeat may have made the cached version stale.
   public static boolean restsOnAbsentKeys(PatchNode action) {
     return action.edits().stream()
         .anyMatch(

@@ -25,8 +25,8 @@ public final class NodeStates {
     return new NodeStateReader(text).read();
   }
 
-  /// Serializes the state canonically, so that equal states give equal text. Entries are sorted by
-  /// key. Each has upstream's fields first, then ours, then any unknown ones, with no whitespace.
+  /// Serializes the state canonically, with no whitespace and entries sorted by key. Each entry has
+  /// NVIDIA NodeWright's fields first, then ours, then any unknown ones.
   public static String write(NodeState.Known state) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {

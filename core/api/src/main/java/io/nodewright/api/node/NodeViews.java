@@ -30,7 +30,7 @@ public final class NodeViews {
   private static final String NOT_READY = "/NotReady";
   private static final String ERRORING = "/Erroring";
 
-  /// The per-NodeWright annotations, by the key prefix that precedes the NodeWright's name.
+  /// The per-NodeWright annotations, keyed by the prefix that precedes the NodeWright's name.
   private static final Map<String, NodeEdit.Key> ANNOTATIONS =
       Map.of(
           RawNodeRecord.name(NodeEdit.Key.STATE, ""),

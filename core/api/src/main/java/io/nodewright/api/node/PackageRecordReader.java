@@ -15,13 +15,13 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /// Parses one package's entry in the `nodeState` annotation. A `null` field counts as absent, as it
-/// does in upstream's tools.
+/// does in upstream (NVIDIA NodeWright).
 final class PackageRecordReader {
 
-  /// An addition to upstream's format: a package's entry with the highest sequence is current.
+  /// Not in upstream's format. If a package has several entries, the highest sequence is current.
   static final String SEQUENCE = "sequence";
 
-  /// An addition to upstream's format: identifies the `configMap` that the node ran.
+  /// Not in upstream's format. Identifies the `configMap` contents that the package ran with.
   static final String CONFIG_DIGEST = "configDigest";
 
   // This field and the following ones make up [PendingWork].
@@ -169,8 +169,8 @@ final class PackageRecordReader {
     return Math.max(0, json.getIntValue());
   }
 
-  /// Reads `sequence`. Anything but a positive integer is preserved as an unknown field, because
-  /// upstream's format does not define this one.
+  /// Reads `sequence`. Any value but a positive integer is preserved as an unknown field, because
+  /// upstream's format does not reserve the name.
   private void sequence(JsonParser json) {
     boolean ours =
         json.currentToken() == JsonToken.VALUE_NUMBER_INT

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 
 /// Reads the pods of the operator's own Deployment.
 public final class OperatorPodViews {
-  /// Replaces an affinity term with `Gt` or `Lt`, which label selectors cannot express. It matches
-  /// no node, so the operator assumes that a pod with such a term has nowhere to move if evicted.
+  /// Stands in for an affinity term that uses `Gt` or `Lt`, which label selectors cannot express.
+  /// It matches no node, so the operator assumes that such a pod has nowhere to move if evicted.
   private static final LabelSelector NO_NODE =
       new LabelSelector(new TreeMap<>(), List.of(new Requirement("", Operator.IN, List.of())));
 

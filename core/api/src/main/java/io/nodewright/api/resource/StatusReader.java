@@ -49,7 +49,7 @@ final class StatusReader {
             : waits.stream().flatMap(each -> summary(each).stream()).toList());
   }
 
-  /// Empty if the wait has no valid start time, or a reason that only a newer release knows.
+  /// Empty if the wait's start time is invalid, or if this release does not know its reason.
   private static Optional<WaitSummary> summary(WaitStatus stored) {
     Optional<Since> since = Times.parse(stored.since()).map(Since.At::new);
     return Verdict.Reason.of(NullDefaults.text(stored.reason()))

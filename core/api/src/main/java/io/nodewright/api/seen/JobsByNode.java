@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// An index of the operator's Jobs and their Pods by node. It is updated incrementally, so a
-/// reconcile rebuilds only the nodes that changed. An unfinished Pod whose Job was deleted is
-/// listed as a stand-in Job, because the Pod may still be changing the node.
+/// An index of the operator's Jobs and their Pods, keyed by node. It is updated incrementally, so
+/// only the entries of changed nodes are rebuilt. An unfinished Pod whose Job was deleted is listed
+/// under a stand-in Job, because the Pod may still be changing the node.
 public final class JobsByNode {
 
   private static final Comparator<Attempt> OLDEST_FIRST =

@@ -9,9 +9,9 @@ import io.nodewright.engine.snapshot.NodeWrightView;
 /// cache. Until then, the object is treated as existing.
 public interface LiveReadRequests {
 
-  /// Whether the NodeWright may leave the cache without a live read. While it has the operator's
-  /// finalizer it may not: ordering and the runtime-required taint depend on which NodeWrights
-  /// exist, including those being deleted.
+  /// Whether the NodeWright may leave the cache without a live read. One that has the operator's
+  /// finalizer may not: ordering and the runtime-required taint depend on which NodeWrights exist,
+  /// including those being deleted.
   static boolean mayVanish(NodeWrightView seen) {
     return !seen.finalizer();
   }

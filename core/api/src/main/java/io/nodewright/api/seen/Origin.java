@@ -4,7 +4,7 @@ package io.nodewright.api.seen;
 public enum Origin {
   /// From a watch or a list.
   WATCHED,
-  /// From the response to one of this process's own requests. Such a change enqueues no reconcile;
-  /// that is up to the code that sent the request.
+  /// From the response to one of this process's own requests. Such a change enqueues no reconcile.
+  /// The code that sent the request enqueues one if needed.
   ANSWERED
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// Notices controllers that put each replacement of an evicted pod on the same cordoned node, as
 /// they do when the pod template sets `nodeName`. One instance serves one node's drain.
 final class RecreatedPods {
-  /// Rounds of evictions before they pause. More than one, because the scheduler may bind a
+  /// Evictions pause after this many rounds. One round is too few, because the scheduler may bind a
   /// replacement to the node before it sees the cordon.
   private static final int MAX_ROUNDS = 3;
 
@@ -28,7 +28,7 @@ final class RecreatedPods {
   /// next round.
   private record EvictionRound(int number, Instant at) {}
 
-  /// @param round how many eviction rounds its controller had been through when the pod appeared
+  /// @param round how many rounds of evictions of this controller's pods preceded the pod's arrival
   private record ObservedPod(String controller, int round) {}
 
   /// Records the node's current pods, before a decision uses them.
@@ -54,7 +54,7 @@ final class RecreatedPods {
     }
   }
 
-  /// Why the pod's eviction is paused; empty unless its controller has replaced it too many times.
+  /// Why the pod's eviction is paused. Present only if its controller has replaced it too often.
   Optional<Refused> refusal(PodView pod, String nodeWright) {
     ObservedPod arrival = arrivals.get(pod.ref());
     if (arrival == null

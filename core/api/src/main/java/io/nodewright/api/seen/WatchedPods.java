@@ -145,8 +145,8 @@ public final class WatchedPods implements AutoCloseable {
     disruptionAllowed.add(pod.uid());
   }
 
-  /// Checks a live list of a node's pods against those that a decision used. If the decision missed
-  /// one, the node's watch restarts, and its pods are unknown until it has synced.
+  /// Compares a live list of a node's pods with the pods that a decision used. If the decision
+  /// missed one, restarts the node's watch. The node's pods are unknown until the new watch syncs.
   ///
   /// @param seen UIDs of the pods that the decision used
   /// @param listed the result of the live list

@@ -49,7 +49,7 @@ class NodePatchesTest {
 
   private static final String FRESH = "metadata: {name: n, uid: u-1, labels: {x: z}}";
 
-  /// The `test` operation that fails a patch if the node's `nodeState` annotation has changed.
+  /// The `test` operation that makes a patch fail if the node's `nodeState` annotation has changed.
   private static final String TOUCHED_RECORDS =
       "{\"op\":\"test\",\"path\":\"/metadata/annotations/nodewright.nvidia.com~1nodeState_nw\",\"value\":\"%s\"},"
           .formatted(escaped("{" + A_MEMBER + "}"));

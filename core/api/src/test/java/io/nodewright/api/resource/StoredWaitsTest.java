@@ -67,8 +67,8 @@ class StoredWaitsTest {
     assertEquals(List.of(BLOCKED), read(CONDITION.formatted(message)).waits());
   }
 
-  /// An older CRD prunes `status.waits`. If that counted as a difference, the operator would
-  /// rewrite the status forever.
+  /// With an older CRD, the API server prunes `status.waits`. If that counted as a difference, the
+  /// operator would rewrite the status forever.
   @Test
   void anOlderCrdThatPrunesTheListCausesNoRewrite() {
     var conditions = new io.nodewright.engine.status.Conditions(List.of(), 1, Instant.EPOCH);

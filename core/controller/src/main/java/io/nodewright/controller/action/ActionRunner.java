@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Runs each action sequence of a decision as a task, and enqueues reconciles as they end.
-/// Reconciles do not wait for sequences; they skip the [#busyNodes].
+/// Runs each action sequence of a decision as a task, and enqueues reconciles as the tasks end.
+/// Reconciles do not wait for a node's sequence; they skip the [#busyNodes].
 public final class ActionRunner {
 
   private static final ActionSequence.Result NOTHING_DONE =
@@ -114,8 +114,8 @@ public final class ActionRunner {
         && !reporting.contains(new Target.OfNodeWright(nodeWright));
   }
 
-  /// The NodeWright's busy nodes that count towards `maxBacklog`. Excludes those that failed for a
-  /// reason other than overload, or `STUCK_AFTER` times in a row.
+  /// The NodeWright's busy nodes that count towards `maxBacklog`. Excludes nodes whose actions
+  /// failed for a reason other than overload, or failed `STUCK_AFTER` times in a row.
   public synchronized Set<String> writingNodes(String nodeWright) {
     Set<String> nodes = new HashSet<>();
     running.forEach(

@@ -140,8 +140,8 @@ final class NodeMetadataWrites {
     return refused(context, Refusal.Kind.NAME_TAKEN, wanted, "the name belongs to another owner");
   }
 
-  /// Records the ConfigMap's rejection against the sequence's first stage Job, because that Job
-  /// cannot start without the ConfigMap.
+  /// Records the ConfigMap's rejection under the key of the sequence's first stage Job, because
+  /// that Job cannot start without the ConfigMap.
   private Outcome refused(
       SequenceContext context, Refusal.Kind kind, ConfigMap wanted, String message) {
     context

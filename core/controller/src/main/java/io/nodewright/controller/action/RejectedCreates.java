@@ -11,7 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Tracks rejected creates and their retry times in memory. After a restart, each is tried again.
+/// Tracks rejected creates and their retry times in memory. If the operator restarts, it tries each
+/// create again.
 public final class RejectedCreates {
 
   private static final Duration MIN_BACK_OFF = Duration.ofSeconds(1);

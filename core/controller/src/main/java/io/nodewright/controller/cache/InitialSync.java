@@ -3,8 +3,9 @@ package io.nodewright.controller.cache;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// Reads unfinished Jobs from the API server at the start of each leadership term. The watch may
-/// not show the last leader's Jobs yet, and without them two stages of a package could run at once.
+/// Reads unfinished Jobs from the API server whenever this replica becomes the leader. If the watch
+/// has not yet shown the previous leader's Jobs, two stages of a package could otherwise run at
+/// once.
 public final class InitialSync {
 
   private final JobReads jobs;

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Caches MaintenancePolicies. Their CRD and RBAC rules may be missing if only the operator's image
-/// was upgraded, so the watch starts once a list has succeeded. The list is then repeated, because
-/// a running watch does not notice a revoked permission. If listing is forbidden while a policy is
-/// known to exist, the operator disrupts no node.
+/// was upgraded, so the watch starts only after a list succeeds. Listing repeats periodically,
+/// because a running watch does not notice a revoked permission. If listing is forbidden while a
+/// policy is known to exist, the operator disrupts no node.
 public final class MaintenancePolicyCache {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenancePolicyCache.class);
   private static final Query<MaintenancePolicy> ALL = Query.all(MaintenancePolicy.class);
@@ -70,7 +70,7 @@ public final class MaintenancePolicyCache {
     liveReads.submit(() -> list(current));
   }
 
-  /// Whether a list has returned, even with 403 or 404, since this replica last became the leader.
+  /// Whether a list got a response (even 403 or 404) since this replica last became the leader.
   public boolean synced() {
     return listedInTerm.get() == term.getAsLong();
   }

@@ -30,7 +30,7 @@ public interface ViewMapper<T extends HasMetadata, V> {
 
   /// How two views of the same object differ.
   enum Difference {
-    /// Equal. The old instance is kept, so that plans cached for it stay valid.
+    /// Equal. The old instance is kept, so that the engine's cached results for it stay valid.
     NONE,
     /// Only the resourceVersion differs. It is stored for preconditions, but nothing is enqueued.
     VERSION,

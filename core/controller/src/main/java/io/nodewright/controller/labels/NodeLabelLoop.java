@@ -30,9 +30,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Corrects the node labels that all NodeWrights share, in the background. Rollouts normally set
-/// them. This loop covers the other cases: a deleted or disabled NodeWright, a deselected node, an
-/// edited label, and a fallback replica of the operator that is no longer needed.
+/// Corrects, in the background, the node labels that all NodeWrights share. Rollouts normally set
+/// them. This loop covers a deleted or disabled NodeWright, a deselected node and an edited label.
+/// It also stops fallback replicas (extra operator pods run during a drain) that are no longer
+/// needed.
 public final class NodeLabelLoop {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLabelLoop.class);
 
@@ -114,8 +115,8 @@ public final class NodeLabelLoop {
     return succeeded;
   }
 
-  /// Corrects one node's labels. If `first` shows that they need it, recomputes them from a new
-  /// snapshot, because `first` goes stale while a large cluster is checked.
+  /// Corrects one node's labels. The snapshot `first` goes stale while a large cluster is checked,
+  /// so any correction that it calls for is recomputed from a new snapshot.
   private boolean summarize(FleetSnapshot first, String name) {
     if (summary(first, name).isEmpty()) {
       return true;
@@ -141,7 +142,7 @@ public final class NodeLabelLoop {
     }
     boolean succeeded = true;
     for (NodeView node : snapshot.nodes().values()) {
-      // No pods means that the operator was scaled to zero, so its fallback replicas must stop too.
+      // If the operator's Deployment has no pods, it was scaled to zero, so stop every fallback.
       if (OperatorFallback.isOn(node)
           && !snapshot.busyNodes().containsKey(node.name())
           && (pods.isEmpty() || !OperatorFallback.needed(snapshot, node, replicas))) {

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the health checks of MaintenancePolicies and caches the results. A check needs the whole
-/// Node, so it is read from the API server each time, and only failure messages stay in memory.
+/// Runs the health checks of MaintenancePolicies and caches the results. Each check reads the whole
+/// Node from the API server; only failure messages stay in memory.
 public final class HealthMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -52,7 +52,7 @@ public final class HealthMonitor {
   private final NodeCheckPreflight trials;
   private long lastPoll;
 
-  /// @param queue reconciles all NodeWrights when a read or patch here changes a cached node
+  /// @param queue used to enqueue all NodeWrights when a read or patch here changes a cached node
   public HealthMonitor(
       KubeApi api, Scheduler scheduler, Caches caches, HealthProbe probe, Enqueuer queue) {
     this.queue = queue;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class MaintenanceLoop {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenanceLoop.class);
 
-  /// The pause after a round, which batches the changes of many nodes into one write.
+  /// The pause after a round, so that the changes of many nodes are batched into one write.
   private static final Duration PACE = Duration.ofMillis(200);
 
   private static final Duration BACK_OFF = Duration.ofSeconds(5);

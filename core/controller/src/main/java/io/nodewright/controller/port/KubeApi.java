@@ -38,7 +38,7 @@ public interface KubeApi {
   /// Deletes an object. Returns it if the API server does, as it will while finalizers remain.
   <T extends HasMetadata> Optional<T> delete(Ref<T> ref, DeleteOptions options);
 
-  /// Evicts a pod, or only asks its disruption budget if the options request a dry run.
+  /// Evicts a pod. If the options request a dry run, only checks the pod's PodDisruptionBudgets.
   void evict(Eviction eviction);
 
   /// Keeps `store` up to date, reconnecting and relisting until it is stopped.
