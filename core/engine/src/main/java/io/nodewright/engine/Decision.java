@@ -116,8 +116,8 @@ public record Decision(
         .build();
   }
 
-  /// The events in [#own] that announce the stages started by [#nodes]. Emit them even when
-  /// skipping `own`: unlike its other actions, they will not be in the next decision.
+  /// The events in [#own] that announce the stages started by [#nodes]. Emit them even if the rest
+  /// of `own` is skipped, because the next decision will not repeat them.
   public List<Action.Event> stageEvents() {
     List<Action.Event> events = new ArrayList<>();
     for (Action action : own) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The queue of events to write, warnings first. No warning is dropped: identical ones share an
-/// entry, so the size of the fleet bounds their number.
+/// The queue of events to write, warnings first. No warning is dropped. Identical warnings share
+/// one entry, so their number is limited by the size of the cluster.
 final class EventBuffer {
 
   /// Limits queued Normal events. Bursts are aggregated first, so only an API outage fills it.

@@ -10,10 +10,10 @@ import java.util.Map;
 /// RBAC permission to patch events. Not thread-safe.
 final class EventDeduplicator {
 
-  /// How often an ongoing warning is repeated. Well below the one hour for which events are kept.
+  /// How often an ongoing warning is repeated. Well below Kubernetes' one-hour event retention.
   private static final Duration PAUSE = Duration.ofMinutes(10);
 
-  /// A warning that has not been seen for this long is written again when it recurs.
+  /// A warning that recurs after a gap this long counts as new and is written again.
   private static final Duration GAP = Duration.ofMinutes(1);
 
   private static final int MAX_ENTRIES = 4_096;

@@ -55,7 +55,7 @@ public final class StatusWriter {
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
 
-  /// NodeWrights whose reconcile skipped work during a status write. Enqueued when the write ends.
+  /// NodeWrights to enqueue when their status write ends, because a reconcile skipped work for it.
   private final Set<String> awaited = new HashSet<>();
 
   /// @param queue receives a NodeWright when its deferred write ends
@@ -117,7 +117,7 @@ public final class StatusWriter {
     DeferredWrite latest;
     synchronized (this) {
       latest = deferred.remove(nodeWright);
-      // Drop this update if another write is in flight, which will outdate its resourceVersion.
+      // Drop this update if another write is in flight: that write changes the resourceVersion.
       if (latest == null || writing(nodeWright)) {
         return;
       }
@@ -164,7 +164,7 @@ public final class StatusWriter {
     }
   }
 
-  /// Logs that the stored status is stale, at most once between successful writes.
+  /// Logs that the stored status is stale, only once until a write succeeds again.
   private void late(String nodeWright, String message) {
     boolean changed;
     synchronized (this) {
@@ -243,7 +243,7 @@ public final class StatusWriter {
 
   private record DeferredWrite(NodeWrightView seen, PublishedStatus status) {}
 
-  /// Access to the stored statuses, which tests replace.
+  /// Reads and writes the stored statuses. Tests substitute a fake.
   interface Store {
     /// Writes a status if the UID and resourceVersion still match `seen`, and caches the response.
     void put(NodeWrightView seen, PublishedStatus status);

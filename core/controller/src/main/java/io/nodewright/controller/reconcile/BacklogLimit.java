@@ -18,7 +18,7 @@ public record BacklogLimit(int limit) {
   /// A Job that has waited this long is considered stuck and no longer counts against the limit.
   private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
-  /// The limit for an overloaded API server. It is never zero, so a rollout always advances.
+  /// A lower limit for when the API server is overloaded. Never zero, so a rollout always advances.
   BacklogLimit reduced() {
     return new BacklogLimit(Math.ceilDiv(limit, 4));
   }

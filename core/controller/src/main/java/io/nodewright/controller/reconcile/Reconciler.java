@@ -127,7 +127,7 @@ public final class Reconciler {
     try {
       boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
       // Read the busy nodes first, then the caches. A node stays busy until its writes are cached,
-      // so this order ensures that the snapshot includes all writes to the other nodes.
+      // so the snapshot includes all writes to the nodes that are not busy.
       SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
       FleetSnapshot snapshot =
           reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
@@ -162,7 +162,7 @@ public final class Reconciler {
     }
   }
 
-  /// How many nodes may start. Reduced during a slow status write, so as not to delay it further.
+  /// How many nodes may start. Fewer start while a status write is slow, to relieve the API server.
   private int maxStarts(FleetSnapshot snapshot, String nodeWright, Instant now) {
     BacklogLimit allowed = statuses.slow(nodeWright) ? backlog.reduced() : backlog;
     return allowed.capacity(

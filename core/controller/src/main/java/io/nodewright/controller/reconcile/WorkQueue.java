@@ -93,7 +93,7 @@ public final class WorkQueue implements Enqueuer {
     }
     due.forEach(target.enqueue());
     afterRound.run();
-    // Tell the watchdog even if no reconcile runs, for example if the NodeWrights were deleted.
+    // Report progress even if this round has no reconciles, as when its NodeWrights were deleted.
     target.executor().execute(watchdog::queueAdvanced);
   }
 }

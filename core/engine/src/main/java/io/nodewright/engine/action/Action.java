@@ -86,8 +86,8 @@ public sealed interface Action {
   record SetNodeConditions(NodeView seen, String nodeWright, NodeView.NodeConditions wanted)
       implements Action {}
 
-  /// Creates or updates the node-metadata ConfigMap from the current Node, including any patch
-  /// earlier in the sequence.
+  /// Creates or updates the node-metadata ConfigMap from the current Node, as patched by any
+  /// earlier action in the sequence.
   ///
   /// Precondition: the node's UID, and the NodeWright's state on the node either matches `seen` or
   /// was just written by this sequence. Later actions in the sequence may rely on this check.

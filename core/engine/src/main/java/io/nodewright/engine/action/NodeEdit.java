@@ -53,13 +53,13 @@ public sealed interface NodeEdit {
   record Cordon() implements NodeEdit {}
 
   /// Removes the annotation `cordon_<nw>`. The patch tests the node's resourceVersion and fails if
-  /// the cordon's other owners have changed, because `uncordon` was decided from them.
+  /// the cordon's other owners have changed, because `uncordon` is valid only for those owners.
   ///
   /// @param uncordon whether the node also becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
 
-  /// Adds any missing annotations that keep autoscalers from removing the node, and records which
-  /// ones it added.
+  /// Adds the annotations that keep autoscalers from removing the node, if they are missing, and
+  /// records which ones it added.
   record PreventScaleDown() implements NodeEdit {}
 
   /// Removes the annotations that [PreventScaleDown] added. Has the same precondition as

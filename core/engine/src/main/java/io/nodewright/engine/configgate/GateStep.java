@@ -104,8 +104,8 @@ public sealed interface GateStep {
         : held(facts, node -> !node.done() || node.atWork(), "the package is not complete on", "");
   }
 
-  /// Continues a delivery that has begun, without rechecking its start conditions. An erroring node
-  /// may have allowed it to start, and resetting that node has since erased the error.
+  /// Continues a delivery without rechecking its start conditions, which may no longer hold: an
+  /// erroring node allows a delivery to start, but the delivery's reset then clears that error.
   private static GateStep opened(Facts facts) {
     if (facts.difference().isEmpty()) {
       return new Deliver(facts.difference()); // the edit was reverted, which ends its rollout

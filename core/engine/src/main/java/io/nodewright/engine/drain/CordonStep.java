@@ -1,8 +1,8 @@
 package io.nodewright.engine.drain;
 
-/// How to cordon a node before its drain. If a write is needed, the drain waits until a later
-/// reconcile sees it stored. This keeps replacements of evicted pods off the node, and ensures that
-/// the cordon's owner is still known after a crash.
+/// How to cordon a node before its drain. The drain waits until a reconcile has read back any
+/// write. Waiting keeps replacements of evicted pods off the node, and ensures that the cordon's
+/// owner is still known after a crash.
 public sealed interface CordonStep {
 
   /// Make the node unschedulable and add the NodeWright's cordon annotation, in one patch. Also

@@ -69,7 +69,7 @@ public sealed interface DrainStep {
     }
   }
 
-  /// The drain has timed out. No more pods are evicted, but work resumes if the rest leave anyway.
+  /// The drain has timed out and evicts no more pods. Work resumes if the remaining pods leave.
   ///
   /// @param by the remaining pods that are known to block the drain
   record TimedOut(Instant since, List<PodRef> remaining, List<DrainBlocker> by)

@@ -1,7 +1,7 @@
 package io.nodewright.engine.drain;
 
-/// What to do about the `runtimeRequiredCordonAfter` cordon, which replaces the runtime-required
-/// taint. It is called persistent because the operator never lifts it.
+/// What to do about the cordon that `runtimeRequiredCordonAfter` places when the runtime-required
+/// taint is removed. This cordon is called persistent because the operator never lifts it.
 public sealed interface PersistentCordon {
 
   record Nothing() implements PersistentCordon {}

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Recognizes the runtime-required taint.
 ///
-/// @param legacy whether the taint of older operators is recognized too; it is never added
+/// @param legacy whether to also recognize the legacy Skyhook taint, which is never added
 public record RuntimeTaint(Taint configured, boolean legacy) {
 
   /// The runtime-required taints among `taints`. Key, value and effect must all match; any other

@@ -113,9 +113,9 @@ public final class Reconcile {
     return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
   }
 
-  /// Whether the status was lost while a write that may cordon a node is in flight. If so, no node
-  /// may join a batch yet: the lost status listed the batch members, so the budget would not count
-  /// the node being cordoned.
+  /// Whether the status is missing while a write that may cordon a node is in flight. If so, no
+  /// node may join a batch yet: without the status's list of batch members, the node being cordoned
+  /// would not count against the budget.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
@@ -169,15 +169,15 @@ public final class Reconcile {
         podsWanted,
         emitted,
         slotsWanted,
-        // Don't cache a decision that polls or hit the start limit: its expiry is unknown.
+        // Don't cache the decision if it polls or was throttled, because its expiry is unknown.
         poll || startLimit.reached()
             ? new DecisionValidity(context.snapshot(), now, now)
             : validity);
   }
 
-  /// If the status lists nodes that the cache lacks, first confirms their deletion with a live
-  /// read. Acting on an incomplete cache could deliver a config edit, drop a batch member or remove
-  /// the finalizer too early.
+  /// If the status lists nodes that the cache lacks, prepends an action that confirms their
+  /// deletion with a live read. With an incomplete cache, `actions` could deliver a config edit,
+  /// drop a batch member or remove the finalizer too early.
   private List<Action> confirmMissingNodes(List<Action> actions) {
     if (actions.isEmpty()) {
       return actions;

@@ -19,7 +19,7 @@ public sealed interface Admission {
 
   /// A hold: no cordon, eviction or stage may start. Running Jobs finish.
   ///
-  /// @param cause must use absolute times, because it is stored in the status
+  /// @param cause a message for the status; any times in it must be absolute, not relative
   record Held(
       Effect effect,
       Reason reason,

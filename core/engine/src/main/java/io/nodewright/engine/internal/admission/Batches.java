@@ -98,8 +98,8 @@ public final class Batches {
     return holds;
   }
 
-  /// Removes queued nodes from their batch if it continued without them. They must join a later
-  /// batch, or their results would never count towards a failure threshold.
+  /// Removes a queued node from the batch membership if its batch continued without it. The node
+  /// must join a later batch, or its result would never count towards a failure threshold.
   private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
     if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
       return stored;
@@ -194,8 +194,8 @@ public final class Batches {
         .orElseGet(Batches::oneByOne);
   }
 
-  /// The compartments to use while the DeploymentPolicy is missing. They let the deletion of a
-  /// NodeWright continue one node at a time. An [AdmissionCheck] holds all other work.
+  /// The compartments to use while the DeploymentPolicy is missing, so that a NodeWright's deletion
+  /// can continue, one node at a time. An [AdmissionCheck] holds all other work.
   private static Compartments oneByOne() {
     return new Compartments(
         new CompartmentSpec(

@@ -6,7 +6,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.status.Verdict.Reason;
 
-/// Holds a compartment at its `failureThreshold`, unless the NodeWright is being deleted.
+/// Stops a compartment that has reached its `failureThreshold`, except during NodeWright deletion.
 public record FailureThresholdCheck(ReconcileContext context) implements BatchCheck {
 
   @Override

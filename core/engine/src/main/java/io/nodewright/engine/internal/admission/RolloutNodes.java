@@ -46,7 +46,7 @@ public final class RolloutNodes {
     return node.busy() ? Disruption.Cordon.PENDING : Disruption.Cordon.WANTED;
   }
 
-  /// Nodes that left the selector and still have the NodeWright's cordon or an unfinished Job.
+  /// Nodes that are no longer selected but still have the NodeWright's cordon or an unfinished Job.
   static List<String> departed(ReconcileContext context, List<NodeView> outside) {
     return outside.stream()
         .filter(view -> !view.ignored() && view.record(context.name()).touched())
@@ -66,16 +66,16 @@ public final class RolloutNodes {
     }
 
     boolean failed = FailedStages.anyFailed(node, node.entries()) || node.drain().timedOut();
-    // Ignore failures from before a reboot that is about to reset the node: its packages will run
-    // again.
+    // Ignore failures if the node has rebooted and is about to be reset, because its packages will
+    // run again.
     if (failed && !node.reboot().due() && !node.ignored()) {
       return Outcome.ERRORING;
     }
     return Outcome.NONE;
   }
 
-  /// Whether the NodeWright is being deleted and has nothing left to run on this node, which can
-  /// then return to service while other nodes are still uninstalling.
+  /// Whether the NodeWright is being deleted and has nothing left to run on this node. If so, the
+  /// node can return to service while other nodes are still uninstalling.
   public static boolean releasedByDeletion(NodeContext node) {
     return node.deletionFinished() && !node.context().suspended();
   }

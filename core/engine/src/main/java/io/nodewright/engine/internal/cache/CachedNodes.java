@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The node plans that one NodeWright's previous reconcile left for reuse.
+/// Caches one NodeWright's node plans from one reconcile to the next.
 final class CachedNodes {
 
   private @Nullable PlanInputs inputs;

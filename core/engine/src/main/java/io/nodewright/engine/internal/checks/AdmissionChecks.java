@@ -178,7 +178,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission deletionMayProceed(Scope scope) {
-    // Wait out a foreground deletion: the garbage collector would delete any new Job as it runs.
+    // Wait for a foreground deletion to end, or the garbage collector would delete each new Job.
     String collecting =
         scope.context().view().deletingDependents()
             ? "waiting for foreground deletion to remove the NodeWright's Jobs and ConfigMaps"

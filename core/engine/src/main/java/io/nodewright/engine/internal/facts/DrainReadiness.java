@@ -131,8 +131,8 @@ public final class DrainReadiness {
         : drain;
   }
 
-  /// The drain's start time. A drain that resumes in a later maintenance window is backdated by the
-  /// time that it has already taken.
+  /// The drain's start time. If the drain resumes in a later maintenance window, its start is
+  /// backdated by the time already spent draining.
   private String startText() {
     String stored = node.record().drainStartText();
     Duration elapsed = node.rollout().drain().elapsed();

@@ -19,9 +19,9 @@ final class InheritedRecords {
 
   private InheritedRecords() {}
 
-  /// If a package has records for several versions, treats the spec's version as the current one,
-  /// provided that its record is complete. The previous operator read only that record, and taking
-  /// over its nodes must not restart or reboot anything.
+  /// If a package has records for several versions and the record of the spec's version is
+  /// complete, treats that record as current. The operator that wrote the records ignored the other
+  /// versions, and taking over its nodes must not restart or reboot anything.
   static SortedMap<PackageRef, PackageRecord> order(
       SortedMap<PackageRef, PackageRecord> stored,
       NodeRecord record,

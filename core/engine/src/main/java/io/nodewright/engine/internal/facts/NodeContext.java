@@ -141,7 +141,7 @@ public final class NodeContext {
     return changedKeys().getOrDefault(spec.name(), List.of());
   }
 
-  /// The Node annotation `rollout_<nw>`. It is not in [#facts], which identical nodes share.
+  /// The Node annotation `rollout_<nw>`. Kept out of [#facts] because it differs from node to node.
   public RolloutRecord rollout() {
     return node.record(context.name()).rollout().value();
   }
@@ -235,7 +235,7 @@ public final class NodeContext {
     return facts().unfinishedJob();
   }
 
-  /// Whether a package with uninstall enabled is installed, so a deletion has work to do here.
+  /// Whether deleting the NodeWright has to uninstall a package from this node.
   public boolean uninstallWork() {
     return facts().packages().uninstallable();
   }

@@ -99,7 +99,7 @@ public final class NodeHealth {
     return Collections.unmodifiableSortedMap(awaited);
   }
 
-  /// When the NodeWright's deletion next gives up on a pending check; [Instant#MAX] for never.
+  /// The next time at which a deletion stops waiting for a pending check; [Instant#MAX] for never.
   public Instant changesAt() {
     return deleting
         ? awaited.values().stream()

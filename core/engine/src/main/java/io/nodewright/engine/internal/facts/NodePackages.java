@@ -112,8 +112,8 @@ public record NodePackages(
     return false;
   }
 
-  /// Whether a reset deleted the original of the backup record `kept`. If so, a remaining record of
-  /// an older version must not be mistaken for the current one.
+  /// Whether a reset deleted the record that `kept` is a backup of. If so, a remaining record of an
+  /// older package version must not be mistaken for the current one.
   private static boolean wasCleared(
       PackageRecord kept,
       SortedMap<PackageRef, PackageRecord> stored,
@@ -124,10 +124,9 @@ public record NodePackages(
             .isEmpty();
   }
 
-  /// Fills in the config digest and changed keys missing from a record that an older operator
-  /// wrote. That operator reset all nodes on each edit, so the ConfigMap's current data gives the
-  /// right digest. It kept the changed keys in the NodeWright's status, so they are read from
-  /// there.
+  /// Fills in the config digest and changed keys of a record from an earlier version of the
+  /// operator. That version reset all nodes on each config edit, so the digest can be computed from
+  /// the ConfigMap's current data. The changed keys come from the NodeWright's status.
   private static PackageRecord adopt(
       PackageRecord entry,
       PackageSpec spec,

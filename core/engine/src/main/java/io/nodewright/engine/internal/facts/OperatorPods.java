@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.List;
 
 /// How a drain treats the operator's own pods. The operator must keep running to uncordon the node,
-/// so it starts a fallback replica before evicting them. The wait for them has a time limit.
+/// so it starts a fallback replica before evicting its pods. The drain waits at most [#MAX_WAIT]
+/// for them to leave.
 final class OperatorPods {
   /// How long a drain waits for the operator's pod, whose eviction needs a ready replacement.
   private static final Duration MAX_WAIT = Duration.ofMinutes(2);

@@ -28,7 +28,7 @@ public final class PackageRecordBackup {
     cleared.forEach(each -> all.put(each.ref(), each));
     for (PackageRecord entry : current) {
       all.keySet().removeIf(ref -> ref.name().equals(entry.ref().name()));
-      // Skip packages being uninstalled, so that deleting the record abandons the uninstall.
+      // Don't back up an uninstall's record, so that deleting that record cancels the uninstall.
       if (!entry.inUninstallCycle()) {
         all.put(entry.ref(), copy(entry));
       }

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /// @param delivered those packages with their ConfigMaps' data; the same instance as `wanted`
 ///   unless an edit is held back
 /// @param configData the data of each package version that has a ConfigMap
-/// @param inheritedKeys changed config keys by package, which older operators kept only in the
-///   status
+/// @param inheritedKeys the changed config keys of each package, which earlier versions of the
+///   operator kept only in the status
 public record PackageTargets(
     SortedMap<String, PackageSpec> wanted,
     SortedMap<String, PackageSpec> delivered,
@@ -44,8 +44,8 @@ public record PackageTargets(
     return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting());
   }
 
-  /// Whether Jobs may mount the ConfigMap. An earlier version's ConfigMap needs no owner, because
-  /// the operator orphans it to keep it for an uninstall.
+  /// Whether Jobs may mount the ConfigMap. The ConfigMap of an earlier package version may lack an
+  /// owner, because the operator orphans it to keep it for an uninstall.
   static boolean usable(ConfigMapView map, NodeWrightView view) {
     PackageSpec spec = view.spec().packages().get(map.ref().name());
     boolean earlier = spec == null || !spec.ref().equals(map.ref());

@@ -14,8 +14,8 @@ import java.util.Optional;
 public final class PolicyExemption {
   private PolicyExemption() {}
 
-  /// Whether the node is exempt provided that it runs no workloads. It must have the
-  /// runtime-required taint and not be a control-plane node, whose static pods ignore the taint.
+  /// Whether the node would be exempt if it ran no workloads. It must have the runtime-required
+  /// taint and not be a control-plane node, because static pods ignore the taint.
   public static boolean candidate(NodeView node, EngineSettings settings) {
     return !node.taints().isEmpty()
         && !new RuntimeTaint(settings.runtimeRequiredTaint(), settings.legacyEnabled())

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// What `REAPPLY_ON_REBOOT` still has to reset on a rebooted node. The reset is safe to repeat
-/// after a crash, because no stage starts until its last step has stored the new boot ID.
+/// after a crash, because it stores the new boot ID last and no stage starts until then.
 public final class RebootFacts {
 
   private final NodeContext node;
@@ -22,9 +22,9 @@ public final class RebootFacts {
     this.node = node;
   }
 
-  /// Whether to reset the node now. The reset waits for a running uninstall, because deleting that
-  /// record would make a half-removed package look uninstalled. There is no reset while the
-  /// NodeWright is being deleted, because nothing will be reapplied.
+  /// Whether to reset the node now. The reset waits for a running uninstall, because deleting the
+  /// package's record would make a half-removed package look uninstalled. There is no reset while
+  /// the NodeWright is being deleted, because nothing will be reapplied.
   public boolean due() {
     return unhandled() && !node.context().view().deleting() && !uninstalling();
   }
@@ -108,7 +108,8 @@ public final class RebootFacts {
     }
   }
 
-  /// The last boot ID that the NodeWright handled. Older operators kept it only in the status.
+  /// The last boot ID that the NodeWright handled. Earlier versions of the operator kept it only in
+  /// the status.
   public static String handledBootId(NodeWrightView nodeWright, NodeView node) {
     String recorded = node.record(nodeWright.name()).rollout().value().bootId();
     return recorded.isEmpty()

@@ -29,7 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The NodeWright being reconciled, and the facts that apply to all of its nodes.
+/// The NodeWright being reconciled, and the derived state that all of its nodes share.
 public final class ReconcileContext {
 
   private final FleetSnapshot snapshot;

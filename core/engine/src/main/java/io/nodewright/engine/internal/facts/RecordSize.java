@@ -12,8 +12,8 @@ public final class RecordSize {
   /// The maximum total length of our annotations on one node, in characters.
   static final int MAX_CHARS = 192 * 1024;
 
-  /// The higher limit that applies when writing the backup annotation `managed_<nw>`. Records from
-  /// an older operator may exceed [#MAX_CHARS] once the backup duplicates them.
+  /// The higher limit for writing the backup annotation `managed_<nw>`. Records written by an
+  /// earlier version of the operator may exceed [#MAX_CHARS] once the backup duplicates them.
   private static final int MAX_CHARS_WITH_COPIES = 224 * 1024;
 
   private static final int FIXED_PARTS = 160;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// position is its index in name order. The next snapshot reuses the entries of unchanged nodes.
 public final class NodeIndex {
 
-  /// The index is rebuilt once a NodeWright has this many more signatures than there are nodes.
+  /// The index is rebuilt once a NodeWright's signature count exceeds the node count by this much.
   private static final int SPARE_SIGNATURES = 1_000;
 
   private final FleetSnapshot snapshot;

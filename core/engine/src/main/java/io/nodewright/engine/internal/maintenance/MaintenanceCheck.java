@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
 ///
-/// Only batch members request slots, so a held node normally joins a batch and waits there. But if
-/// another node of its compartment could start, batches skip the held node in favor of that one.
+/// Only batch members request slots, so a held node normally joins a batch and waits there. Batches
+/// skip the held node only if another node of its compartment could start instead.
 public final class MaintenanceCheck implements AdmissionCheck {
 
   private static final Set<Option> QUEUED = EnumSet.of(Option.QUEUE);
@@ -110,7 +110,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
         held.reason() == Reason.MAINTENANCE_WINDOW ? WINDOW_CLOSED : QUEUED);
   }
 
-  /// Requests slots for the running batch members that need only a slot before they are cordoned.
+  /// Requests slots for the batch members that are ready to be cordoned once they have a slot.
   @Override
   public void request(Batches batches, Requests requests) {
     batches
@@ -161,7 +161,8 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return DisruptiveWork.begun(node) || (node.node().unschedulable() && slotRecordsStart(node));
   }
 
-  /// Whether the node's slot is `WORKING`, older operators' only record that work has begun.
+  /// Whether the node's slot is `WORKING`. Earlier versions of the operator recorded the start of
+  /// work only in this way.
   private static boolean slotRecordsStart(NodeContext node) {
     return node.context().snapshot().maintenancePolicies().values().stream()
         .flatMap(policy -> Stream.ofNullable(policy.status().slots().get(node.name())))
@@ -174,7 +175,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return !node.settled() && RolloutNodes.idle(node) && Holds.of(node, earlier).isOpen();
   }
 
-  /// Whether the policy holds the node for a reason other than a slot that is not stored yet.
+  /// Whether a policy holds the node for any reason other than waiting for its slot to be stored.
   private static boolean obstructs(Admission result) {
     return result instanceof Held held && held.reason() != Reason.MAINTENANCE_SLOT;
   }
