@@ -120,9 +120,9 @@ public final class InterruptMembers {
     };
   }
 
-  /// Whether to leave the package out of the group because a dependency is not done on this node.
-  /// While the NodeWright is being deleted, it is instead left out unless it must finish its stage
-  /// ([PackageProgress#mustEnd]).
+  /// Whether to leave the package out of the group. Normally true if a dependency is not done on
+  /// this node. While the NodeWright is being deleted, true unless the package must finish its
+  /// stage ([PackageProgress#mustEnd]).
   private boolean waits(PackageSpec spec, PackageRecord record) {
     return deleting
         ? !PackageProgress.mustEnd(

@@ -74,16 +74,17 @@ public final class NodeLabels {
         .min(Comparator.comparingInt(PRECEDENCE::indexOf));
   }
 
-  /// Whether the selector uses [#STATUS]. Such a NodeWright does not count towards that label: its
-  /// own work would change the label and deselect the node, in an endless loop.
+  /// Whether the selector uses [#STATUS]. A NodeWright with such a selector is left out of that
+  /// label. Otherwise its own work would change the label and deselect the node, in an endless
+  /// loop.
   public static boolean selectsByStatus(LabelSelector selector) {
     return selector.matchLabels().containsKey(STATUS)
         || selector.expressions().stream().anyMatch(each -> each.key().equals(STATUS));
   }
 
-  /// Whether [#BOOTSTRAPPED] must wait until the runtime-required taint is removed. A NodeWright
-  /// may select only nodes without that label. Setting it earlier would deselect the node before
-  /// the NodeWright's `runtimeRequiredCordonAfter` takes effect.
+  /// Whether [#BOOTSTRAPPED] must wait until the runtime-required taint is removed. If a
+  /// NodeWright's selector excludes nodes with that label, setting it earlier would deselect the
+  /// node before `runtimeRequiredCordonAfter` takes effect.
   private static boolean awaitsTaintRemoval(FleetSnapshot snapshot, NodeView node) {
     RuntimeTaint taint =
         new RuntimeTaint(

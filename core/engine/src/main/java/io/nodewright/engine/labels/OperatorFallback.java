@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Decides when a node no longer needs its fallback replica, an extra operator pod run by a
-/// DaemonSet. One is started before a node with an operator pod is drained, because the
-/// Deployment's replacement pod cannot start on a cordoned node.
+/// DaemonSet. The operator starts a fallback before it drains a node that runs one of its own pods,
+/// because the Deployment's replacement pod cannot start on a cordoned node.
 public final class OperatorFallback {
   private OperatorFallback() {}
 
@@ -49,8 +49,8 @@ public final class OperatorFallback {
           || replicas.stream()
               .noneMatch(each -> each.ready() && schedulable(snapshot, each.node()));
     }
-    // Otherwise keep the fallback only while no replica is ready. Never keep it on an idle,
-    // schedulable node, where it may hold the capacity or ports that a regular replica needs.
+    // Keep the fallback only while no Deployment pod is ready. Never keep it on an idle,
+    // schedulable node, where it may hold the capacity or ports that a Deployment pod needs.
     return (node.unschedulable() || workAhead) && replicas.stream().noneMatch(Replica::ready);
   }
 

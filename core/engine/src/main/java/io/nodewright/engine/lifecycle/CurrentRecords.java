@@ -27,8 +27,8 @@ public final class CurrentRecords {
 
   /// The current record of each package; `stored` itself if no package has several.
   ///
-  /// @param packages the spec, which breaks ties between records that an older operator left
-  ///   unordered
+  /// @param packages the spec, which breaks ties between records that an earlier operator version
+  ///   wrote without sequence numbers
   public static SortedMap<PackageRef, PackageRecord> of(
       SortedMap<PackageRef, PackageRecord> stored, Map<String, PackageSpec> packages) {
     if (!hasHistory(stored)) {
@@ -86,9 +86,9 @@ public final class CurrentRecords {
         : current;
   }
 
-  /// Picks the version that ran last when sequence numbers do not tell. An unfinished install or
-  /// uninstall wins. Otherwise the lowest version does: an upgrade removes the earlier records, so
-  /// several remain only after a downgrade.
+  /// Picks the version that ran last when the sequence numbers are tied. Prefers an unfinished
+  /// install or uninstall. Otherwise picks the lowest version: an upgrade removes the earlier
+  /// records, so several records remain only after a downgrade.
   private static PackageRecord guess(List<PackageRecord> versions, String wanted) {
     Predicate<PackageRecord> isWanted = each -> each.ref().version().equals(wanted);
     Predicate<PackageRecord> underWay = each -> each.installing() || each.inUninstallCycle();

@@ -107,8 +107,8 @@ public record Evidence(
     return Optional.empty();
   }
 
-  /// When the next container began to wait: when the previous one exited, or else when the pod was
-  /// created.
+  /// When the pod's waiting container began to wait: when the container before it exited, or else
+  /// when the pod was created.
   private static Instant waitsSince(Attempt attempt) {
     Instant since = attempt.created();
     for (Attempt.Container container : attempt.containers()) {

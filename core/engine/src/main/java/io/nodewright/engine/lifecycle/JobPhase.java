@@ -2,8 +2,8 @@ package io.nodewright.engine.lifecycle;
 
 import java.time.Instant;
 
-/// The phase of a Job. It counts as unfinished while it is suspended, has the `FailureTarget`
-/// condition, or is deleted but still has a pod on the node.
+/// The phase of a Job. A Job still counts as unfinished while it is suspended, has the
+/// `FailureTarget` condition, or is deleted but has a pod on the node.
 public sealed interface JobPhase {
 
   /// Neither complete nor failed.

@@ -96,7 +96,8 @@ public record JobResult(
   }
 
   /// The result of a successful uninstall. If this version's install never succeeded and an earlier
-  /// version is still on the host, that one is uninstalled next. One interrupt then covers both.
+  /// version is still on the host, the earlier version is uninstalled next, and both uninstalls
+  /// share one interrupt.
   private static JobResult uninstalled(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, boolean interruptFollows) {
     InstalledVersion before = entry.installed();

@@ -18,7 +18,7 @@ public final class PackageProgress {
   }
 
   /// Whether an unfinished stage must finish although the NodeWright is being deleted, even if its
-  /// Job has to be recreated. It must if the package is to be uninstalled, which waits for it.
+  /// Job has to be recreated. True if the package is to be uninstalled: the stage must end first.
   public static boolean mustEnd(
       Map<PackageRef, PackageRecord> entries, PackageRecord record, boolean uninstall) {
     PackageRecord stored = entries.get(record.ref());

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// @param interruptPending whether the package's own interrupt has yet to run on this node
 /// @param sequence among the records of one package, the highest is current and the rest are
 ///   history
-/// @param unknownMembers JSON fields that a newer operator wrote, by name; they are preserved
+/// @param unknownMembers JSON fields from a later operator version, by name; they are preserved
 /// @param configDigest the [ConfigChecksum#digest] that `apply`, `upgrade` or `config` last started
 ///   with; empty if unknown
 @RecordBuilder

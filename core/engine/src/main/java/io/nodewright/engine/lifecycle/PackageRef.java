@@ -42,8 +42,8 @@ public record PackageRef(String name, String version) implements Comparable<Pack
     return name + ":" + version;
   }
 
-  /// Orders by [#key], like the entries of the node annotation. It avoids building the keys,
-  /// because sorted maps of records call it very often.
+  /// Orders by [#key], like the entries of the node annotation. The keys are not actually built,
+  /// because sorted maps of records call this method very often.
   @Override
   public int compareTo(PackageRef other) {
     int byName = name.compareTo(other.name);

@@ -36,7 +36,7 @@ public record PackageSpec(
     boolean uninstallApply,
     ConfigChecksum checksum) {
 
-  /// The most changed keys that a record lists. Beyond that, it lists their matching patterns.
+  /// The limit on changed keys in a record. Above it, the record lists their patterns instead.
   private static final int MAX_CHANGED_KEYS = 16;
 
   /// Computes the checksum from the config.

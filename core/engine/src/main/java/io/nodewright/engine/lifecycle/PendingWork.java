@@ -9,8 +9,8 @@ import java.util.TreeSet;
 ///
 /// @param changedKeys changed config keys whose interrupt has yet to run
 /// @param interruptId the `SKYHOOK_RESOURCE_ID` of the interrupt that has begun; otherwise empty
-/// @param replaces the version that was installed before an `apply` or `upgrade` that has not
-///   succeeded yet
+/// @param replaces while an `apply` or `upgrade` has yet to succeed, the previously installed
+///   version
 public record PendingWork(
     SortedSet<String> changedKeys, String interruptId, InstalledVersion replaces) {
 

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// A semantic version: a leading `v` is optional, `1` and `1.2` are short for `1.0.0` and `1.2.0`,
-/// a pre-release is lower than its release, build metadata does not count.
+/// A semantic version. A leading `v` is optional, and `1` and `1.2` are short for `1.0.0` and
+/// `1.2.0`. A pre-release is lower than its release, and build metadata is ignored.
 public final class Version implements Comparable<Version> {
 
   private final List<BigInteger> numbers;

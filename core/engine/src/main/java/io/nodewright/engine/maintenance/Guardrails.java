@@ -43,7 +43,7 @@ public record Guardrails(
           ByName.empty(),
           ByName.empty());
 
-  /// A spec with no `healthTimeout`, which does not keep nodes cordoned for their checks.
+  /// Creates a spec with no `healthTimeout` and with `uncordonAfterHealthy` off.
   public Guardrails(
       LabelSelector nodeSelector,
       Budget maxUnavailable,

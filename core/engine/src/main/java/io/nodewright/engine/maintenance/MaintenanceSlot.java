@@ -45,7 +45,7 @@ public record MaintenanceSlot(
   public enum Phase {
     /// The node may be cordoned and drained.
     CLAIMED("Claimed"),
-    /// Stages have begun, so the node finishes even if the window closes.
+    /// Stages have begun, so the node's work continues even if the maintenance window closes.
     WORKING("Working"),
     /// The slot was withdrawn. It counts against the budget briefly, as a cordon may be in flight.
     REVOKED("Revoked"),

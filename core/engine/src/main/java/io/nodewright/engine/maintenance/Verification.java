@@ -7,7 +7,8 @@ import java.util.TreeSet;
 /// The health checks and soak that a node must pass for one MaintenancePolicy after disruptive
 /// work. It is stored on the Node before that work starts, and removed after the soak.
 ///
-/// @param nodeWrights whose work is being verified; none is complete until the checks pass
+/// @param nodeWrights the NodeWrights whose work is being verified; none of them is complete on the
+///   node until the checks pass
 /// @param since when the state began
 /// @param failure the last failed check; kept while further work tries to fix the node
 /// @param reboot the last reboot during the work being verified
@@ -67,7 +68,7 @@ public record Verification(
     }
   }
 
-  /// Whether the NodeWright cannot be complete on the node yet, because these checks must pass.
+  /// Whether the NodeWright must wait for these checks to pass before it is complete on the node.
   public boolean awaitedBy(String nodeWright) {
     return state != State.PASSED && nodeWrights.contains(nodeWright);
   }

@@ -69,8 +69,8 @@ record BatchEvaluation(BatchState state, List<BatchNews> events) {
         events);
   }
 
-  /// The size from which the next batch grows. The first batch counts as at most `initialBatch`:
-  /// after a reset it contains every node that was already running, and so may be larger.
+  /// The size from which the next batch grows. For the first batch it is capped at `initialBatch`,
+  /// because after a reset that batch includes all nodes that were already running, however many.
   private static int size(Strategy strategy, BatchState state, int members) {
     if (state.lastBatchSize() > 0) {
       return members;

@@ -45,7 +45,8 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
   }
 
   /// Rebuilds the health-check state from the slot when the node has no `unverified` annotation.
-  /// Older operators never wrote it, and this operator removes it before freeing the slot.
+  /// The annotation is removed before the slot is freed, and earlier operator versions never wrote
+  /// it.
   private Verification fromSlot(MaintenanceSlot slot) {
     State state =
         switch (slot.phase()) {

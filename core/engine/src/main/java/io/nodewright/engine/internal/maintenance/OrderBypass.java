@@ -20,7 +20,7 @@ public final class OrderBypass {
     return begun && earlierFinishedHere(node);
   }
 
-  /// Whether the node is uncordoned while it waits for the earlier NodeWright.
+  /// Whether to uncordon the node, freeing its slot, while it waits for the earlier NodeWright.
   public static boolean releases(NodeContext node) {
     return node.record().cordons()
         && !MaintenanceCheck.begun(node)

@@ -130,8 +130,8 @@ public final class SlotAllocator {
     return byPolicies.values();
   }
 
-  /// When the node's drain was last suspended because a maintenance window closed. Such a node gets
-  /// its slot after the other nodes of all NodeWrights.
+  /// When the node's drain was last suspended because a maintenance window closed. A node with a
+  /// suspended drain gets its slot after the other waiting nodes, whatever their NodeWright.
   private static Instant suspended(NodeView node, String nodeWright) {
     return node.record(nodeWright).rollout().value().drain().suspended();
   }

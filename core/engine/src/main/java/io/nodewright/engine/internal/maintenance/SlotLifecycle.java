@@ -22,8 +22,8 @@ import java.util.TreeMap;
 /// Moves one policy's slots through their phases. It reads the nodes' current state instead of
 /// reacting to events, so that a missed event cannot leak a slot.
 final class SlotLifecycle {
-  /// How long a revoked slot still counts against the budget. It outlasts any cordon request in
-  /// flight, even one from a former leader.
+  /// How long a revoked slot still counts against the budget. This is longer than a cordon request
+  /// can be in flight, even one sent by the operator's previous leader.
   private static final Duration REVOCATION = Duration.ofSeconds(30);
 
   /// How long a deleted Node keeps its slot. Covers the reboot of a large server, during which a
@@ -217,8 +217,9 @@ final class SlotLifecycle {
                 next.failure()));
   }
 
-  /// Whether an override waives the node's health checks. False while a suspended NodeWright keeps
-  /// the node cordoned, or the node could return to service unchecked after the override ends.
+  /// Whether an override waives the node's health checks. It does not while a NodeWright that
+  /// cannot proceed (a paused one, for example) keeps the node cordoned: the node could then return
+  /// to service unchecked after the override ends.
   private boolean waived(NodeView node) {
     return policy.override().activeAt(now)
         && node.records().keySet().stream()

@@ -87,8 +87,9 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
         .orElse(Admission.OPEN);
   }
 
-  /// Whether to uncordon a node whose drain this check has halted. True if an unhealthy node has
-  /// failed for too long to be transient, or still has stages to run and may need this node's slot.
+  /// Whether to uncordon a node whose drain this check has halted. True if one of the unhealthy
+  /// nodes has been failing for [NodeHealth#FAILING_GRACE], or still has stages to run and so may
+  /// need the halted node's slot.
   private static boolean releases(NodeContext node) {
     ReconcileContext context = node.context();
     return node.record().cordons()

@@ -79,7 +79,7 @@ public final class NodePlanner {
     }
     HealthCheckPlanner.run(node, work);
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
-    // Skip the status of a node that just joined a batch: the next reconcile patches it anyway.
+    // Don't write the status if the node just joined a batch: the next reconcile will patch it.
     if (!admission.admittedNow() && !reset) {
       work.publish(progress.status());
     }
@@ -126,9 +126,9 @@ public final class NodePlanner {
         : admission.holds().waitReason(node);
   }
 
-  /// Rechecks whether the name that the node's Job needs is still taken. This needs a read, because
-  /// creating a Job is not retried after a name conflict. A package's ConfigMap needs no such
-  /// check, because its creation is retried.
+  /// Rechecks whether another object still has the name that the node's Job needs. This takes a
+  /// read, because creating a Job is not retried after a name conflict. A package's ConfigMap needs
+  /// no such check, because its creation is retried.
   private void checkNameConflict() {
     node.nameTaken()
         .filter(refusal -> !refusal.key().node().isEmpty())

@@ -134,8 +134,8 @@ final class ConditionReport {
     SortedMap<String, List<DrainBlocker>> blockers = new TreeMap<>();
     for (PlannedNode each : notable) {
       NodeContext node = each.node();
-      // Report stored drain blockers only if work may start on the node; else they may be stale.
-      // With a suspended drain or unreadable state, report them anyway: nothing newer is known.
+      // Stored drain blockers may be stale while the node is on hold, so omit them. The exceptions
+      // are a suspended drain and unreadable state, where nothing newer is known.
       boolean current =
           each.holds().isOpen()
               || each.holds().has(Reason.STATE_UNREADABLE)

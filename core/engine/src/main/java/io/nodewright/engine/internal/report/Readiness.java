@@ -92,9 +92,9 @@ final class Readiness {
         : Optional.empty();
   }
 
-  /// The value of `status.observedGeneration`: the last generation that completed. If a newer one
-  /// has stalled, it is 0 (omitted), because kstatus ignores `Stalled` while the field is out of
-  /// date. Using the current generation instead would report pending work as done.
+  /// The value of `status.observedGeneration`: the last generation that completed, so that pending
+  /// work is not reported as done. If a newer generation has stalled, the value is 0 (omitted),
+  /// because kstatus ignores `Stalled` while the field is out of date.
   long observedGeneration(Status status, boolean stalled) {
     long current = context.view().generation();
     long last = status == Status.COMPLETE ? current : context.view().status().observedGeneration();

@@ -68,7 +68,7 @@ public final class StatusActions {
   public void publish(PublishedStatus status, BatchReport rollout, ConfigDelivery configDelivery) {
     String version = context.settings().operatorVersion();
     if (!context.view().operatorVersion().equals(version)) {
-      // This annotation changes the resourceVersion, so write the status in the next reconcile.
+      // Annotating the NodeWright changes its resourceVersion, so the status write must wait.
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }

@@ -160,8 +160,8 @@ public final class NodeCleanup {
   }
 
   /// Whether no NodeWright needs the runtime-required taint. A NodeWright that is being deleted
-  /// counts only while it may have something to uninstall. Otherwise, two that are deleted together
-  /// would each keep the taint for the other.
+  /// needs it only while it may have something to uninstall. Without that rule, two NodeWrights
+  /// deleted together would each keep the taint for the other.
   private boolean taintAbandoned(NodeView node) {
     return context
         .taintRules()

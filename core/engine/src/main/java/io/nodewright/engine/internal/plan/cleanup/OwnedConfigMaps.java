@@ -82,9 +82,9 @@ public final class OwnedConfigMaps {
     return existing.ownerUid().isEmpty() && !existing.deleting() ? List.of(create) : List.of();
   }
 
-  /// Removes the owner reference from an earlier package version's ConfigMap. A foreground deletion
-  /// would otherwise delete that ConfigMap before the uninstall that needs it, and the spec no
-  /// longer has its data.
+  /// Removes the owner reference from an earlier package version's ConfigMap, whose data is no
+  /// longer in the spec. Otherwise a foreground deletion of the NodeWright would delete the
+  /// ConfigMap before the uninstall that needs it.
   private List<Action> keepForUninstall(PackageSpec earlier) {
     ConfigMapView map = context.configMap(earlier.ref()).orElse(null);
     if (map == null) {
@@ -149,7 +149,7 @@ public final class OwnedConfigMaps {
                         .isPresent())
             .map(NodeContext::name)
             .toList();
-    // Don't warn about a package without config: other operators create no ConfigMap for it.
+    // Skip a package without config: other NodeWright implementations create no ConfigMap for it.
     return nodes.isEmpty() || spec.configMap().isEmpty() || context.view().deleting()
         ? Optional.empty()
         : Optional.of(

@@ -62,8 +62,8 @@ sealed interface ConfigStep {
         && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
-    // Also wait for writes in flight, which may start rolling out the previous config edit on a
-    // node. This can happen even if a reset has since removed that node from the batch.
+    // If no node has begun the previous edit, also wait for writes in flight: one of them may start
+    // that edit on a node, even on a node that a reset has since removed from the batch.
     List<String> unprepared =
         names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
     return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);

@@ -40,8 +40,8 @@ public final class DrainRecordUpdate {
     return suspends ? suspended(node, drain, started) : drain;
   }
 
-  /// Records that the drain was suspended because a maintenance window closed. If the drain had
-  /// timed out, its elapsed time is reset, or it would resume as timed out and never evict a pod.
+  /// Records that the drain was suspended because a maintenance window closed. A timed-out drain
+  /// has its elapsed time reset; otherwise it would resume as timed out and never evict a pod.
   private static DrainRecord suspended(
       NodeContext node, DrainRecord drain, Optional<Instant> started) {
     Instant now = DrainStart.of(node.context().now());

@@ -68,8 +68,9 @@ public final class VolumeWait {
     work.put(work.rollout().withDrain(work.rollout().drain().withVolumesSince(Instant.EPOCH)));
   }
 
-  /// Estimates whether a volume has yet to detach: an attached one is unused, or the node has more
-  /// volumes than its pods have PVCs. An exact answer would need access to all PVCs and PVs.
+  /// Estimates whether a volume has yet to detach. True if an attached volume is unused, or the
+  /// node has more volumes than its pods have PVCs. An exact answer needs access to all PVCs and
+  /// PVs.
   private static boolean outstanding(NodeContext node) {
     NodeTeardown teardown = node.node().teardown();
     long staying =

@@ -20,8 +20,8 @@ import java.util.Optional;
 /// @param failed whether it failed permanently, in which case the user has to delete it
 record EarlierInterrupt(JobFacts job, boolean failed) {
 
-  /// Finds an earlier Job for the same stage that is in the way of `next`: it may have the same
-  /// name, is unfinished, or succeeded for one of the same packages.
+  /// Finds an earlier Job for the same stage that conflicts with `next`: one that might have the
+  /// same name, is unfinished, or succeeded for one of the same packages.
   static Optional<EarlierInterrupt> before(
       InterruptJob next, NodeContext node, Map<PackageRef, PackageRecord> entries) {
     return node.ownJobs().stream()

@@ -40,7 +40,7 @@ public final class InterruptResultRecorder {
   }
 
   /// Copies the Job's `SKYHOOK_RESOURCE_ID` to its packages' records, so that a retry reuses the
-  /// ID. Only records written by an older operator lack it.
+  /// ID. Only records written by an earlier operator version lack the ID.
   public void adoptId(JobFacts job) {
     for (PackageRef ref : job.covers()) {
       PackageRecord entry = work.entries().get(ref);

@@ -38,8 +38,8 @@ final class JobWaitReason {
             .filter(pod -> pod.phase() == Attempt.Phase.FAILED)
             .findFirst()
             .filter(pod -> AttemptClass.of(pod) == AttemptClass.REFUSED && !pod.reason().isEmpty());
-    // A pending pod with container states was accepted by the kubelet, so an earlier pod's
-    // rejection no longer matters.
+    // Container states show that the kubelet has accepted a pending pod, so its rejection of an
+    // earlier pod no longer matters.
     Optional<Attempt> admitted =
         job.attempts().stream()
             .filter(pod -> pod.phase() == Attempt.Phase.PENDING && !pod.containers().isEmpty())

@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 /// Job for that version is created. Nodes that start together are numbered in name order.
 public final class NodeOrderAssigner {
 
-  /// The last assigned numbers reach the next reconcile in the map
-  /// [Decision#emittedEvents][io.nodewright.engine.Decision], under this key prefix. The leading
-  /// space avoids a clash with the map's per-node keys.
+  /// The key prefix under which [Decision#emittedEvents][io.nodewright.engine.Decision] carries the
+  /// last assigned numbers to the next reconcile. The leading space avoids a clash with that map's
+  /// per-node keys.
   private static final String LAST_ASSIGNED = " order ";
 
   private final ReconcileContext context;
@@ -93,8 +93,8 @@ public final class NodeOrderAssigner {
     }
   }
 
-  /// The last number that an earlier reconcile assigned. It is -1, meaning not needed, if the
-  /// cached Nodes already show that number.
+  /// The last order number that an earlier reconcile assigned, or -1 if the cached Nodes already
+  /// show it.
   private NodeOrder lastAssigned(PackageSpec spec) {
     String[] parts = lastAssigned.getOrDefault(LAST_ASSIGNED + spec.name(), "0 -1 ").split(" ", 3);
     boolean uncertain =

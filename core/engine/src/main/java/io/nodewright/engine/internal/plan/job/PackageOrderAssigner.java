@@ -26,11 +26,11 @@ import java.util.TreeSet;
 /// from the Nodes.
 final class PackageOrderAssigner {
 
-  /// How long number 0 is reserved for the node that claimed it. After that, the node may not claim
-  /// it again for as long, so that a node whose writes keep failing cannot block others.
+  /// How long number 0 is reserved for the node that claimed it. The node must then wait equally
+  /// long to claim it again, so that a node whose writes keep failing cannot block others.
   private static final Duration RESERVED = Duration.ofSeconds(30);
 
-  /// The [NodeOrder#rollout] given to a rollout that an older operator began.
+  /// The [NodeOrder#rollout] given to a rollout that an earlier operator version began.
   private static final int INHERITED = 1;
 
   sealed interface Result {
@@ -61,7 +61,7 @@ final class PackageOrderAssigner {
   /// Whether a reset has ended every rollout, and no node has started since.
   private boolean reset = true;
 
-  /// How many nodes an older operator started on this version, without storing their numbers.
+  /// How many nodes an earlier operator version started in this rollout without storing a number.
   private int inherited;
 
   private int next;
@@ -76,7 +76,7 @@ final class PackageOrderAssigner {
     this.claim = configMap.firstNode();
     context.snapshot().nodes().values().forEach(node -> read(node.record(context.name())));
     if (latest > INHERITED || (latest == INHERITED && claim.rollout() == INHERITED)) {
-      inherited = 0; // the older operator's rollout has ended
+      inherited = 0; // the rollout begun by an earlier operator version has ended
     }
     if (latest == 0 && inherited > 0) {
       latest = INHERITED;
@@ -147,8 +147,8 @@ final class PackageOrderAssigner {
         && node.entries().containsKey(spec.ref());
   }
 
-  /// The number that an older operator gave the node in `status.nodeOrder`. Empty if that number is
-  /// taken, or if more nodes have started than the status accounts for.
+  /// The node's number in `status.nodeOrder`, as assigned by an earlier operator version. Empty if
+  /// that number is taken, or if more nodes have started than the status accounts for.
   private Optional<Integer> inheritedNumber(NodeContext node) {
     PublishedStatus status = context.view().status();
     return Optional.ofNullable(status.nodeOrder().get(node.name()))

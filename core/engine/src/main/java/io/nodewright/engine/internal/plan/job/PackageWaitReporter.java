@@ -187,8 +187,8 @@ public final class PackageWaitReporter {
         && !Evidence.of(job, node.context().now()).stuck();
   }
 
-  /// The message for a failing interrupt. If the pod cannot start, that cause is shown instead of
-  /// the interrupt's last error, because another of the pod's containers may be at fault.
+  /// The message for a failing interrupt. If the pod cannot start, it says why instead of showing
+  /// the interrupt's last error, because a different container of the pod may be at fault.
   private String retried(String word, PackageRecord record, JobFacts job) {
     Evidence pod = Evidence.of(job, node.context().now());
     if (pod.stuck() && record.restarts() == 0) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Emits events for package pods that are rejected or cannot start. Each problem is noted in an
-/// annotation on the Job, so that it is reported only once.
+/// Emits events for package pods that are rejected or cannot start. An annotation on the Job lists
+/// the problems already reported, so that each is reported only once.
 public final class StuckPods {
 
   /// How long a Job may have no pod before that is reported.

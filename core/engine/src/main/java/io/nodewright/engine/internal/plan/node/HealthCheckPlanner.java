@@ -67,8 +67,8 @@ public final class HealthCheckPlanner {
     }
   }
 
-  /// The node's stored [Verification]s, except those of deleted policies: nothing else cleans them
-  /// up. If this reconcile uncordons a node that has passed its checks, the soak time restarts.
+  /// The node's stored [Verification]s. Those of deleted policies are dropped here, as nothing else
+  /// removes them. If this reconcile uncordons a node that passed its checks, its soak restarts.
   private static SortedMap<String, Verification> carriedOver(
       NodeContext node, NodePlanBuilder work) {
     SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
@@ -100,8 +100,8 @@ public final class HealthCheckPlanner {
           Verification.Reboot.NONE,
           Verification.PolicySettings.of(policy.spec()));
     }
-    // Keep the stored verification unless new work starts. Resetting it changes the annotation, so
-    // an in-flight patch with an older health result fails its precondition.
+    // Reset the verification only for new work. The reset changes the annotation, so that an
+    // in-flight patch with a health result from before that work fails its precondition.
     return stored.awaitedBy(name) && !work.disrupts()
         ? stored
         : new Verification(

@@ -64,7 +64,7 @@ public final class RebootReset {
   /// must not reboot it again, or each reboot would trigger another reset and reboot.
   public static boolean alreadyRebooted(NodeContext node, PackageRecord entry) {
     ReconcileContext context = node.context();
-    // Older operators stored an ID based on the NodeWright's generation, so accept that too.
+    // Also accept the generation-based ID that earlier operator versions stored.
     String byGeneration =
         ResourceId.ofPackage(
             context.name(), context.view().uid(), context.view().generation(), entry.ref());

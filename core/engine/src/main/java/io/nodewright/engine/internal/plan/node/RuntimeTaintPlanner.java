@@ -65,9 +65,9 @@ public final class RuntimeTaintPlanner {
     work.emit(EventType.TAINTED, "runtime-required taint applied");
   }
 
-  /// Removes the taint once all NodeWrights have finished. With `runtimeRequiredCordonAfter`, it
-  /// also cordons the node, and marks that cordon with an annotation until someone uncordons it.
-  /// The removal waits if this patch releases the drain's cordon, as that may uncordon the node.
+  /// Removes the taint once all NodeWrights have finished. With `runtimeRequiredCordonAfter`, also
+  /// cordons the node and annotates it until someone uncordons it. If this patch releases the
+  /// drain's cordon, the taint stays until a later reconcile, as the patch may uncordon the node.
   public static void run(NodeContext node, NodePlanBuilder work) {
     TaintStep step = node.taintStep();
     if (step instanceof TaintStep.Remove remove && !work.releasesCordon()) {

@@ -88,8 +88,8 @@ final class StageHolds {
             waits.report(spec, Reason.CONFIG_CHANGE_OPENING, "applying a configMap change"));
   }
 
-  /// If the package waits for API objects, uses up the node's `serial` turn, so that no later
-  /// package starts in this reconcile. Returns its argument.
+  /// Returns `waitsForObjects`. If it is true, the package counts as the one that `serial` allows
+  /// to run, so that no later package starts in this reconcile.
   private boolean takesTurn(boolean waitsForObjects) {
     turnTaken |= waitsForObjects;
     return waitsForObjects;

@@ -193,8 +193,8 @@ public final class StageStarter {
     }
     Optional<JobFacts> earlier = failed.or(() -> holds.earlierRun(spec, record));
     if (earlier.isPresent()) {
-      // Delete a successful Job before updating the record, or its success would count for this
-      // run. Delete a failed Job after the update, or the failed stage would be retried.
+      // Delete a successful Job before updating the record; otherwise its success would count for
+      // this run. Delete a failed Job after the update; otherwise the failed stage would rerun.
       if (failed.isPresent()) {
         work.put(record);
       }

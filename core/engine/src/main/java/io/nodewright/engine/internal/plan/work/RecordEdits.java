@@ -24,8 +24,8 @@ final class RecordEdits {
 
   private RecordEdits() {}
 
-  /// Returns `current` without the records of uninstalls that have not started. These are derived
-  /// from `managed_<nw>` after a reset, and storing one would start its uninstall.
+  /// Returns `current` without the records of uninstalls that have not started. Such a record is
+  /// derived from `managed_<nw>` after a reset, and storing it would start the uninstall.
   static SortedMap<PackageRef, PackageRecord> withoutUnstarted(
       NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     if (current.values().stream().noneMatch(entry -> unstarted(node, entry))) {
