@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A new condition for starting work on a node needs no change to decision caching, requeueing or
-/// status reporting.
+/// A custom check of whether a node may start work plugs in without changes to decision caching,
+/// requeueing or status reporting.
 class AdmissionCheckTest {
   private static final Instant DEADLINE = Fixtures.START.plusSeconds(90);
 

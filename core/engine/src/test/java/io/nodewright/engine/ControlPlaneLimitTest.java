@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Control-plane nodes are disrupted one at a time, even if their work predates the policy.
+/// Control-plane nodes are disrupted one at a time, even if work began before the policy existed.
 class ControlPlaneLimitTest extends MaintenancePolicyFixture {
 
   @BeforeEach

@@ -121,7 +121,7 @@ class NodeClassTest {
     }
   }
 
-  /// Compares each node's plan with one made from scratch, and returns how many were shared.
+  /// Compares each node's plan with an uncached one, and returns how many plans were shared.
   private static int compare(FleetSnapshot seen, String name) {
     ReconcileContext context =
         new ReconcileContext(

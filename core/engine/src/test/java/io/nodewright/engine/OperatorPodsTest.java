@@ -92,8 +92,8 @@ class OperatorPodsTest {
     fleet.runToCompletion();
     assertFalse(needed(fleet, new OperatorFallback.Replica("", false)));
 
-    // With a new rollout pending, the fallback is needed again: the node could be cordoned before
-    // the scheduler has placed the replica.
+    // With a new rollout pending, the fallback operator pod is needed again: a node could be
+    // cordoned before the Deployment's replica is scheduled on it.
     fleet.nodeWright(aNodeWright("next").with(aPackage("q", "1.0.0")));
     assertTrue(needed(fleet, new OperatorFallback.Replica("", false)));
     assertFalse(needed(fleet, new OperatorFallback.Replica("n1", true)));

@@ -245,7 +245,7 @@ public final class TestFleet {
     return all;
   }
 
-  /// Cuts a node's actions short at a rejected taint patch or a rejected dry-run eviction.
+  /// Drops a node's remaining actions once a taint patch or a dry-run eviction is rejected.
   private List<Action> untilDenied(List<Action> list) {
     List<Action> run = new ArrayList<>();
     for (Action action : list) {
@@ -314,7 +314,7 @@ public final class TestFleet {
     throw new AssertionError("no end after 400 rounds");
   }
 
-  /// Simulates an operator crash after `actions` more actions: that reconcile applies no others.
+  /// Simulates an operator crash after `actions` more actions; the rest of that reconcile is lost.
   public TestFleet killAfter(int actions) {
     actionsUntilKill = actions;
     return this;
@@ -337,7 +337,7 @@ public final class TestFleet {
     return this;
   }
 
-  /// Removes the config digests from the package records, as if their operator had written none.
+  /// Removes the config digests from the package records, as if they had never been written.
   public TestFleet withoutConfigDigests(String nodeWright) {
     for (String node : List.copyOf(nodes.keySet())) {
       SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>(entries(node, nodeWright));
@@ -675,7 +675,7 @@ public final class TestFleet {
             withRecord(view, nodeWright, TestRecords.withState(view.record(nodeWright), state)));
   }
 
-  /// Writes a package record directly, as a user or an older operator might.
+  /// Writes a package record directly, as a user or an earlier version of the operator might.
   public TestFleet entry(
       String node, String nodeWright, String key, Stage stage, StageState state) {
     PackageRef ref = PackageRef.parse(key);
@@ -1316,13 +1316,13 @@ public final class TestFleet {
         Objects.requireNonNull(maintenance.get(policy)).withStatus(MaintenanceStatus.NONE));
   }
 
-  /// Simulates the NodeWright's actions on the node still running, until [#idle] is called.
+  /// Marks the NodeWright's actions on the node as still in flight, until [#idle] is called.
   public TestFleet busy(String node, String nodeWright) {
     busy.put(node, nodeWright);
     return this;
   }
 
-  /// Marks the running actions that [#busy] simulates as finished.
+  /// Finishes the actions that [#busy] marked as in flight.
   public TestFleet idle() {
     busy.clear();
     return this;

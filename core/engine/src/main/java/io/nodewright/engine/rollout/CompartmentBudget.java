@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/// The budget of one compartment during one reconcile. A node with a cordon or a Job takes one slot
-/// of it, whether or not it is in a batch. A taint or a failure therefore frees no slot.
+/// The budget of one compartment during one reconcile. A node with a cordon or a Job takes one
+/// slot, even if it is tainted, has left its batch, or has failed (unless `failuresExempt`).
 final class CompartmentBudget {
   private final ByName<RolloutNode> scope;
   private final BitSet counted = new BitSet();

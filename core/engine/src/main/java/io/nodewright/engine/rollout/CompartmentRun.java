@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Runs the batch algorithm for one compartment: resumes the nodes in the rollout (members), scores
-/// a finished batch and starts the next. Nodes are identified by their index in `scope`.
+/// Runs the batch algorithm for one compartment: resumes the members (nodes that have joined the
+/// rollout), scores a finished batch and starts the next. Nodes are indexes into `scope`.
 final class CompartmentRun {
   private final CompartmentSpec spec;
   private final ByName<RolloutNode> scope;
@@ -87,8 +87,8 @@ final class CompartmentRun {
         .filter(node -> members.contains(node) || outcome(node) == RolloutNode.Outcome.COMPLETE)
         .forEach(kept::set);
     if (kept.isEmpty() && !stored.shouldStop()) {
-      // Put cordoned nodes back into the batch: a node that a user has reset keeps its cordon, and
-      // its retry must be scored.
+      // Put cordoned nodes back into the batch. A node that a user has reset keeps its cordon, and
+      // the result of its retry must count towards the batch's success rate.
       members.adopted().stream()
           .mapToInt(scope::place)
           .filter(node -> population.get(node) && scope.value(node).runs())
@@ -112,7 +112,7 @@ final class CompartmentRun {
     for (int node : eligible) {
       boolean cordons = disruption(node).wantsCordon();
       if (outcome(node) == RolloutNode.Outcome.ERRORING) {
-        // An erroring node keeps running, so that one failed package does not block the others.
+        // An erroring node keeps running, so that its other packages can still proceed.
         if (!cordons || slots.claim(node, size)) {
           running.add(scope.name(node));
         }

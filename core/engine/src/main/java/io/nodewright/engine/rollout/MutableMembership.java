@@ -65,8 +65,8 @@ final class MutableMembership {
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
-    // Add no member until 10% of `maxBytes` is free. Otherwise a full status would be refilled one
-    // node at a time, with a megabyte write for each.
+    // Add no member until 10% of `maxBytes` is free. Otherwise each member that leaves a full
+    // status would be replaced at once, at the cost of a megabyte write per node.
     nearlyFull = bytes > maxBytes * 9 / 10;
   }
 
@@ -81,8 +81,8 @@ final class MutableMembership {
     return kept.build();
   }
 
-  /// Makes members of the nodes that have a Job, a pending health check or our cordon, because they
-  /// already use the budget.
+  /// Adds as members the nodes that have a Job, a pending health check or this NodeWright's cordon,
+  /// because they already use the budget.
   void adoptWorking() {
     for (int node = 0; node < scope.size(); node++) {
       if ((scope.value(node).work() == RolloutNode.Work.JOB

@@ -11,10 +11,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/// The batch algorithm. It drops finished members (nodes that have joined the rollout), resumes the
-/// others, scores a finished batch and starts the next. Only membership, order and batch state are
-/// stored; budget use and progress are derived from the nodes in each reconcile. Nodes are
-/// identified by their index in `scope` (the selected nodes), and groups of nodes are bit sets.
+/// The batch algorithm. Members are nodes that have joined the rollout. It drops the finished
+/// members, resumes the others, scores a finished batch and starts the next. Only membership, order
+/// and batch state are stored; budget use and progress are derived from the nodes in each
+/// reconcile. Nodes are identified by their index in `scope` (the selected nodes), and groups of
+/// nodes are bit sets.
 public final class Rollout {
 
   private final Compartments compartments;
@@ -178,8 +179,9 @@ public final class Rollout {
   }
 
   /// Maps each member of a running batch to that batch's compartment, where it stays. Compartments
-  /// without a strategy are skipped, because this reconcile drops their batch state. Their members
-  /// would only move one reconcile later, when other nodes may have filled their new compartment.
+  /// without a strategy are skipped, because this reconcile drops their batch state. Keeping their
+  /// members would just delay the move by one reconcile, and other nodes could fill the new
+  /// compartment first.
   private SortedMap<String, String> currentCompartments(Membership membership) {
     SortedMap<String, String> compartmentOf = new TreeMap<>();
     if (compartments.byName().size() == 1) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /// @param nodeWright read from its label
 /// @param ref read from its annotations
 /// @param ownerUid the UID of its controller; empty if it has none
-/// @param gateOpen whether an older operator annotated it as about to change
+/// @param gateOpen whether an earlier operator version marked its data as about to be replaced
 /// @param firstNode the node that is first in the package's rollout (`SKYHOOK_NODE_ORDER` 0)
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)

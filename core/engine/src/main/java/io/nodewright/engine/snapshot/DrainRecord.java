@@ -8,7 +8,7 @@ import java.time.Instant;
 /// @param serving whether the node was in service before its drain. Without this, a drained node
 ///   would be mistaken for a new, empty one, which is exempt from MaintenancePolicies.
 /// @param suspended when a maintenance window last closed mid-drain; [Instant#EPOCH] if none did
-/// @param elapsed the time spent on suspended drains, which counts towards `drainConfig.timeout`
+/// @param elapsed how long the drain ran before it was suspended; counts towards its timeout
 /// @param volumesSince when the reboot began to wait for volumes to detach; otherwise
 ///   [Instant#EPOCH]
 public record DrainRecord(

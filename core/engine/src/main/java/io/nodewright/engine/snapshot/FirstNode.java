@@ -5,7 +5,7 @@ import java.time.Instant;
 /// A node's claim to be first in a package's rollout (`SKYHOOK_NODE_ORDER` 0). All claims are
 /// written to the package's ConfigMap, so that the second of two competing writes gets a conflict.
 ///
-/// @param rollout see [NodeOrder#rollout]
+/// @param rollout which of the package's rollouts the claim is for ([NodeOrder#rollout])
 /// @param started whether the node has stored the number 0 in its own annotation
 public record FirstNode(
     int rollout, String node, String nodeUid, Instant claimed, boolean started) {

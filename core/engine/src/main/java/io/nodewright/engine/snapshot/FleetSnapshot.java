@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /// @param busyNodes for each node with actions still in flight, the NodeWright whose reconcile
 ///   issued them; these nodes get no new actions
 /// @param pods the workload pods that are being watched
-/// @param emittedEvents by NodeWright, the `emittedEvents` of its last
+/// @param emittedEvents the `emittedEvents` of each NodeWright's last
 ///   [Decision][io.nodewright.engine.Decision]
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)

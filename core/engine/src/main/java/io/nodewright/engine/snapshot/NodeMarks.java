@@ -11,8 +11,8 @@ import java.util.SortedMap;
 /// @param cordonClaims other field managers that own `spec.unschedulable`, sorted
 /// @param ownTaint whether the operator added the current runtime-required taint
 /// @param scaleDown the autoscalers' do-not-remove annotations
-/// @param unverified the annotation `unverified`: by MaintenancePolicy, the health checks and soak
-///   that the node has yet to pass
+/// @param unverified the annotation `unverified`: the health checks and soak time that the node has
+///   yet to pass, keyed by MaintenancePolicy name
 public record NodeMarks(
     List<String> cordonClaims,
     boolean ownTaint,

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 /// @param untouched whether it has none of the operator's annotations, which makes it a new node
 /// @param ignored whether the label `ignore` is exactly `true`
 /// @param bootId `status.nodeInfo.bootID`; empty if not reported
-/// @param records each NodeWright's annotations and labels, by its name
-/// @param conditions each NodeWright's node conditions, by its name
+/// @param records each NodeWright's annotations and labels, keyed by NodeWright name
+/// @param conditions each NodeWright's node conditions, keyed by NodeWright name
 /// @param marks who owns its cordon, runtime-required taint and autoscaler annotations
 /// @param teardown whether it is being deleted, and which volumes it still has
 @RecordBuilder
@@ -176,7 +176,7 @@ public record NodeView(
     return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
   }
 
-  /// The health checks and soak that the node has yet to pass, by MaintenancePolicy name.
+  /// The node's pending health checks and soak time, keyed by MaintenancePolicy name.
   public SortedMap<String, Verification> verifications() {
     return marks.unverified().value();
   }

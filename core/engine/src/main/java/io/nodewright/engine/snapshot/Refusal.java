@@ -3,11 +3,11 @@ package io.nodewright.engine.snapshot;
 import io.nodewright.engine.lifecycle.JobKey;
 import java.time.Instant;
 
-/// A request to create a Job or ConfigMap that the API server rejected. Kept only in memory, so
-/// after an operator restart the request is sent again.
+/// A rejected request to create a Job or ConfigMap. Kept only in memory, so after an operator
+/// restart the request is sent again.
 ///
-/// @param key the Job to create. For a package's ConfigMap, its node is empty and its stage is
-///   unused.
+/// @param key the Job to create. For a package's ConfigMap, the key's node is empty and its stage
+///   is unused.
 /// @param object the kind and name, such as `Job gpu-tuning-…`
 /// @param message the API server's message, or a description of the name conflict
 /// @param since when it was first rejected

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A node's part in a NodeWright's rollout: the annotation `rollout_<nw>`. These values differ from
-/// node to node, so they are kept apart from the package records, which most nodes have in common.
+/// The annotation `rollout_<nw>`: a node's state in a NodeWright's rollout. It is separate from the
+/// package records because it differs on each node, whereas most nodes have identical records.
 ///
 /// @param orders the node's `SKYHOOK_NODE_ORDER` by package name
 /// @param orderKept whether `orders` stays valid although a reset cleared the package records

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Recovers the waits of a status that was written before `status.waits` existed, from the message
-/// of its `NodesHeld` condition.
+/// Parses the waits from the `NodesHeld` condition's message, for a status that was written before
+/// `status.waits` existed.
 final class HeldMessageParser {
 
   private static final Pattern LINE =

@@ -34,7 +34,7 @@ public record HeldNodes(List<Verdict> waits) {
     return waits.stream().filter(each -> each.reason() == reason).findFirst();
   }
 
-  /// Gives `wait` a start time if it has none: that of the matching stored wait, or `otherwise`.
+  /// If `wait` has no start time, uses that of the matching stored wait, or else `otherwise`.
   public Verdict dated(Verdict wait, Since otherwise) {
     if (wait.since() instanceof Since.At) {
       return wait;
@@ -90,7 +90,7 @@ public record HeldNodes(List<Verdict> waits) {
     return setCondition(conditions, summarize(verdicts, now));
   }
 
-  /// One line for each of the first ten waits, and the number of the rest.
+  /// One line for each of the first ten waits, then a count of the remaining ones.
   public static String list(List<Verdict> waits) {
     return String.join("\n", waits.stream().limit(MAX_LINES).map(HeldNodes::describe).toList())
         + (waits.size() > MAX_LINES ? "\nAnd " + (waits.size() - MAX_LINES) + " more." : "");

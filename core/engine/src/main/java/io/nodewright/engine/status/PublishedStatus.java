@@ -24,10 +24,10 @@ import java.util.SortedMap;
 /// @param packageList `name:version` items, sorted and joined by `,`
 /// @param nodePriority when each batch member joined the rollout
 /// @param nodeOrderOffset how many nodes have left `nodePriority`
-/// @param nodeOrder each member's `SKYHOOK_NODE_ORDER`, or its position until it starts
+/// @param nodeOrder each member's `SKYHOOK_NODE_ORDER`; before it starts, its rollout position
 /// @param nodeBootIds the last handled boot ID of each node
-/// @param configUpdates by package, the changed config keys whose `config` stage or interrupt has
-///   yet to run on some node
+/// @param configUpdates for each package, the changed config keys whose `config` stage or interrupt
+///   has yet to run on some node
 /// @param waits why nodes are held, most severe first
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)

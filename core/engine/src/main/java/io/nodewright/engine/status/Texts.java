@@ -102,7 +102,7 @@ public final class Texts {
         + more;
   }
 
-  /// Joins up to ten names, followed by the number of the rest.
+  /// Joins up to ten names, and says how many more there are.
   public static String some(Collection<String> names) {
     List<String> shown = names.stream().limit(MAX_LISTED).toList();
     String more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";

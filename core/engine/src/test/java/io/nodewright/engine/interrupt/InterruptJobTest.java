@@ -205,8 +205,8 @@ class InterruptJobTest {
     return job.toBuilder().phase(phase).restartLimitExceeded(limitExceeded).build();
   }
 
-  /// Parses records such as `a interrupt/in_progress pending, b config/complete`. A third word sets
-  /// `interruptPending`.
+  /// Parses records such as `a interrupt/in_progress pending, b config/complete`. The word
+  /// `pending` sets `interruptPending`.
   private static SortedMap<PackageRef, PackageRecord> entries(String text) {
     SortedMap<PackageRef, PackageRecord> entries = new TreeMap<>();
     for (String item : text.split(", ", -1)) {

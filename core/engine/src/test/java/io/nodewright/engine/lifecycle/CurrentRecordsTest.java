@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Choosing a package's current record when an older operator left records of several versions.
+/// Choosing a package's current record when a node has records of several package versions.
 class CurrentRecordsTest {
 
   private static PackageRecord current(String wanted, String complete, String installing) {

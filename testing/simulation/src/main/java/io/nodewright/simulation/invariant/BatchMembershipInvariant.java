@@ -16,7 +16,7 @@ final class BatchMembershipInvariant implements Invariant {
   public void changed(CheckContext context, Change<?> change, Findings findings) {
     for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
       NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
-      // Skip uninstalls: after a state reset, the operator records one before its node is batched.
+      // Skip uninstalls: after a reset, they are recorded before the node joins a batch.
       if (!entry.created()
           || entry.after().getFirst().inUninstallCycle()
           || nodeWright == null

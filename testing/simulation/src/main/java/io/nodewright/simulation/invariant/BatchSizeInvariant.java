@@ -225,8 +225,8 @@ final class BatchSizeInvariant implements Invariant {
         .isBefore(context.decidedAt().minus(context.liveReadLag()));
   }
 
-  /// Whether the node's drain may have timed out. The operator counts that as a failure at once,
-  /// before the node's status shows it, and by its own clock, which may be ahead.
+  /// Whether the node's drain may have timed out. The operator counts a timeout as a failure before
+  /// the node's status shows it, and the operator's clock may run ahead.
   private boolean drainTimedOut(CheckContext context, NodeWrightView view, Node node) {
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     String began = annotations.get(Keys.drainStart(view.name()));

@@ -267,8 +267,8 @@ public final class ClusterState {
     return true;
   }
 
-  /// Whether later NodeWrights must wait for this one on the node. If this one is being deleted,
-  /// they wait only while it may have a package to uninstall there.
+  /// Whether later NodeWrights must wait for `nodeWright` on the node. If it is being deleted, they
+  /// wait only while it may have a package to uninstall there.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
       return !complete(nodeWright, node) || awaitsConfig(nodeWright, node);

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Invariant `V-configmap`: a package's ConfigMap is not updated while its NodeWright is paused or
-/// disabled, while the package is being uninstalled, or while its current data is still rolling out
-/// without failures.
+/// disabled, while the package is being uninstalled, or while the ConfigMap's current data is still
+/// rolling out and no node has failed.
 final class ConfigMapUpdateInvariant implements Invariant {
 
   private Instant selectorChanged = Instant.MIN;

@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/// Invariant `V-disruption`: a NodeWright cordons no further node while its cordons fill its
-/// budget. Cordons are counted from the Node objects. Ignored nodes do not count, and neither do
-/// failed nodes if the DeploymentPolicy has a `failureThreshold`.
+/// Invariant `V-disruption`: a NodeWright never cordons another node while its budget is used up.
+/// Cordons are counted from the Node objects. Ignored nodes do not count, and neither do failed
+/// nodes if the DeploymentPolicy has a `failureThreshold`.
 final class CordonBudgetInvariant implements Invariant {
   /// When a node last joined, left or was relabelled, which can change compartments and sizes.
   private Instant regrouped = Instant.MIN;

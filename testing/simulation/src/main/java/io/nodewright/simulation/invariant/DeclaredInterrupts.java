@@ -27,7 +27,8 @@ final class DeclaredInterrupts {
   private final Map<Installation, SortedMap<String, Declaration>> declared = new HashMap<>();
   private final Map<Installation, SortedMap<String, String>> lastConfig = new HashMap<>();
 
-  /// The package's declarations, keyed by config key, including removed keys matched by a wildcard.
+  /// The package's declarations for each config key, including removed keys that a wildcard
+  /// matches.
   SortedMap<String, Declaration> of(Installation installation) {
     return declared.getOrDefault(installation, Collections.emptySortedMap());
   }

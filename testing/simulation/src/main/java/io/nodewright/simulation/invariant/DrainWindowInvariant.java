@@ -28,8 +28,8 @@ final class DrainWindowInvariant implements Invariant {
     private final List<PodTermination> departures = new ArrayList<>();
     private boolean hadJob;
 
-    /// When the last Pod that blocked the interrupt terminated, if no window was open between then
-    /// and the node's first Job; otherwise `MAX`.
+    /// The time at which the last Pod that blocked the interrupt terminated. It is `MAX` unless the
+    /// windows stayed closed from then until the node's first Job.
     private Instant endedOutside = Instant.MAX;
 
     Drain(Instant cordoned) {

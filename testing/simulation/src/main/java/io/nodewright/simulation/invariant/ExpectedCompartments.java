@@ -37,7 +37,7 @@ final class ExpectedCompartments {
   private final SortedMap<String, Compartment> named = new TreeMap<>();
   private final SortedMap<String, String> compartmentByNode = new TreeMap<>();
 
-  /// @param of the NodeWright with the status being checked
+  /// @param of the NodeWright whose status is being checked
   /// @param decidedOn the NodeWright with its previous status, which has the batch memberships
   ExpectedCompartments(ClusterState state, NodeWright of, NodeWright decidedOn) {
     this.of = of;

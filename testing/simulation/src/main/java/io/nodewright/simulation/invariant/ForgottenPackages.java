@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 
 /// Tracks the packages that are on a host but that the operator may have lost track of. Until such
-/// a package is installed again, the operator need not uninstall it and may treat it as new.
-/// Resetting a node's state is not enough to excuse that. The valid reasons are:
+/// a package is installed again, the operator need not uninstall it and may treat it as new. A
+/// reset of the node's state alone does not count. The operator may lose track only if:
 ///
 /// - the package is in no spec, and the Node has no record of it;
-/// - a user overwrote the Node's record with something unreadable;
+/// - a user overwrote the Node's record with something unreadable; or
 /// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that a reboot undoes packages.
 final class ForgottenPackages {
 

@@ -34,7 +34,7 @@ final class LagBounds {
     return latest;
   }
 
-  /// Whether `lag` shows that the run has no fault that delays or reorders watch events.
+  /// Whether `lag` is the minimum, which means that no fault delays or reorders watch events.
   static boolean healthy(Duration lag) {
     return lag.equals(MINIMUM);
   }

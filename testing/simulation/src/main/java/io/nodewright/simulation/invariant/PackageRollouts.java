@@ -19,7 +19,7 @@ final class PackageRollouts {
 
   /// The creation of a Job.
   ///
-  /// @param knew when it created the Job, the operator had seen all changes made before this time
+  /// @param knew the operator had seen all changes up to this time when it created the Job
   record JobStart(String node, String version, int order, Instant at, Instant knew) {}
 
   /// The version of each node's last `apply` or `upgrade` Job.
@@ -40,7 +40,7 @@ final class PackageRollouts {
     return members;
   }
 
-  /// The rollout's first Job, as long as no node has had order 0.
+  /// The rollout's first Job; empty once a node has had order 0 or none is required to.
   Optional<JobStart> waitingForZero() {
     return zero == null && !zeroExcused ? Optional.ofNullable(first) : Optional.empty();
   }

@@ -56,7 +56,7 @@ final class PendingConfigInvariant implements Invariant {
 
   private void begins(CheckContext context, PackageRecordChange entry, Findings findings) {
     NodeWrightView subject = context.state().nodeWrights().get(entry.nodeWright());
-    // Exempt started work: the earlier NodeWright may need this node's maintenance slot to finish.
+    // Started work may continue: an earlier NodeWright may be waiting for the node's slot.
     if (subject == null || PriorityOrderInvariant.passesBarriers(context, subject, entry.node())) {
       return;
     }
@@ -76,7 +76,7 @@ final class PendingConfigInvariant implements Invariant {
   }
 
   /// Whether the operator must have seen the last edits of both NodeWrights. Without watch faults,
-  /// edits arrive in order, so acting on the later edit proves that it has seen the earlier one.
+  /// edits arrive in order, so an operator that acts on the later edit has seen the earlier one.
   private boolean sawBoth(CheckContext context, NodeWrightView other, PackageRecordChange entry) {
     Edit own = edits.get(entry.nodeWright());
     Edit earlier = edits.get(other.name());

@@ -124,8 +124,8 @@ final class PriorityOrderInvariant implements Invariant {
         .map(name -> other.name() + " is not complete on " + name);
   }
 
-  /// The nodes that `other` must complete before `subject` starts on `node`, except those with a
-  /// change that the operator may not have seen.
+  /// The nodes on which `other` must be complete before `subject` starts on `node`. Omits nodes
+  /// with a change that the operator may not have seen.
   static Stream<String> waitsFor(
       CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
     boolean passes = passesBarriers(context, subject, node);

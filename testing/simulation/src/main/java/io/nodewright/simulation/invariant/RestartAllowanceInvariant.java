@@ -7,8 +7,8 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.Map;
 
-/// Invariant `V-restarts`: the operator fails an interrupt Job only once its restarts have reached
-/// its restart allowance.
+/// Invariant `V-restarts`: the operator fails an interrupt Job only once the Job has used up its
+/// allowed number of restarts.
 final class RestartAllowanceInvariant implements Invariant {
 
   @Override

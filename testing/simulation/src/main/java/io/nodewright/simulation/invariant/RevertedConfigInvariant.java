@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// Invariant `V-revert`: a config that was reverted or replaced before any node started it never
-/// reaches a host. It counts as started if the package had a Job while the config was in the spec.
+/// Invariant `V-revert`: a config never reaches a host if it was reverted or replaced before its
+/// rollout started, that is, if the package had no Job while the config was in the spec.
 final class RevertedConfigInvariant implements Invariant {
 
   /// A config, and the period during which it was in the spec.

@@ -17,7 +17,8 @@ import java.util.Optional;
 /// Invariant `V-taint`: the operator removes the runtime-required taint only when every enabled
 /// `runtimeRequired` NodeWright that selects the node is complete there, and is neither paused nor
 /// being deleted. It adds the taint, with the auto-taint annotation, only to a new node or to a
-/// rebooted one whose packages are reapplied. It taints a new node before any other annotation.
+/// rebooted one whose packages are reapplied. It writes no annotation on a new node before tainting
+/// it.
 final class RuntimeRequiredTaintInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;
@@ -84,7 +85,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
       return Optional.empty();
     }
     boolean unsure = context.mayBeUnknown(context.state().lastNodeWrightRemoval());
-    // The operator may remove a taint that it added itself once no NodeWright requires the taint.
+    // Once no NodeWright requires the taint, the operator may remove it if the operator added it.
     boolean ours =
         NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.OWN_TAINT);
     boolean asked = false;
@@ -151,7 +152,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
         : Optional.of("no NodeWright with autoTaintNewNodes selects it as a new or rebooted node");
   }
 
-  /// Whether the node has rebooted under `REAPPLY_ON_REBOOT` since the NodeWright last handled it.
+  /// Whether `REAPPLY_ON_REBOOT` is on and the NodeWright has yet to handle a reboot of the node.
   private boolean rebootPending(CheckContext context, NodeWrightView by, Node node) {
     return reapplyOnReboot && ClusterState.rebootUnhandled(by, node);
   }

@@ -9,9 +9,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Invariant `V-taint`: once a NodeWright that still exists has run a stage on a node, the operator
-/// never taints the node as new, even after a reset, except after a reboot under
-/// `REAPPLY_ON_REBOOT`.
+/// Invariant `V-taint`: the operator never taints a node as new once an existing NodeWright has run
+/// a stage on it, even after a reset. The only exception is a reboot under `REAPPLY_ON_REBOOT`.
 final class ServingNodeTaintInvariant implements Invariant {
 
   private final boolean reapplyOnReboot;

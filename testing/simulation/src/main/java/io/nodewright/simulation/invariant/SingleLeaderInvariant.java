@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Invariant `one-leader`: an operator process decides on no more writes once its lease has
-/// expired. It has the run's longest watch delay to notice. Writes decided earlier may still
-/// arrive.
+/// Invariant `one-leader`: an operator process stops deciding on writes once another process leads.
+/// The grace period is the run's longest watch delay. Writes decided earlier may still arrive.
 final class SingleLeaderInvariant implements Invariant {
 
   /// The time of each process's first stored write, by process number. Processes lead in that

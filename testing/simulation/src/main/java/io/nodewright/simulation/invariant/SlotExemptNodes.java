@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The nodes that are not in service yet, and so may be cordoned without a MaintenancePolicy slot.
-/// They have the runtime-required taint, and any workload Pod on them is too new to have been seen.
+/// They have the runtime-required taint, and no workload Pod that the operator must have seen.
 final class SlotExemptNodes {
   private record RunningPod(String node, Instant since) {}
 

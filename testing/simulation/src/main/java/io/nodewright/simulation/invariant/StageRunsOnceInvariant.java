@@ -213,8 +213,8 @@ final class StageRunsOnceInvariant implements Invariant {
 
   /// A stage run that passed its checks.
   ///
-  /// @param knew when it created the Job, the operator had seen all changes made before this time,
-  ///   so those changes do not justify a rerun
+  /// @param knew the operator had seen all changes up to this time when it created the Job, so
+  ///   those changes do not justify a rerun
   private record FinishedRun(Host.StageRun run, Instant knew) {}
 
   private record RunKey(String node, String nodeWrightUid, String ref, String stage) {}

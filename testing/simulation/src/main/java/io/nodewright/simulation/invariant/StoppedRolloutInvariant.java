@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Invariant `V-stop`: a compartment stops only at its policy's failure threshold, and then no node
 /// joins a batch in it. It stays stopped until a user resets it or changes the policy. With
 /// `resetBatchStateOnCompletion`, a new package version or a completed rollout also ends the stop.
-/// While stopped, the `RolloutStopped` condition names the compartment and the command to resume
-/// it.
+/// The `RolloutStopped` condition names each stopped compartment and the command to resume it.
 final class StoppedRolloutInvariant implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";
