@@ -10,7 +10,7 @@ import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.LogField;
 import io.nodewright.agent.settings.AgentSettings;
-import io.nodewright.agent.settings.RootMode;
+import io.nodewright.agent.settings.HostAccessMode;
 import io.nodewright.agent.validate.FindingsFormatter;
 import io.nodewright.agent.validate.PackageValidation;
 import java.io.IOException;
@@ -116,7 +116,7 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
           name + " is neither true nor false: taken as false",
           LogField.of("value", environment.getOrDefault(name, "")));
     }
-    if (settings.rootMode() == RootMode.PREFIX) {
+    if (settings.rootMode() == HostAccessMode.PREFIX) {
       messages.warn("root mode is prefix: steps run without chroot (for tests only)");
     }
   }
@@ -127,7 +127,7 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
       throw AgentFailure.of("ROOT \"" + run.root() + "\" is not a directory");
     }
     settings.requireAbsoluteDataDirectory();
-    boolean changesRoot = settings.rootMode() == RootMode.CHROOT && !root.isContainerRoot();
+    boolean changesRoot = settings.rootMode() == HostAccessMode.CHROOT && !root.isContainerRoot();
     if (changesRoot && !Capabilities.mayChangeRoot()) {
       throw AgentFailure.of(
           "changing root into \"%s\" needs CAP_SYS_CHROOT (run the agent privileged, as uid 0)"

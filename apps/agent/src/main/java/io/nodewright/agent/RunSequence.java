@@ -25,8 +25,8 @@ import io.nodewright.agent.settings.AgentSettings;
 import io.nodewright.agent.settings.ContainerEnvironment;
 import io.nodewright.agent.settings.ResourceId;
 import io.nodewright.agent.step.PackageRun;
+import io.nodewright.agent.step.StepCompletionTracker;
 import io.nodewright.agent.step.StepContext;
-import io.nodewright.agent.step.StepProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -130,7 +130,8 @@ record RunSequence(
         config,
         stepContext(),
         settings.alwaysRun(),
-        new StepProgress(run.mode(), config, settings.resourceId(), state, history, agent.clock()),
+        new StepCompletionTracker(
+            run.mode(), config, settings.resourceId(), state, history, agent.clock()),
         new FlagFiles(state),
         history,
         logs(config.name(), config.version()),

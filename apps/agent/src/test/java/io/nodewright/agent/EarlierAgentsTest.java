@@ -23,26 +23,26 @@ class EarlierAgentsTest {
   private static final List<String> ALL = List.of("one", "two");
   private static final List<String> NONE = List.of();
 
-  enum Writer {
+  enum EarlierAgent {
     UPSTREAM_6,
     UPSTREAM_7,
     EARLIER_RELEASE
   }
 
   @TempDir Path directory;
-  private VersionedHost host;
+  private MultiVersionPackageHost host;
   private final List<String> history = new ArrayList<>();
   private Instant now = Instant.parse("2025-01-01T00:00:00.123456Z");
   private int generation;
 
   @BeforeEach
   void aHost() throws IOException {
-    host = new VersionedHost(directory);
+    host = new MultiVersionPackageHost(directory);
   }
 
   @ParameterizedTest
   @EnumSource
-  void anOrdinaryHostRerunsNothing(Writer writer) throws IOException {
+  void anOrdinaryHostRerunsNothing(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     installed(writer, "app", "2.0.0", "one", "two");
 
@@ -52,7 +52,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void goingBackRunsTheStepsOnce(Writer writer) throws IOException {
+  void goingBackRunsTheStepsOnce(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     installed(writer, "app", "2.0.0", "upgrade");
 
@@ -62,7 +62,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aMarkerOfTheOtherVersionIsEnough(Writer writer) throws IOException {
+  void aMarkerOfTheOtherVersionIsEnough(EarlierAgent writer) throws IOException {
     marked(writer, "app", "1.0.0", "one", "two");
     marked(writer, "app", "2.0.0", "upgrade");
 
@@ -71,7 +71,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void theHistoryIsEnough(Writer writer) throws IOException {
+  void theHistoryIsEnough(EarlierAgent writer) throws IOException {
     marked(writer, "app", "1.0.0", "one", "two");
     checked("uninstalled");
 
@@ -80,7 +80,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void theCopyOfAVersionThatFailedAtItsFirstStepIsEnough(Writer writer) throws IOException {
+  void theCopyOfAVersionThatFailedAtItsFirstStepIsEnough(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     copied("app", "1.0.0-rc.2");
 
@@ -90,7 +90,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRollbackThatSkippedItsStepsIsRepairedByARerun(Writer writer) throws IOException {
+  void aRollbackThatSkippedItsStepsIsRepairedByARerun(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     installed(writer, "app", "2.0.0", "upgrade");
     installed(writer, "app", "1.0.0", "config");
@@ -100,7 +100,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aCancelledUninstallRunsTheStepsAgain(Writer writer) throws IOException {
+  void aCancelledUninstallRunsTheStepsAgain(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     marked(writer, "app", "1.0.0", "uninstall");
 
@@ -110,7 +110,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void anEarlierAgentMayRunBetweenTwoRunsOfThisOne(Writer writer) throws IOException {
+  void anEarlierAgentMayRunBetweenTwoRunsOfThisOne(EarlierAgent writer) throws IOException {
     host.use("app", "1.0.0").complete("apply");
     // Date the earlier agent's run in the future, as if the clock had since been set back.
     now = Instant.now().plusSeconds(3600);
@@ -122,7 +122,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void keysAtDifferentVersionsKeepTheirMarkers(Writer writer) throws IOException {
+  void keysAtDifferentVersionsKeepTheirMarkers(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     installed(writer, "app-b", "2.0.0", "one", "two");
 
@@ -135,7 +135,7 @@ class EarlierAgentsTest {
 
   @ParameterizedTest
   @EnumSource
-  void oneKeyGoesBackToTheVersionThatAnotherStillHas(Writer writer) throws IOException {
+  void oneKeyGoesBackToTheVersionThatAnotherStillHas(EarlierAgent writer) throws IOException {
     installed(writer, "app", "1.0.0", "one", "two");
     installed(writer, "other", "1.0.0", "one", "two");
     installed(writer, "app", "2.0.0", "upgrade");
@@ -145,7 +145,7 @@ class EarlierAgentsTest {
     assertEquals(NONE, host.use("other", "1.0.0").complete("apply"));
   }
 
-  private void installed(Writer writer, String key, String version, String... steps)
+  private void installed(EarlierAgent writer, String key, String version, String... steps)
       throws IOException {
     copied(key, version);
     marked(writer, key, version, steps);
@@ -160,9 +160,9 @@ class EarlierAgentsTest {
     Files.setLastModifiedTime(host.files.path(file), FileTime.from(tick()));
   }
 
-  private void marked(Writer writer, String key, String version, String... steps)
+  private void marked(EarlierAgent writer, String key, String version, String... steps)
       throws IOException {
-    String flags = VersionedHost.FLAGS + version + "/";
+    String flags = MultiVersionPackageHost.FLAGS + version + "/";
     for (String step : steps) {
       MarkerNames names =
           MarkerNames.of(

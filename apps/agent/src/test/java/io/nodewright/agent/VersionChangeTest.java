@@ -23,11 +23,11 @@ class VersionChangeTest {
   private static final String STARTED = TestHost.STATE + "/started/app";
 
   @TempDir Path directory;
-  private VersionedHost host;
+  private MultiVersionPackageHost host;
 
   @BeforeEach
   void installed() throws IOException {
-    host = new VersionedHost(directory);
+    host = new MultiVersionPackageHost(directory);
     assertEquals(ALL, host.use("app", "1.0.0").complete("apply"));
   }
 
@@ -83,17 +83,18 @@ class VersionChangeTest {
     host.manifest().with("package_name", "\"renamed\"");
     host.use("app", "2.0.0").complete("upgrade");
 
-    assertEquals(NONE, host.files.names(VersionedHost.FLAGS + "1.0.0"));
+    assertEquals(NONE, host.files.names(MultiVersionPackageHost.FLAGS + "1.0.0"));
   }
 
   @Test
   void anUninstallRemovesTheMarkersOfAllVersionsBeforeItsFirstStep() throws IOException {
-    host.files.write(VersionedHost.FLAGS + "0.9.0/dir/old.sh_W11fWzBd", "package_key: app");
+    host.files.write(
+        MultiVersionPackageHost.FLAGS + "0.9.0/dir/old.sh_W11fWzBd", "package_key: app");
 
     host.failAt("uninstall", "uninstall");
 
-    assertEquals(NONE, host.files.names(VersionedHost.FLAGS + "0.9.0/dir"));
-    assertEquals(NONE, host.files.names(VersionedHost.FLAGS + "1.0.0"));
+    assertEquals(NONE, host.files.names(MultiVersionPackageHost.FLAGS + "0.9.0/dir"));
+    assertEquals(NONE, host.files.names(MultiVersionPackageHost.FLAGS + "1.0.0"));
     assertEquals(ALL, host.complete("apply"));
   }
 
@@ -131,7 +132,7 @@ class VersionChangeTest {
   void aRunThatWasKilledBeforeItRecordedItsStartLosesNothing() throws IOException {
     host.use("app", "1.0.1", "1.0.0").complete("apply");
     // Simulate a rollback that was killed after removing one of the stale markers.
-    Files.delete(host.files.path(VersionedHost.FLAGS + "1.0.0/one.sh_W11fWzBd"));
+    Files.delete(host.files.path(MultiVersionPackageHost.FLAGS + "1.0.0/one.sh_W11fWzBd"));
 
     assertEquals(ALL, host.use("app", "1.0.0").complete("apply"));
   }

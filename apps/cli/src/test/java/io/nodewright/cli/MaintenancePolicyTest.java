@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// MaintenancePolicies under the chart's RBAC and webhooks. Each test has a node pool of its own.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class MaintenancePolicyTest extends PolicySandbox {
+class MaintenancePolicyTest extends MaintenancePolicyTestBase {
 
   private String prometheusAddress;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// MaintenancePolicy health checks, lost RBAC permissions and attached volumes, with the chart.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class PolicyGuardrailsTest extends PolicySandbox {
+class PolicyGuardrailsTest extends MaintenancePolicyTestBase {
   private ChartRelease release;
 
   @BeforeAll

@@ -16,7 +16,7 @@ import io.nodewright.operator.adapter.ReconcileLoop;
 import io.nodewright.operator.admission.AdmissionContext;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
-import io.nodewright.operator.certificates.CertificateTimes;
+import io.nodewright.operator.certificates.CertificateRotationTiming;
 import io.nodewright.operator.checks.HealthChecks;
 import io.nodewright.operator.connection.Connection;
 import io.nodewright.operator.health.Probes;
@@ -139,7 +139,7 @@ final class OperatorProcess {
     started.set(true);
     controller.cachesSynced();
     HeapTrimmer.start(scheduler);
-    RuntimeReport.log();
+    RuntimeVersionLogger.log();
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
   }
 
@@ -190,7 +190,7 @@ final class OperatorProcess {
                       settings.webhookService(),
                       settings.clusterDomain(),
                       settings.legacyEnabled()),
-                  CertificateTimes.STANDARD,
+                  CertificateRotationTiming.STANDARD,
                   settings.certificateSource(),
                   new AdmissionContext(
                       () -> controller.caches().nodes().views().values(),

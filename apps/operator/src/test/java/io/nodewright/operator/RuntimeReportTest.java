@@ -12,7 +12,7 @@ class RuntimeReportTest {
   void warnsAboutARuntimeOlderThanSixMonths(LocalDate today, boolean warns) {
     assertEquals(
         warns,
-        RuntimeReport.warning(LocalDate.of(2026, 4, 21), "2026a", today)
+        RuntimeVersionLogger.warning(LocalDate.of(2026, 4, 21), "2026a", today)
             .filter(each -> each.contains("2026a"))
             .isPresent());
   }

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
+import io.nodewright.engine.internal.admission.NodeStartThrottle;
 import io.nodewright.engine.internal.admission.RolloutNodes;
-import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.PlanCache;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
@@ -149,7 +149,7 @@ class NodeClassTest {
     NodePlans plans =
         planner.plan(
             batches,
-            new StartLimit(Integer.MAX_VALUE),
+            new NodeStartThrottle(Integer.MAX_VALUE),
             new SharedPlanState(gates, new NodeOrderAssigner(context)),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {

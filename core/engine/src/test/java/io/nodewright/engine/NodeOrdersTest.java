@@ -102,7 +102,7 @@ class NodeOrdersTest {
         .patch(
             "n3",
             "nw",
-            new NodeEdit.PutRollout(RolloutRecord.NONE.withOrder("p", NodeOrder.reset(1))))
+            new NodeEdit.PutRolloutRecord(RolloutRecord.NONE.withOrder("p", NodeOrder.reset(1))))
         .settle();
     assertEquals(0, orders("p", Stage.APPLY).getLast());
   }

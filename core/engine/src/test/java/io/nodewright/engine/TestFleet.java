@@ -23,16 +23,16 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeMarks;
@@ -40,7 +40,7 @@ import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeTeardown;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Condition;
@@ -878,7 +878,7 @@ public final class TestFleet {
       case Action.OpenConfigGate(ConfigMapView seen) -> replace(seen, seen.data(), true);
       case Action.ReplaceConfigMap(ConfigMapView seen, NodeWrightView _, var spec) ->
           replace(seen, spec.configMap(), false);
-      case Action.ClaimFirstNode(ConfigMapView seen, FirstNode claim) ->
+      case Action.ClaimFirstNode(ConfigMapView seen, FirstNodeClaim claim) ->
           replace(seen, seen.data(), seen.gateOpen(), claim);
       case Action.OrphanConfigMap(ConfigMapView seen) ->
           restoreConfigMap(seen.nodeWright(), seen.ref(), seen.data());
@@ -942,7 +942,7 @@ public final class TestFleet {
   }
 
   private void replace(
-      ConfigMapView seen, SortedMap<String, String> data, boolean gateOpen, FirstNode claim) {
+      ConfigMapView seen, SortedMap<String, String> data, boolean gateOpen, FirstNodeClaim claim) {
     ConfigMapView current = configMaps.get(seen.name());
     if (current == null || !current.resourceVersion().equals(seen.resourceVersion())) {
       throw new AssertionError("replaced from a stale view: " + seen);
@@ -1099,10 +1099,10 @@ public final class TestFleet {
           relabel.labels().forEach((key, value) -> relabel(node, key, value));
       case NodeEdit.PreventScaleDown _ -> scaleDown(node, true);
       case NodeEdit.AllowScaleDown _ -> scaleDown(node, false);
-      case NodeEdit.PutUnverified(var policies) -> unverified(node, policies);
+      case NodeEdit.PutPendingHealthChecks(var policies) -> unverified(node, policies);
       case NodeEdit.PutRebooted _,
-          NodeEdit.PutManaged _,
-          NodeEdit.PutRollout _,
+          NodeEdit.PutPackageRecordBackup _,
+          NodeEdit.PutRolloutRecord _,
           NodeEdit.PutRecords _,
           NodeEdit.PutStatus _,
           NodeEdit.PutVersion _,
@@ -1149,7 +1149,7 @@ public final class TestFleet {
                 m.unverified()));
   }
 
-  private void unverified(String node, SortedMap<String, Verification> policies) {
+  private void unverified(String node, SortedMap<String, HealthVerification> policies) {
     String text = policies.isEmpty() ? NodeRecord.ABSENT : policies.toString();
     marks(
         node,
@@ -1158,7 +1158,7 @@ public final class TestFleet {
                 m.cordonClaims(),
                 m.ownTaint(),
                 m.scaleDown(),
-                new Parsed<>(text, ByName.copyOf(policies))));
+                new ParsedAnnotation<>(text, ByName.copyOf(policies))));
   }
 
   private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {

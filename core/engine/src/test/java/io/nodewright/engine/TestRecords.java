@@ -7,7 +7,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.snapshot.NodeRecord;
-import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import java.util.EnumMap;
 import java.util.List;
@@ -65,11 +65,11 @@ final class TestRecords {
         texts.put(NodeEdit.Key.STATUS, status.word());
         texts.put(NodeEdit.Key.STATUS_LABEL, status.word());
       }
-      case NodeEdit.PutManaged(var wanted) -> {
+      case NodeEdit.PutPackageRecordBackup(var wanted) -> {
         managed = wanted;
         texts.put(NodeEdit.Key.MANAGED, wanted.toString());
       }
-      case NodeEdit.PutRollout(var wanted) -> {
+      case NodeEdit.PutRolloutRecord(var wanted) -> {
         rollout = wanted;
         texts.put(
             NodeEdit.Key.ROLLOUT,
@@ -91,7 +91,7 @@ final class TestRecords {
           NodeEdit.PlacePersistentCordon _,
           NodeEdit.PreventScaleDown _,
           NodeEdit.AllowScaleDown _,
-          NodeEdit.PutUnverified _,
+          NodeEdit.PutPendingHealthChecks _,
           NodeEdit.RemoveTaints _ -> {}
     }
   }
@@ -113,9 +113,9 @@ final class TestRecords {
         text(NodeEdit.Key.DRAIN_BLOCKED),
         text(NodeEdit.Key.REBOOTED),
         valueOf(NodeEdit.Key.DRAIN_BLOCKED, blockers, List.of()),
-        new Parsed<>(
+        new ParsedAnnotation<>(
             text(NodeEdit.Key.MANAGED), valueOf(NodeEdit.Key.MANAGED, managed, NodeState.EMPTY)),
-        new Parsed<>(
+        new ParsedAnnotation<>(
             text(NodeEdit.Key.ROLLOUT),
             valueOf(NodeEdit.Key.ROLLOUT, rollout, RolloutRecord.NONE)));
   }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
       AgentBench.class,
       PlanningBench.class,
       CliBench.class,
-      PlanBench.class
+      PlanCommandBench.class
     },
     synopsisSubcommandLabel = "NAME")
 public final class BenchMain {

@@ -1,6 +1,6 @@
 package io.nodewright.bench;
 
-import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -15,7 +15,7 @@ final class PluginOption {
   Path program = Path.of("dist/kubectl-nodewright-linux-amd64/bin/kubectl-nodewright");
 
   Path executable() {
-    return Checkout.root().resolve(program);
+    return SourceCheckout.root().resolve(program);
   }
 
   /// Whether the plugin exists. If not, prints how to build it.

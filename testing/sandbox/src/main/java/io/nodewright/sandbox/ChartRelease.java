@@ -12,9 +12,9 @@ import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
 import io.nodewright.sandbox.controlplane.FreePorts;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.LogTail;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class ChartRelease {
   ///
   /// @param values chart values as `key=value`, as for `helm --set`
   public static ChartRelease install(Sandbox sandbox, List<String> values) throws IOException {
-    ChartRelease release = install(sandbox, Checkout.root().resolve("chart"), values);
+    ChartRelease release = install(sandbox, SourceCheckout.root().resolve("chart"), values);
     if (sandbox.options().nodes() > 0) {
       sandbox.images().addAgent(release.agentImage());
     }

@@ -12,7 +12,7 @@ import io.nodewright.sandbox.machine.NodeFolder;
 import io.nodewright.sandbox.machine.UserNamespace;
 import io.nodewright.sandbox.node.Heartbeats;
 import io.nodewright.sandbox.node.NodeIdentity;
-import io.nodewright.sandbox.pod.ClientClusterData;
+import io.nodewright.sandbox.pod.ApiPodReferenceSource;
 import io.nodewright.sandbox.pod.NamespaceRuntime;
 import io.nodewright.sandbox.workload.WorkloadLog;
 import io.nodewright.sandbox.workload.WorkloadRuntime;
@@ -77,7 +77,7 @@ final class LocalNodes implements AutoCloseable {
           new NamespaceRuntime(
               host,
               images,
-              new ClientClusterData(client),
+              new ApiPodReferenceSource(client),
               folder().resolve("pods"),
               identity.address());
       ContainerRuntime runtime = new WorkloadRuntime(processes, workloads, host::down);

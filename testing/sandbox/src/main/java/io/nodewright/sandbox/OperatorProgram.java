@@ -3,8 +3,8 @@ package io.nodewright.sandbox;
 import io.nodewright.sandbox.binaries.ProgramCache;
 import io.nodewright.sandbox.process.AotCache;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.ChildProcesses;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -142,7 +142,7 @@ final class OperatorProgram {
   private static Path source() {
     try {
       Class<?> main = Class.forName(MAIN, false, OperatorProgram.class.getClassLoader());
-      return Checkout.locationOf(main);
+      return SourceCheckout.locationOf(main);
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(
           MAIN + ": not on the class path; build the module nodewright-operator", e);

@@ -1,9 +1,9 @@
 package io.nodewright.sandbox;
 
-import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.HostPrograms;
 import io.nodewright.sandbox.process.LogTail;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ final class UpCommand implements Callable<Integer> {
                 SandboxMain.class.getName(),
                 "run"));
     if (size.operator()) {
-      command.add(2, "-Dproject.root=" + Checkout.root());
+      command.add(2, "-Dproject.root=" + SourceCheckout.root());
     }
     List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
     command.addAll(arguments.subList(1, arguments.size()));

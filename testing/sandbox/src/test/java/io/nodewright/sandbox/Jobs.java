@@ -136,7 +136,7 @@ final class Jobs {
   }
 
   void edit(String name, Consumer<Job> change) {
-    Edits.edit(
+    ConflictRetryingEdits.edit(
         client.batch().v1().jobs().inNamespace(NAMESPACE).withName(name),
         job -> {
           change.accept(job);

@@ -4,7 +4,7 @@ import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.process.Await;
-import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -33,7 +33,8 @@ final class OperatorWarmUp {
   /// Holds a file lock, so that one test JVM creates the cache and the others reuse it.
   static void createAotCache() throws IOException {
     Path lock =
-        Files.createDirectories(Checkout.root().resolve("target")).resolve("operator-aot.lock");
+        Files.createDirectories(SourceCheckout.root().resolve("target"))
+            .resolve("operator-aot.lock");
     try (FileChannel channel =
             FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock _ = channel.lock()) {

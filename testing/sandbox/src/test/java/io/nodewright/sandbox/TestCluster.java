@@ -78,7 +78,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /// Injects the cluster into tests. Starts it on first use and closes it at the end of the run.
-  static final class Shared implements ParameterResolver {
+  static final class SharedClusterResolver implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
       return parameter.getParameter().getType() == TestCluster.class;

@@ -101,7 +101,7 @@ class WorkloadsTest {
 
   @Test
   void aCordonedNodeGetsDaemonsButNoDeployment() {
-    Edits.cordon(sandbox.client(), "hollow-0");
+    ConflictRetryingEdits.cordon(sandbox.client(), "hollow-0");
     sandbox.apply(
         """
         apiVersion: apps/v1

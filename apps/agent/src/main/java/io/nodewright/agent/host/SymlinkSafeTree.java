@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// renamed into place.
 ///
 /// Paths are relative and separated by `/`; empty components are ignored.
-public final class SymlinkSafeTree implements StateTree {
+public final class SymlinkSafeTree implements AgentStateDirectory {
 
   private static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));

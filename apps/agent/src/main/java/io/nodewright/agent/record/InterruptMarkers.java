@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.IoErrorMessages;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param resourceId must be a single path component
 /// @param type the interrupt type, such as `node_restart`
 public record InterruptMarkers(
-    StateTree state, String resourceId, String type, InstantSource clock) {
+    AgentStateDirectory state, String resourceId, String type, InstantSource clock) {
 
   private static final String BOOT_ID = "boot-id:";
 

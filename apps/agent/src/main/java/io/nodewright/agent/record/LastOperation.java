@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
@@ -36,12 +36,12 @@ record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) 
   record Operation(String version, String packageName, String packageVersion, boolean uninstall) {}
 
   /// The package keys that have a file in `started`.
-  static List<String> keys(StateTree state) throws IOException {
+  static List<String> keys(AgentStateDirectory state) throws IOException {
     return state.fileNames(DIRECTORY).stream().filter(key -> !TempFiles.isTempFile(key)).toList();
   }
 
   /// Reads the key's file, if any. A corrupt file matches no version, so all steps run again.
-  static Optional<LastOperation> read(StateTree state, String key) throws IOException {
+  static Optional<LastOperation> read(AgentStateDirectory state, String key) throws IOException {
     return state
         .read(DIRECTORY + "/" + key)
         .map(bytes -> parse(new String(bytes, StandardCharsets.UTF_8)));
@@ -58,7 +58,7 @@ record LastOperation(Operation work, Instant otherWork, boolean ignoresUnowned) 
         Boolean.parseBoolean(MarkerFile.field(text, IGNORES_UNOWNED)));
   }
 
-  void write(StateTree state, String key) throws IOException {
+  void write(AgentStateDirectory state, String key) throws IOException {
     String text =
         String.join(
             "\n",

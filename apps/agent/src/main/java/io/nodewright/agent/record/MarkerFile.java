@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.report.UtcTime;
 import java.io.IOException;
@@ -26,7 +26,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
   }
 
   /// The markers of every package of the NodeWright.
-  static List<MarkerFile> all(StateTree state) throws IOException {
+  static List<MarkerFile> all(AgentStateDirectory state) throws IOException {
     List<MarkerFile> all = new ArrayList<>();
     for (String name : state.directoryNames("flags")) {
       for (String version : state.directoryNames("flags/" + name)) {
@@ -49,7 +49,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
     return "";
   }
 
-  private static List<String> filesBelow(StateTree state, String directory, String prefix)
+  private static List<String> filesBelow(AgentStateDirectory state, String directory, String prefix)
       throws IOException {
     List<String> files = new ArrayList<>();
     for (String file : state.fileNames(directory + prefix)) {
@@ -65,7 +65,7 @@ record MarkerFile(String name, String version, String file, String owner, Instan
 
   /// Reads one marker; empty if another package's agent has just removed it.
   private static Optional<MarkerFile> read(
-      StateTree state, String name, String version, String file) throws IOException {
+      AgentStateDirectory state, String name, String version, String file) throws IOException {
     String path = "flags/" + name + "/" + version + "/" + file;
     Optional<byte[]> bytes = state.read(path);
     if (bytes.isEmpty()) {

@@ -3,7 +3,7 @@ package io.nodewright.agent.record;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.settings.ResourceId;
 import java.io.IOException;
 import java.time.Instant;
@@ -19,7 +19,7 @@ final class PastRunEvidence {
 
   private final PackageConfig config;
   private final ResourceId id;
-  private final List<PackageCopy> copies;
+  private final List<CopiedPackageDirectory> copies;
   private final VersionHistory history;
 
   /// Whether another key in `spec.packages` has the same `package_name`. If so, the history and
@@ -27,7 +27,7 @@ final class PastRunEvidence {
   private final boolean nameShared;
 
   PastRunEvidence(
-      StateTree state,
+      AgentStateDirectory state,
       PackageConfig config,
       ResourceId id,
       VersionHistory history,
@@ -36,7 +36,7 @@ final class PastRunEvidence {
     this.config = config;
     this.id = id;
     this.history = history;
-    this.copies = PackageCopy.all(state);
+    this.copies = CopiedPackageDirectory.all(state);
     this.nameShared = otherKeyHasMarker(markers) || otherKeyStarted(state) || otherKeyCopied(state);
   }
 
@@ -61,7 +61,7 @@ final class PastRunEvidence {
         times.add(marker.written());
       }
     }
-    for (PackageCopy copy : copies) {
+    for (CopiedPackageDirectory copy : copies) {
       if (copy.key().equals(id.packageKey()) && !copy.version().equals(id.version())) {
         times.add(copy.copied());
       }
@@ -102,7 +102,7 @@ final class PastRunEvidence {
     return false;
   }
 
-  private boolean otherKeyStarted(StateTree state) throws IOException {
+  private boolean otherKeyStarted(AgentStateDirectory state) throws IOException {
     for (String key : LastOperation.keys(state)) {
       if (isOtherKey(key)
           && LastOperation.read(state, key)
@@ -114,10 +114,10 @@ final class PastRunEvidence {
     return false;
   }
 
-  private boolean otherKeyCopied(StateTree state) {
+  private boolean otherKeyCopied(AgentStateDirectory state) {
     // Each NodeWright generation leaves a package copy. Read one config.json per key and version.
     Set<String> read = new HashSet<>();
-    for (PackageCopy copy : copies) {
+    for (CopiedPackageDirectory copy : copies) {
       String version = copy.key() + " " + copy.version();
       if (!isOtherKey(copy.key()) || read.contains(version)) {
         continue;

@@ -2,7 +2,7 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.IoErrorMessages;
@@ -20,7 +20,7 @@ import java.util.Optional;
 /// Markers are removed first and [LastOperation] is written last, before any step runs. If a run is
 /// killed in between, the next run reaches the same decision.
 public record StaleMarkers(
-    StateTree state, PackageConfig config, ResourceId id, VersionHistory history) {
+    AgentStateDirectory state, PackageConfig config, ResourceId id, VersionHistory history) {
 
   /// Removes stale markers before `mode` runs. An uninstall removes all of the key's markers.
   ///

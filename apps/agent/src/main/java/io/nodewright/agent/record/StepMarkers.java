@@ -2,7 +2,7 @@ package io.nodewright.agent.record;
 
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.config.Step;
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.IoErrorMessages;
@@ -22,7 +22,7 @@ public final class StepMarkers {
   private static final String FINGERPRINT = "fingerprint: ";
   private static final String PACKAGE_KEY = MarkerFile.PACKAGE_KEY;
 
-  private final StateTree state;
+  private final AgentStateDirectory state;
   private final String directory;
   private final String packageKey;
   private final InstantSource clock;
@@ -31,7 +31,7 @@ public final class StepMarkers {
   ///
   /// @param packageKey the package's key in the NodeWright; two keys may share a name and version
   public StepMarkers(
-      StateTree state, PackageConfig config, String packageKey, InstantSource clock) {
+      AgentStateDirectory state, PackageConfig config, String packageKey, InstantSource clock) {
     this.state = state;
     this.directory = "flags/" + config.name() + "/" + config.version() + "/";
     this.packageKey = packageKey;

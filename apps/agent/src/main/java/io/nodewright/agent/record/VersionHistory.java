@@ -1,6 +1,6 @@
 package io.nodewright.agent.record;
 
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.json.InvalidJsonException;
 import io.nodewright.agent.json.Json;
 import io.nodewright.agent.json.JsonReader;
@@ -29,13 +29,13 @@ public final class VersionHistory {
   private static final String UNKNOWN = "unknown";
   private static final int MAX_ENTRIES = 100;
 
-  private final StateTree state;
+  private final AgentStateDirectory state;
   private final String file;
   private final AgentLog messages;
   private final InstantSource clock;
 
   public VersionHistory(
-      StateTree state, String packageName, AgentLog messages, InstantSource clock) {
+      AgentStateDirectory state, String packageName, AgentLog messages, InstantSource clock) {
     this.state = state;
     this.file = "history/" + packageName + ".json";
     this.messages = messages;

@@ -20,7 +20,7 @@ public record AgentSettings(
     boolean writeLogs,
     boolean copyResolv,
     boolean alwaysRun,
-    RootMode rootMode,
+    HostAccessMode rootMode,
     List<String> notBoolean) {
 
   /// The variable that makes steps run even if they have a completion marker.
@@ -103,11 +103,11 @@ public record AgentSettings(
     };
   }
 
-  private static RootMode rootMode(Map<String, String> environment) throws AgentFailure {
+  private static HostAccessMode rootMode(Map<String, String> environment) throws AgentFailure {
     String value = environment.getOrDefault(ROOT_MODE, "");
     return switch (value) {
-      case "", "chroot" -> RootMode.CHROOT;
-      case "prefix" -> RootMode.PREFIX;
+      case "", "chroot" -> HostAccessMode.CHROOT;
+      case "prefix" -> HostAccessMode.PREFIX;
       default ->
           throw AgentFailure.of(ROOT_MODE + " \"" + value + "\" is neither chroot nor prefix");
     };

@@ -23,7 +23,7 @@ public record PackageRun(
     PackageConfig config,
     StepContext context,
     boolean alwaysRun,
-    StepProgress journal,
+    StepCompletionTracker journal,
     FlagFiles flags,
     VersionHistory history,
     StepLogs logs,
@@ -62,10 +62,10 @@ public record PackageRun(
   }
 
   private StepRun stepRun() throws AgentFailure {
-    StepVersions versions =
+    PackageVersionsForStep versions =
         mode.upgrades()
-            ? new StepVersions.Upgrade(history.currentVersion(), config.version())
-            : new StepVersions.None();
+            ? new PackageVersionsForStep.Upgrade(history.currentVersion(), config.version())
+            : new PackageVersionsForStep.None();
     return new StepRun(context, versions, messages);
   }
 

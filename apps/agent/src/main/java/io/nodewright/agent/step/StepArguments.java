@@ -42,15 +42,17 @@ public sealed interface StepArguments {
 
   /// The arguments to print before a step runs: `env:` references stay unresolved, and an upgrade
   /// step shows the previous and the current version.
-  static List<String> shown(Step step, StepVersions versions) {
-    if (step.upgradeStep() && versions instanceof StepVersions.Upgrade(var previous, var current)) {
+  static List<String> shown(Step step, PackageVersionsForStep versions) {
+    if (step.upgradeStep()
+        && versions instanceof PackageVersionsForStep.Upgrade(var previous, var current)) {
       return List.of(previous, current);
     }
     return step.arguments();
   }
 
   /// Resolves each `env:NAME` argument from the agent's own environment, not from the step's `env`.
-  static StepArguments resolve(Step step, StepVersions versions, Map<String, String> environment) {
+  static StepArguments resolve(
+      Step step, PackageVersionsForStep versions, Map<String, String> environment) {
     if (step.upgradeStep()) {
       return new Resolved(shown(step, versions)); // just the two versions
     }

@@ -2,7 +2,7 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.host.HostRoot;
 import io.nodewright.agent.host.TempFiles;
-import io.nodewright.agent.settings.RootMode;
+import io.nodewright.agent.settings.HostAccessMode;
 import java.io.OutputStream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ import java.util.Map;
 /// @param stepEnvironment the filtered environment that steps inherit
 public record StepContext(
     HostRoot root,
-    RootMode rootMode,
+    HostAccessMode rootMode,
     String copy,
     TempFiles tempFiles,
     Map<String, String> ownEnvironment,
@@ -31,6 +31,8 @@ public record StepContext(
   /// The root that a step runs in. Prefix mode never chroots, even for on-host steps.
   public StepRoot stepRoot(boolean onHost) {
     String path = root.path().toString();
-    return onHost && rootMode == RootMode.CHROOT ? StepRoot.host(path) : StepRoot.container(path);
+    return onHost && rootMode == HostAccessMode.CHROOT
+        ? StepRoot.host(path)
+        : StepRoot.container(path);
   }
 }

@@ -10,7 +10,7 @@ final class StepHeader {
   private StepHeader() {}
 
   /// For example: `apply apply.sh ['plain', "it's"] [0, 2] Idempotence.Disabled False`.
-  static String of(Mode mode, Step step, StepVersions versions) {
+  static String of(Mode mode, Step step, PackageVersionsForStep versions) {
     return String.join(
             " ",
             mode.id(),

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Builds the command for a step and runs it.
-record StepRun(StepContext context, StepVersions versions, AgentLog messages) {
+record StepRun(StepContext context, PackageVersionsForStep versions, AgentLog messages) {
 
   /// A step that is ready to start, or the reason why it cannot start.
   sealed interface Prepared {
@@ -70,8 +70,8 @@ record StepRun(StepContext context, StepVersions versions, AgentLog messages) {
     environment.put("SKYHOOK_DIR", copy);
     environment.put("STEP_ROOT", copy + "/skyhook_dir");
     switch (versions) {
-      case StepVersions.None _ -> {}
-      case StepVersions.Upgrade(String previous, String current) -> {
+      case PackageVersionsForStep.None _ -> {}
+      case PackageVersionsForStep.Upgrade(String previous, String current) -> {
         environment.put("PREVIOUS_VERSION", previous);
         environment.put("CURRENT_VERSION", current);
       }

@@ -1,8 +1,8 @@
 package io.nodewright.cli.authoring;
 
 import io.nodewright.cli.console.Console;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.console.UsageFailure;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public record AuthoringContext(
 
   /// Prints JSON or YAML, as selected by `--output`.
   void printDocument(JsonNode document) {
-    Documents.print(console, format.get(), document);
+    JsonYamlPrinter.print(console, format.get(), document);
   }
 
   /// Converts an I/O error to a one-line message.

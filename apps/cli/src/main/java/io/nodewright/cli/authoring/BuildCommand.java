@@ -1,7 +1,7 @@
 package io.nodewright.cli.authoring;
 
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.packages.PackageFolder;
@@ -129,7 +129,7 @@ public final class BuildCommand implements Callable<Integer> {
     String where = layout.isEmpty() ? archive : layout;
     String digest = built.manifest().digest();
     if (context.format().get().machineReadable()) {
-      ObjectNode json = Documents.object();
+      ObjectNode json = JsonYamlPrinter.object();
       json.put("image", name);
       json.put("digest", digest);
       json.put("written", where);

@@ -1,6 +1,6 @@
 package io.nodewright.cli.authoring;
 
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.compare.Difference;
 import io.nodewright.packages.compare.PackageComparison;
@@ -49,7 +49,7 @@ public final class DiffCommand implements Callable<Integer> {
       throw AuthoringContext.failure(e);
     }
     if (context.format().get().machineReadable()) {
-      ArrayNode all = Documents.object().arrayNode();
+      ArrayNode all = JsonYamlPrinter.object().arrayNode();
       for (Difference each : differences) {
         ObjectNode one = all.addObject();
         one.put("sign", each.sign());

@@ -1,8 +1,8 @@
 package io.nodewright.cli.authoring;
 
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.trial.StageOutcome;
 import io.nodewright.packages.trial.TrialPlan;
@@ -166,7 +166,7 @@ public final class PackageRunCommand implements Callable<Integer> {
   }
 
   private static ObjectNode document(String folder, boolean good, List<StageOutcome> outcomes) {
-    ObjectNode json = Documents.object();
+    ObjectNode json = JsonYamlPrinter.object();
     json.put("package", folder);
     json.put("good", good);
     ArrayNode stages = json.putArray("stages");

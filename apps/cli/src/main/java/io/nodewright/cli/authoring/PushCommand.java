@@ -1,7 +1,7 @@
 package io.nodewright.cli.authoring;
 
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.image.ImageSource;
@@ -94,7 +94,7 @@ public final class PushCommand implements Callable<Integer> {
       uploads = push.uploads();
     }
     if (context.format().get().machineReadable()) {
-      ObjectNode json = Documents.object();
+      ObjectNode json = JsonYamlPrinter.object();
       json.put("image", as.text());
       json.put("digest", digest);
       json.put("uploads", uploads);

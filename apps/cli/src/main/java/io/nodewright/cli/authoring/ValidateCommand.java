@@ -1,7 +1,7 @@
 package io.nodewright.cli.authoring;
 
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.ExitException;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.packages.lint.Issue;
 import io.nodewright.packages.lint.Lint;
 import io.nodewright.packages.trial.WorkFolder;
@@ -91,7 +91,7 @@ public final class ValidateCommand implements Callable<Integer> {
   }
 
   private static ArrayNode document(List<Issue> issues) {
-    ArrayNode all = Documents.object().arrayNode();
+    ArrayNode all = JsonYamlPrinter.object().arrayNode();
     for (Issue issue : issues) {
       ObjectNode one = all.addObject();
       one.put("level", issue.level().name());

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.AuthProviderConfig;
 import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.client.Config;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.oci.network.ProxyRules;
 import java.io.File;
 import java.io.IOException;
@@ -108,7 +108,7 @@ final class ConnectionResolver {
             .formatted(
                 host.contains(":") ? "[" + host + "]" : host,
                 env.getOrDefault("KUBERNETES_SERVICE_PORT", "443"));
-    ObjectNode content = Documents.object().put("current-context", IN_CLUSTER);
+    ObjectNode content = JsonYamlPrinter.object().put("current-context", IN_CLUSTER);
     addEntry(content, "context").put("cluster", IN_CLUSTER).put("user", IN_CLUSTER);
     addEntry(content, "cluster").put("server", server).put("certificate-authority", "ca.crt");
     addEntry(content, "user").put("tokenFile", token.toString());

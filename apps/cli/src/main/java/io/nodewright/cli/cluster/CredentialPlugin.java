@@ -3,8 +3,8 @@ package io.nodewright.cli.cluster;
 import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.ExecConfig;
 import io.fabric8.kubernetes.client.OAuthTokenProvider;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;
@@ -114,7 +114,7 @@ final class CredentialPlugin implements OAuthTokenProvider {
   }
 
   private ObjectNode execInfo(boolean interactive) {
-    ObjectNode execInfo = Documents.object();
+    ObjectNode execInfo = JsonYamlPrinter.object();
     execInfo.put("kind", "ExecCredential");
     execInfo.put("apiVersion", exec.getApiVersion());
     ObjectNode spec = execInfo.putObject("spec");

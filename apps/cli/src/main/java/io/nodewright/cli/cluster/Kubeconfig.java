@@ -2,8 +2,8 @@ package io.nodewright.cli.cluster;
 
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.io.File;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ record Kubeconfig(List<KubeconfigFile> files) {
       }
     }
     if (name.isEmpty()) {
-      return new Entry<>("", Documents.object(), new File(""));
+      return new Entry<>("", JsonYamlPrinter.object(), new File(""));
     }
     throw new Failure("%s \"%s\" is not in %s".formatted(kind, name, shown()));
   }

@@ -1,7 +1,7 @@
 package io.nodewright.cli.cluster;
 
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -64,7 +64,7 @@ record KubeconfigFile(File file, JsonNode content) {
         .valueStream()
         .filter(each -> each.path("name").asString("").equals(name))
         .findFirst()
-        .map(each -> each.path(kind) instanceof ObjectNode body ? body : Documents.object());
+        .map(each -> each.path(kind) instanceof ObjectNode body ? body : JsonYamlPrinter.object());
   }
 
   /// Replaces the file atomically, keeping its owner, its mode and any symlink to it.
@@ -73,7 +73,7 @@ record KubeconfigFile(File file, JsonNode content) {
     Path draft = target.resolveSibling("." + UUID.randomUUID());
     try {
       Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES);
-      Files.writeString(draft, Documents.yaml(content));
+      Files.writeString(draft, JsonYamlPrinter.yaml(content));
       Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(draft);
@@ -93,7 +93,7 @@ record KubeconfigFile(File file, JsonNode content) {
               .build();
       Iterator<Object> documents =
           new Load(settings).loadAllFromInputStream(new ByteArrayInputStream(bytes)).iterator();
-      return documents.hasNext() ? JSON.valueToTree(documents.next()) : Documents.object();
+      return documents.hasNext() ? JSON.valueToTree(documents.next()) : JsonYamlPrinter.object();
     }
   }
 

@@ -2,7 +2,7 @@ package io.nodewright.cli.cluster;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import java.util.Collections;
@@ -41,7 +41,7 @@ public record NodeSummary(
 
   /// Parses the node's `rollout_<nodeWright>` annotation: its order, batch and last handled reboot.
   public RolloutRecord rollout(String nodeWright) {
-    return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
+    return RolloutAnnotation.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
   /// The names of the NodeWrights for which the node has a state annotation.

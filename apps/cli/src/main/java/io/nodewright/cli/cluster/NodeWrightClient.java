@@ -3,8 +3,8 @@ package io.nodewright.cli.cluster;
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -115,13 +115,13 @@ public final class NodeWrightClient {
 
   /// Sets an annotation. The patch changes a single key, so it needs no resourceVersion.
   public void annotate(String name, String key, String value) {
-    ObjectNode patch = Documents.object();
+    ObjectNode patch = JsonYamlPrinter.object();
     patch.putObject("metadata").putObject("annotations").put(key, value);
     merge(PATH + "/" + ApiClient.encoded(name), name, patch);
   }
 
   public void unannotate(String name, String key) {
-    ObjectNode patch = Documents.object();
+    ObjectNode patch = JsonYamlPrinter.object();
     patch.putObject("metadata").putObject("annotations").putNull(key);
     merge(PATH + "/" + ApiClient.encoded(name), name, patch);
   }

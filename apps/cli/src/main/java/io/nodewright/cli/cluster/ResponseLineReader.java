@@ -24,7 +24,7 @@ final class ResponseLineReader implements AsyncBody.Consumer<List<ByteBuffer>> {
 
   /// Queued after each chunk. The reader requests the next chunk only when it reaches this marker,
   /// so output to a slow pipe cannot fill the heap.
-  private record Resume(AsyncBody body) implements QueueItem {}
+  private record RequestNextChunk(AsyncBody body) implements QueueItem {}
 
   private record End() implements QueueItem {}
 
@@ -54,7 +54,7 @@ final class ResponseLineReader implements AsyncBody.Consumer<List<ByteBuffer>> {
         }
       }
     }
-    queue.add(new Resume(body));
+    queue.add(new RequestNextChunk(body));
   }
 
   /// Marks the end of the response, after queueing any unterminated last line.
@@ -72,7 +72,7 @@ final class ResponseLineReader implements AsyncBody.Consumer<List<ByteBuffer>> {
     while (true) {
       switch (queue.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         case null -> throw ApiFailure.noResponse("timed out reading the response");
-        case Resume(var body) -> body.consume();
+        case RequestNextChunk(var body) -> body.consume();
         case Line(var text) -> {
           if (!more.test(text)) {
             return false;

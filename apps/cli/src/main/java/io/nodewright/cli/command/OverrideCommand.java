@@ -5,8 +5,8 @@ import io.nodewright.api.maintenance.Overrides;
 import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.engine.maintenance.PolicyOverride;
@@ -87,7 +87,7 @@ final class OverrideCommand implements Callable<Integer> {
                 "  drains and reboots may start immediately"));
         session.confirm(confirm.given());
       }
-      ObjectNode patch = Documents.object();
+      ObjectNode patch = JsonYamlPrinter.object();
       ObjectNode annotations = patch.putObject("metadata").putObject("annotations");
       Overrides.annotations(override).forEach(annotations::put);
       session.api().merge(path, patch);

@@ -6,11 +6,11 @@ import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.EntryRemoval;
-import io.nodewright.cli.edit.EntryRerun;
 import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeOrderEdit;
 import io.nodewright.cli.edit.NodeWriter;
+import io.nodewright.cli.edit.PackageStageRewind;
+import io.nodewright.cli.edit.PackageStateRemoval;
 import io.nodewright.cli.edit.PlannedEdit;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.NodePatterns;
@@ -136,12 +136,12 @@ final class RerunCommand implements Callable<Integer> {
       case Lookup.Found(var view) -> {
         PackageSpec spec = view.spec().packages().get(packageName);
         if (stage == null) {
-          yield NodeOrderEdit.keeping(name, new EntryRemoval(name, packageName, ""));
+          yield NodeOrderEdit.keeping(name, new PackageStateRemoval(name, packageName, ""));
         }
         if (spec == null) {
           throw StageArguments.notInSpec(packageName, "", name);
         }
-        yield new EntryRerun(name, spec, stage);
+        yield new PackageStageRewind(name, spec, stage);
       }
     };
   }

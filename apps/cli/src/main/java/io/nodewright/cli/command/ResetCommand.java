@@ -7,11 +7,11 @@ import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.BatchReset;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.EntryRemoval;
 import io.nodewright.cli.edit.NodeChange;
 import io.nodewright.cli.edit.NodeOrderEdit;
 import io.nodewright.cli.edit.NodeReset;
 import io.nodewright.cli.edit.NodeWriter;
+import io.nodewright.cli.edit.PackageStateRemoval;
 import io.nodewright.cli.edit.UninstallGuard;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -112,7 +112,7 @@ final class ResetCommand implements Callable<Integer> {
             guard.wrap(
                 withOrder(
                     name,
-                    new EntryRemoval(name, wanted.name(), wanted.version()),
+                    new PackageStateRemoval(name, wanted.name(), wanted.version()),
                     nodes,
                     wanted.name()::equals)),
             report);

@@ -8,8 +8,8 @@ import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.OperatorVersionCheck;
 import io.nodewright.cli.console.Console;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.ExitException;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.ChangeReport;
@@ -155,7 +155,7 @@ public final class Session implements AutoCloseable {
   /// exits with 1 if any write failed.
   void finish(ChangeReport report, String command, String nodeWright) {
     if (format().machineReadable()) {
-      Documents.print(console, format(), report.document(command, dryRun(), nodeWright));
+      JsonYamlPrinter.print(console, format(), report.document(command, dryRun(), nodeWright));
     }
     if (report.anyFailed()) {
       throw new ExitException(1);
@@ -164,7 +164,7 @@ public final class Session implements AutoCloseable {
 
   /// Prints JSON or YAML, as selected by `--output`.
   void printDocument(JsonNode document) {
-    Documents.print(console, format(), document);
+    JsonYamlPrinter.print(console, format(), document);
   }
 
   /// The nodes that match the patterns, for a read-only command. Warns about each pattern that

@@ -3,8 +3,8 @@ package io.nodewright.cli.command;
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.ChangeReport;
-import io.nodewright.cli.edit.EntryUpdate;
 import io.nodewright.cli.edit.NodeWriter;
+import io.nodewright.cli.edit.PackageStateUpdate;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -97,13 +97,13 @@ final class UpdateStateCommand implements Callable<Integer> {
               "nodewright \"%s\" is not paused; the operator may overwrite this edit"
                   .formatted(name));
     }
-    EntryUpdate change =
-        new EntryUpdate(name, nodeWright.spec().nodeSelector(), spec, stage, state, add);
+    PackageStateUpdate change =
+        new PackageStateUpdate(name, nodeWright.spec().nodeSelector(), spec, stage, state, add);
     session.finish(write(name, change), "update-state", name);
     return 0;
   }
 
-  private ChangeReport write(String name, EntryUpdate change) {
+  private ChangeReport write(String name, PackageStateUpdate change) {
     ChangeReport report = new ChangeReport();
     List<NodeSummary> targets = targets(name, report);
     if (!session.dryRun() && !confirm.given()) {

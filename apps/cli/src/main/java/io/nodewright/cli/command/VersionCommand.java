@@ -2,8 +2,8 @@ package io.nodewright.cli.command;
 
 import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.OperatorDeployment;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.UsageFailure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ final class VersionCommand implements Callable<Integer> {
   }
 
   private ObjectNode document(OperatorInfo operator) {
-    ObjectNode json = Documents.object();
+    ObjectNode json = JsonYamlPrinter.object();
     ObjectNode plugin = json.putObject("plugin");
     plugin.put("version", session.build().version());
     plugin.put("commit", session.build().commit());

@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.explain.DiagnosticCommand;
 import io.nodewright.cli.explain.ExplainRenderer;
+import io.nodewright.cli.explain.KubectlSuggestion;
 import io.nodewright.cli.explain.Remedy;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
@@ -34,6 +34,6 @@ record WaitReasonDisplay(
             ? ExplainRenderer.formatAge(Duration.between(time, now))
             : "",
         Remedy.of(rollout.name(), verdict, false),
-        DiagnosticCommand.of(rollout.name(), verdict));
+        KubectlSuggestion.of(rollout.name(), verdict));
   }
 }

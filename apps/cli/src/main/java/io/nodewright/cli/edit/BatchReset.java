@@ -1,6 +1,6 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +32,7 @@ public record BatchReset(JsonNode status, boolean order) {
 
   /// The merge patch, without a resourceVersion.
   public ObjectNode patch() {
-    ObjectNode patch = Documents.object();
+    ObjectNode patch = JsonYamlPrinter.object();
     ObjectNode changed = patch.putObject("status");
     List<String> names = compartments();
     if (!names.isEmpty()) {

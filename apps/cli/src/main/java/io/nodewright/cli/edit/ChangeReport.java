@@ -1,6 +1,6 @@
 package io.nodewright.cli.edit;
 
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -50,7 +50,7 @@ public final class ChangeReport {
   /// @param command the full command name, such as `node reset`
   /// @param nodeWright empty if the command does not apply to a NodeWright
   public ObjectNode document(String command, boolean dryRun, String nodeWright) {
-    ObjectNode json = Documents.object();
+    ObjectNode json = JsonYamlPrinter.object();
     json.put("command", command);
     json.put("dryRun", dryRun);
     if (nodeWright.isEmpty()) {

@@ -2,7 +2,7 @@ package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,7 +21,7 @@ public record IgnoreLabel(boolean ignored) implements NodeChange {
       String reason = ignored ? "already ignored" : "not ignored";
       return new PlannedEdit.Skip(reason, "node \"%s\": %s".formatted(name, reason), false);
     }
-    ObjectNode patch = Documents.object();
+    ObjectNode patch = JsonYamlPrinter.object();
     ObjectNode labels = patch.putObject("metadata").putObject("labels");
     if (ignored) {
       labels.put(Keys.IGNORE, Keys.TRUE);

@@ -1,7 +1,7 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.RolloutRecord;
@@ -62,7 +62,7 @@ public final class NodeOrderEdit {
       if (step instanceof PlannedEdit.Change change && !edited.equals(stored)) {
         ObjectNode annotations = NodeStatePatches.annotations(change.patch());
         if (!annotations.has(Keys.rollout(nodeWright))) {
-          annotations.put(Keys.rollout(nodeWright), RolloutRecords.write(edited));
+          annotations.put(Keys.rollout(nodeWright), RolloutAnnotation.write(edited));
         }
       }
       return step;

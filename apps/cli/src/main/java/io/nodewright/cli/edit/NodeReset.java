@@ -4,7 +4,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -48,7 +48,7 @@ public final class NodeReset implements NodeChange {
       return new PlannedEdit.Skip(
           "nothing to reset", "node \"" + node.name() + "\": unchanged", false);
     }
-    ObjectNode patch = Documents.object();
+    ObjectNode patch = JsonYamlPrinter.object();
     ObjectNode metadata = patch.putObject("metadata");
     ObjectNode nulls = metadata.putObject("annotations");
     annotations.stream().filter(node.annotations()::containsKey).forEach(nulls::putNull);

@@ -2,7 +2,7 @@ package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -16,7 +16,7 @@ final class NodeStatePatches {
 
   /// A patch that stores these package records, or removes the annotation if there are none.
   static ObjectNode store(String nodeWright, SortedMap<PackageRef, PackageRecord> entries) {
-    ObjectNode patch = Documents.object();
+    ObjectNode patch = JsonYamlPrinter.object();
     ObjectNode annotations = annotations(patch);
     if (entries.isEmpty()) {
       annotations.putNull(Keys.nodeState(nodeWright));

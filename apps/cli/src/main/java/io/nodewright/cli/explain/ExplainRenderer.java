@@ -1,6 +1,6 @@
 package io.nodewright.cli.explain;
 
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.explain.Explanation.Finding;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
@@ -90,7 +90,7 @@ public final class ExplainRenderer {
     if (!remedy.isEmpty()) {
       lines.add("    remedy: " + remedy);
     }
-    String diagnostic = DiagnosticCommand.of(first.nodeWright(), first.verdict());
+    String diagnostic = KubectlSuggestion.of(first.nodeWright(), first.verdict());
     if (!diagnostic.isEmpty()) {
       lines.add("    details: " + diagnostic);
     }
@@ -101,7 +101,7 @@ public final class ExplainRenderer {
     ArrayNode document = JsonNodeFactory.instance.arrayNode();
     for (Finding each : findings) {
       Verdict verdict = each.verdict();
-      ObjectNode json = Documents.object();
+      ObjectNode json = JsonYamlPrinter.object();
       json.put("nodewrightName", each.nodeWright());
       json.put("nodeName", verdict.node());
       json.put("package", verdict.packageName());
@@ -113,7 +113,7 @@ public final class ExplainRenderer {
         case Since.Unknown _ -> json.putNull("since");
       }
       json.put("release", Remedy.of(each.nodeWright(), verdict, false));
-      json.put("lookDeeper", DiagnosticCommand.of(each.nodeWright(), verdict));
+      json.put("lookDeeper", KubectlSuggestion.of(each.nodeWright(), verdict));
       document.add(json);
     }
     return document;

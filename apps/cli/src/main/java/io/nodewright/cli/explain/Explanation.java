@@ -123,7 +123,7 @@ public final class Explanation {
 
   /// Adds details from the NodeWright's status: when the wait began, and any rejected API write.
   private Verdict withStoredDetails(String nodeWright, Verdict wait, HeldNodes stored) {
-    Verdict dated = stored.dated(wait, WaitStart.of(wait, nodeWright, seen));
+    Verdict dated = stored.dated(wait, WaitStartEstimator.of(wait, nodeWright, seen));
     boolean configMap = wait.reason() == Reason.WAITS_FOR_CONFIG_MAP;
     if (!configMap && wait.reason() != Reason.STARTING) {
       return dated;

@@ -1,7 +1,7 @@
 package io.nodewright.cli.nodes;
 
 import io.nodewright.cli.cluster.NodeSummary;
-import io.nodewright.cli.console.Documents;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.Table;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -83,7 +83,7 @@ public final class NodeRows {
 
   /// The JSON or YAML output of `node list`.
   public ObjectNode listDocument(String nodeWright) {
-    ObjectNode document = names(Documents.object(), nodeWright);
+    ObjectNode document = names(JsonYamlPrinter.object(), nodeWright);
     ArrayNode nodes = document.putArray("nodes");
     for (NodeRow row : rows) {
       ObjectNode json = nodes.addObject();

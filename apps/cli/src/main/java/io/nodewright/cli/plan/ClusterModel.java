@@ -10,7 +10,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -25,10 +25,10 @@ record ClusterModel(
     EngineSettings settings,
     NodeModel nodes,
     NodeWrightModel nodeWrights,
-    ViewStore<PolicyView> policies,
+    SnapshotCachingMap<PolicyView> policies,
     MaintenanceModel maintenance,
     JobModel jobs,
-    ViewStore<ConfigMapView> configMaps,
+    SnapshotCachingMap<ConfigMapView> configMaps,
     PodModel pods) {
 
   ClusterModel(EngineSettings settings, NodeModel nodes, PodModel pods) {
@@ -36,10 +36,10 @@ record ClusterModel(
         settings,
         nodes,
         new NodeWrightModel(),
-        new ViewStore<>(),
+        new SnapshotCachingMap<>(),
         new MaintenanceModel(),
         new JobModel(),
-        new ViewStore<>(),
+        new SnapshotCachingMap<>(),
         pods);
   }
 
@@ -131,7 +131,7 @@ record ClusterModel(
   }
 
   private void updateConfigMap(
-      ConfigMapView map, boolean gateOpen, SortedMap<String, String> data, FirstNode claim) {
+      ConfigMapView map, boolean gateOpen, SortedMap<String, String> data, FirstNodeClaim claim) {
     configMaps.put(
         map.name(),
         new ConfigMapView(

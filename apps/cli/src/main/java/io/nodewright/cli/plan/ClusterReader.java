@@ -59,7 +59,7 @@ final class ClusterReader implements Lister {
     if (path.startsWith("/api/v1/pods") || path.endsWith(ApiClient.encoded(Keys.NODE_METADATA))) {
       return List.of(); // workload pods are read on demand, and node metadata affects no rollout
     }
-    for (PlanKind each : PlanKind.values()) {
+    for (PlanInputKind each : PlanInputKind.values()) {
       if (each.path().equals(path)) {
         return stored.all(each).stream()
             .flatMap(json -> view.apply(JsonMapper.shared().treeToValue(json, kind)).stream())

@@ -4,8 +4,8 @@ import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.console.Documents;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,9 +20,9 @@ record DryRun(ApiClient api, PlanWarnings notices) {
   ///
   /// @param stored the current object, or a `MissingNode` if it is new
   /// @throws Failure if the manifest is rejected
-  ObjectNode apply(PlanKind kind, Class<?> type, ObjectNode manifest, JsonNode stored) {
-    ObjectNode patch = ApplyPatch.of(manifest, stored);
-    ObjectNode merged = ApplyPatch.merge(stored, patch);
+  ObjectNode apply(PlanInputKind kind, Class<?> type, ObjectNode manifest, JsonNode stored) {
+    ObjectNode patch = KubectlApplyMergePatch.of(manifest, stored);
+    ObjectNode merged = KubectlApplyMergePatch.merge(stored, patch);
     try {
       ApiClient.DryRunResult admitted =
           stored.isMissingNode()
@@ -42,7 +42,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
         throw new Failure(withoutObject(e.line()));
       }
       notices.skip("CRD schema and the cluster's admission policies", e.line());
-      StrictJson.check(asSent(ApplyPatch.merge(Documents.object(), patch)), type);
+      StrictJson.check(asSent(KubectlApplyMergePatch.merge(JsonYamlPrinter.object(), patch)), type);
       return asSent(merged);
     }
   }

@@ -61,7 +61,7 @@ final class Forecast {
   private final Map<String, Set<Reason>> reportedWaits = new HashMap<>();
   private final WaitReasonLog blockers = new WaitReasonLog();
   private final WaitReasonLog waits = new WaitReasonLog();
-  private final WindowLog windows;
+  private final ClosedWindowWaitLog windows;
   private Instant now;
   private boolean midBatch;
   private int maxNodesDown;
@@ -75,13 +75,13 @@ final class Forecast {
       Set<String> unfinished,
       WaitReasonLog blockers,
       WaitReasonLog waits,
-      WindowLog windows,
+      ClosedWindowWaitLog windows,
       int maxNodesDown) {}
 
   Forecast(ClusterModel cluster, Instant now) {
     this.cluster = cluster;
     this.now = now;
-    this.windows = new WindowLog(cluster);
+    this.windows = new ClosedWindowWaitLog(cluster);
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
         .forEach(view -> logs.put(view.name(), new RolloutLog(view, cluster)));
@@ -136,7 +136,7 @@ final class Forecast {
   }
 
   private void fastForward() {
-    FastForward shortcut = new FastForward(cluster);
+    MidBatchFastForward shortcut = new MidBatchFastForward(cluster);
     Collection<Decision> decisions = midBatch ? latest.values() : List.of();
     while (!decisions.isEmpty()) {
       decisions = shortcut.next(decisions, now);
@@ -188,7 +188,7 @@ final class Forecast {
   private boolean reconcile(NodeWrightView view, RolloutLog log) {
     Decision decision = engine.decide(cluster.snapshot(), view.name(), now, decisionCache);
     latest.put(view.name(), decision);
-    midBatch &= FastForward.mayFollow(view, decision);
+    midBatch &= MidBatchFastForward.mayFollow(view, decision);
     boolean changed = cluster.perform(decision.own(), now);
     changed |= performOnNodes(decision);
     if (decision.own().stream().anyMatch(Action.WriteStatus.class::isInstance)) {

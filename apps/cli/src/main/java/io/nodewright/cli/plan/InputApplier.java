@@ -53,8 +53,8 @@ final class InputApplier {
     List<Plan.Resource> resources = new ArrayList<>();
     List<String> errors = new ArrayList<>();
     for (ManifestObject object : input.objects()) {
-      PlanKind kind = PlanKind.of(object);
-      if (kind == PlanKind.DEPLOYMENT_POLICY) {
+      PlanInputKind kind = PlanInputKind.of(object);
+      if (kind == PlanInputKind.DEPLOYMENT_POLICY) {
         inputPolicies.add(object.name());
       }
       try {
@@ -72,18 +72,19 @@ final class InputApplier {
     }
     for (String name : input.deletions()) {
       cluster.nodeWrights().delete(name);
-      resources.add(new Plan.Resource(PlanKind.NODEWRIGHT.kind(), name, Change.DELETE));
+      resources.add(new Plan.Resource(PlanInputKind.NODEWRIGHT.kind(), name, Change.DELETE));
     }
     return resources;
   }
 
   /// Migrates a Skyhook or legacy DeploymentPolicy as the operator would: creates the converted
   /// object if it is missing, and otherwise leaves that object unchanged.
-  private Change migrate(PlanKind kind, ManifestObject object) {
+  private Change migrate(PlanInputKind kind, ManifestObject object) {
     LegacyKind legacy = LegacyKind.named(object.kind()).orElseThrow();
     boolean migrated = !stored.get(kind, object.name()).isMissingNode();
     JsonNode before = migrated ? stored.legacy(legacy, object.name()) : MissingNode.getInstance();
-    JsonNode after = ApplyPatch.merge(before, ApplyPatch.of(object.json(), before));
+    JsonNode after =
+        KubectlApplyMergePatch.merge(before, KubectlApplyMergePatch.of(object.json(), before));
     LegacyRules rules = new LegacyRules(legacy, _ -> migrated, this::policyPresence);
     accept(object, before.isMissingNode() ? rules.onCreate(after) : rules.onUpdate(before, after));
     if (migrated) {
@@ -94,7 +95,7 @@ final class InputApplier {
     return apply(kind, new ManifestObject(object.source(), target));
   }
 
-  private Change apply(PlanKind kind, ManifestObject object) {
+  private Change apply(PlanInputKind kind, ManifestObject object) {
     JsonNode before = stored.get(kind, object.name());
     boolean changed =
         switch (kind) {
@@ -134,7 +135,8 @@ final class InputApplier {
   }
 
   private <T> T afterDryRun(ManifestObject object, JsonNode before, Class<T> type) {
-    return JSON.treeToValue(dryRun.apply(PlanKind.of(object), type, object.json(), before), type);
+    return JSON.treeToValue(
+        dryRun.apply(PlanInputKind.of(object), type, object.json(), before), type);
   }
 
   private boolean applyNodeWright(ManifestObject object, JsonNode before) {
@@ -158,12 +160,12 @@ final class InputApplier {
   private NodeWright dryRunNodeWright(ManifestObject object, JsonNode before) {
     String policy = object.json().path("spec").path(POLICY_FIELD).stringValue("");
     if (!inputPolicies.contains(policy)
-        || !stored.get(PlanKind.DEPLOYMENT_POLICY, policy).isMissingNode()) {
+        || !stored.get(PlanInputKind.DEPLOYMENT_POLICY, policy).isMissingNode()) {
       return afterDryRun(object, before, NodeWright.class);
     }
     ObjectNode manifest = object.json().deepCopy();
     manifest.withObjectProperty("spec").putNull(POLICY_FIELD);
-    ObjectNode after = dryRun.apply(PlanKind.NODEWRIGHT, NodeWright.class, manifest, before);
+    ObjectNode after = dryRun.apply(PlanInputKind.NODEWRIGHT, NodeWright.class, manifest, before);
     after.withObjectProperty("spec").put(POLICY_FIELD, policy);
     return JSON.treeToValue(after, NodeWright.class);
   }
@@ -175,7 +177,7 @@ final class InputApplier {
   private PolicyPresence policyPresence(String name) {
     return inputPolicies.contains(name)
             || cluster.policies().all().containsKey(name)
-            || stored.forbidden(PlanKind.DEPLOYMENT_POLICY)
+            || stored.forbidden(PlanInputKind.DEPLOYMENT_POLICY)
         ? PolicyPresence.PRESENT
         : PolicyPresence.MISSING;
   }

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /// The Jobs of a forecast. Every Job succeeds, and expires as soon as its result is recorded.
 final class JobModel {
-  private final ViewStore<List<JobFacts>> byNode = new ViewStore<>();
+  private final SnapshotCachingMap<List<JobFacts>> byNode = new SnapshotCachingMap<>();
   private int created;
 
   SortedMap<String, List<JobFacts>> all() {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// The MaintenancePolicies of a forecast. Their health checks are assumed to pass.
 final class MaintenanceModel {
-  private final ViewStore<MaintenancePolicyView> policies = new ViewStore<>();
+  private final SnapshotCachingMap<MaintenancePolicyView> policies = new SnapshotCachingMap<>();
   private Instant deadline = Instant.MAX;
 
   SortedMap<String, MaintenancePolicyView> all() {

@@ -29,7 +29,7 @@ import tools.jackson.core.JsonPointer;
 final class NodeModel {
   private final NodeViews reader = new NodeViews();
   private final Map<String, Node> objects = new HashMap<>();
-  private final ViewStore<NodeView> views = new ViewStore<>();
+  private final SnapshotCachingMap<NodeView> views = new SnapshotCachingMap<>();
   private final Set<String> cordoned = new HashSet<>();
 
   void add(Node node) {

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 final class NodeWrightModel {
-  private final ViewStore<NodeWrightView> views = new ViewStore<>();
+  private final SnapshotCachingMap<NodeWrightView> views = new SnapshotCachingMap<>();
 
   void add(NodeWrightView view) {
     views.put(view.name(), view);

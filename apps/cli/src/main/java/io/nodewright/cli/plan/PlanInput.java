@@ -37,10 +37,10 @@ public record PlanInput(
       }
     }
     if (objects.isEmpty() && !files.isEmpty()) {
-      throw new Failure("the input has nothing to plan; expected " + PlanKind.expected());
+      throw new Failure("the input has nothing to plan; expected " + PlanInputKind.expected());
     }
     requireUniqueNames(objects, deletions);
-    objects.sort(Comparator.comparing(PlanKind::of));
+    objects.sort(Comparator.comparing(PlanInputKind::of));
     return new PlanInput(objects, new TreeSet<>(deletions), skipped);
   }
 
@@ -49,17 +49,18 @@ public record PlanInput(
   private static boolean relevant(ManifestObject object) {
     return object.apiVersion().startsWith(Keys.PREFIX)
         || object.apiVersion().startsWith(Keys.LEGACY_PREFIX)
-        || object.kind().equals(PlanKind.NODEWRIGHT.kind());
+        || object.kind().equals(PlanInputKind.NODEWRIGHT.kind());
   }
 
   private static void requireUniqueNames(List<ManifestObject> objects, List<String> deletions) {
     Map<String, String> sources = new HashMap<>();
-    deletions.forEach(name -> sources.put(PlanKind.NODEWRIGHT.kind() + " " + name, "--delete"));
+    deletions.forEach(
+        name -> sources.put(PlanInputKind.NODEWRIGHT.kind() + " " + name, "--delete"));
     for (ManifestObject object : objects) {
       if (object.name().isEmpty()) {
         throw new Failure(object.source() + ": metadata.name is required and must be a string");
       }
-      String id = PlanKind.of(object).kind() + " " + object.name();
+      String id = PlanInputKind.of(object).kind() + " " + object.name();
       String other = sources.put(id, object.source());
       if (other != null) {
         throw new Failure(

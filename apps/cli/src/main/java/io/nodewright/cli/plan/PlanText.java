@@ -104,7 +104,7 @@ public final class PlanText {
         plan.resources().stream()
             .anyMatch(
                 each ->
-                    each.kind().equals(PlanKind.NODEWRIGHT.kind())
+                    each.kind().equals(PlanInputKind.NODEWRIGHT.kind())
                         && each.name().equals(rollout.nodeWright()));
     lines.add("");
     lines.add(

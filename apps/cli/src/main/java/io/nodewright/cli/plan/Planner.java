@@ -128,7 +128,7 @@ public final class Planner {
 
   private void reviewMaintenancePolicies(Instant now) {
     for (MaintenancePolicyView policy : cluster.maintenance().all().values()) {
-      if (inInput(PlanKind.MAINTENANCE_POLICY, policy.name())) {
+      if (inInput(PlanInputKind.MAINTENANCE_POLICY, policy.name())) {
         Stream.concat(
                 PolicyWarnings.ofSpec(policy.spec(), now).stream(),
                 PolicyWarnings.ofNodes(policy.spec(), cluster.nodes().all().values()).stream())
@@ -138,17 +138,17 @@ public final class Planner {
   }
 
   private boolean concerns(NodeWrightView view) {
-    return inInput(PlanKind.NODEWRIGHT, view.name())
-        || inInput(PlanKind.DEPLOYMENT_POLICY, view.spec().deploymentPolicy());
+    return inInput(PlanInputKind.NODEWRIGHT, view.name())
+        || inInput(PlanInputKind.DEPLOYMENT_POLICY, view.spec().deploymentPolicy());
   }
 
   /// Whether the input has a MaintenancePolicy, which can block any NodeWright.
   private boolean hasMaintenancePolicy() {
     return resources.stream()
-        .anyMatch(each -> each.kind().equals(PlanKind.MAINTENANCE_POLICY.kind()));
+        .anyMatch(each -> each.kind().equals(PlanInputKind.MAINTENANCE_POLICY.kind()));
   }
 
-  private boolean inInput(PlanKind kind, String name) {
+  private boolean inInput(PlanInputKind kind, String name) {
     return resources.stream()
         .anyMatch(each -> each.kind().equals(kind.kind()) && each.name().equals(name));
   }
@@ -156,8 +156,8 @@ public final class Planner {
   private boolean policyUnreadable(NodeWrightView view) {
     String policy = view.spec().deploymentPolicy();
     return !policy.isEmpty()
-        && stored.forbidden(PlanKind.DEPLOYMENT_POLICY)
-        && !inInput(PlanKind.DEPLOYMENT_POLICY, policy);
+        && stored.forbidden(PlanInputKind.DEPLOYMENT_POLICY)
+        && !inInput(PlanInputKind.DEPLOYMENT_POLICY, policy);
   }
 
   private Plan.Rollout rollout(RolloutLog log, boolean finishes) {

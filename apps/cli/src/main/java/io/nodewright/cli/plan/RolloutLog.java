@@ -24,11 +24,12 @@ final class RolloutLog {
   private final NodeWrightView nodeWright;
   private final Map<String, String> compartmentOf;
   private final List<Plan.Batch> batches = new ArrayList<>();
-  private final SortedMap<String, Work> work = new TreeMap<>();
+  private final SortedMap<String, StagesAndInterrupts> work = new TreeMap<>();
   private final Map<String, List<String>> awaitingWork = new HashMap<>();
   private PublishedStatus previous = PublishedStatus.NONE;
 
-  private record Work(Map<String, List<String>> stages, List<Plan.Disruption> interrupts) {}
+  private record StagesAndInterrupts(
+      Map<String, List<String>> stages, List<Plan.Disruption> interrupts) {}
 
   RolloutLog(NodeWrightView nodeWright, ClusterModel cluster) {
     this.nodeWright = nodeWright;
@@ -56,9 +57,10 @@ final class RolloutLog {
 
   void jobCompleted(JobFacts job) {
     awaitingWork.remove(job.key().node());
-    Work done =
+    StagesAndInterrupts done =
         work.computeIfAbsent(
-            job.key().node(), _ -> new Work(new LinkedHashMap<>(), new ArrayList<>()));
+            job.key().node(),
+            _ -> new StagesAndInterrupts(new LinkedHashMap<>(), new ArrayList<>()));
     for (PackageRef ref : job.covers().isEmpty() ? Set.of(job.key().ref()) : job.covers()) {
       done.stages()
           .computeIfAbsent(ref.shown(), _ -> new ArrayList<>())
@@ -85,7 +87,7 @@ final class RolloutLog {
 
   /// Groups the nodes by the work that they do, largest group first.
   List<Plan.Group> groups() {
-    Map<Work, List<String>> nodes = new LinkedHashMap<>();
+    Map<StagesAndInterrupts, List<String>> nodes = new LinkedHashMap<>();
     work.forEach((node, done) -> nodes.computeIfAbsent(done, _ -> new ArrayList<>()).add(node));
     return nodes.entrySet().stream()
         .map(

@@ -23,11 +23,12 @@ final class StoredResources {
   StoredResources(ApiClient api, PlanWarnings notices) {
     this.api = api;
     this.notices = notices;
-    collections.put(PlanKind.NODEWRIGHT.path(), list(PlanKind.NODEWRIGHT.path())); // must succeed
+    collections.put(
+        PlanInputKind.NODEWRIGHT.path(), list(PlanInputKind.NODEWRIGHT.path())); // must succeed
   }
 
   /// Returns a `MissingNode` if there is no such object.
-  JsonNode get(PlanKind kind, String name) {
+  JsonNode get(PlanInputKind kind, String name) {
     return collection(kind.kind(), kind.path()).getOrDefault(name, MissingNode.getInstance());
   }
 
@@ -35,11 +36,11 @@ final class StoredResources {
     return collection(kind.kind(), kind.path()).getOrDefault(name, MissingNode.getInstance());
   }
 
-  Collection<JsonNode> all(PlanKind kind) {
+  Collection<JsonNode> all(PlanInputKind kind) {
     return collection(kind.kind(), kind.path()).values();
   }
 
-  boolean forbidden(PlanKind kind) {
+  boolean forbidden(PlanInputKind kind) {
     return forbidden.contains(kind.path());
   }
 

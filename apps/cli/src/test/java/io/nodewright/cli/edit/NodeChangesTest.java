@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nodewright.api.Keys;
-import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.cluster.NodeSummary;
@@ -63,7 +63,7 @@ class NodeChangesTest {
                 Keys.managed("nw"),
                 PENDING_INTERRUPT,
                 Keys.rollout("nw"),
-                RolloutRecords.write(order))));
+                RolloutAnnotation.write(order))));
   }
 
   private static JsonNode written(NodeChange change, NodeSummary node, String key) {
@@ -71,7 +71,7 @@ class NodeChangesTest {
   }
 
   private static RolloutRecord rollout(NodeChange change) {
-    return RolloutRecords.read(written(change, node(1), Keys.rollout("nw")).stringValue());
+    return RolloutAnnotation.read(written(change, node(1), Keys.rollout("nw")).stringValue());
   }
 
   private final Lookup found = new Lookup.Found(view(false));
@@ -110,7 +110,7 @@ class NodeChangesTest {
   void aRerunKeepsTheNodeOrder() {
     assertEquals(
         node(1).rollout("nw").withOrderKept(true),
-        rollout(NodeOrderEdit.keeping("nw", new EntryRemoval("nw", "p", ""))));
+        rollout(NodeOrderEdit.keeping("nw", new PackageStateRemoval("nw", "p", ""))));
   }
 
   @Test
@@ -126,12 +126,12 @@ class NodeChangesTest {
   void aRerunFromAStageKeepsAPendingInterruptAndCannotSkipIt() {
     PackageSpec spec = view(false).spec().packages().firstEntry().getValue();
     assertTrue(
-        written(new EntryRerun("nw", spec, Stage.APPLY), node(1), Keys.nodeState("nw"))
+        written(new PackageStageRewind("nw", spec, Stage.APPLY), node(1), Keys.nodeState("nw"))
             .stringValue()
             .contains("\"changedKeys\":\"a\""));
     assertEquals(
         "has not finished stage interrupt",
-        ((PlannedEdit.Skip) new EntryRerun("nw", spec, Stage.POST_INTERRUPT).plan(node(1)))
+        ((PlannedEdit.Skip) new PackageStageRewind("nw", spec, Stage.POST_INTERRUPT).plan(node(1)))
             .reason());
   }
 }

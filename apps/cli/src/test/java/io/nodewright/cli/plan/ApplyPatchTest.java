@@ -33,7 +33,7 @@ class ApplyPatchTest {
   }
 
   private JsonNode apply(String manifest) {
-    return ApplyPatch.merge(stored, ApplyPatch.of(yaml(manifest), stored));
+    return KubectlApplyMergePatch.merge(stored, KubectlApplyMergePatch.of(yaml(manifest), stored));
   }
 
   private static ObjectNode yaml(String text) {

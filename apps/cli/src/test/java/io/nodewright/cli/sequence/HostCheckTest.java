@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.nodewright.cli.sequence.HostState.Step;
-import io.nodewright.cli.sequence.UserAction.SetKey;
+import io.nodewright.cli.sequence.UserAction.SetConfigKey;
 import io.nodewright.cli.sequence.UserAction.Uninstall;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Feeds faulty hosts to [HostCheck], because a correct operator never exercises its failures.
+/// Feeds faulty hosts to [HostSpecComparison], because a correct operator never exercises its
+/// failures.
 class HostCheckTest {
   private static final Spec INSTALLED =
       Spec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));
-  private static final Spec KERNEL = INSTALLED.after(new SetKey("kernel.a", "v1"));
-  private static final Spec SERVICE = INSTALLED.after(new SetKey("service.a", "v1"));
-  private static final Spec PLAIN = INSTALLED.after(new SetKey("plain.a", "v1"));
+  private static final Spec KERNEL = INSTALLED.after(new SetConfigKey("kernel.a", "v1"));
+  private static final Spec SERVICE = INSTALLED.after(new SetConfigKey("service.a", "v1"));
+  private static final Spec PLAIN = INSTALLED.after(new SetConfigKey("plain.a", "v1"));
   private static final Spec UNINSTALLED = INSTALLED.after(new Uninstall());
   private static final String NOT_IN_EFFECT = "in effect since the last boot or restart";
 
@@ -121,7 +122,7 @@ class HostCheckTest {
       HostState host = new HostState(steps.getLast().files(), "boot-" + boot, steps, calls);
       return String.join(
           "; ",
-          HostCheck.differences(host, spec, interrupt).stream()
+          HostSpecComparison.differences(host, spec, interrupt).stream()
               .map(difference -> difference.split(":", 2)[0])
               .toList());
     }

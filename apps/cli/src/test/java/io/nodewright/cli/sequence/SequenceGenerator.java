@@ -6,14 +6,14 @@ import io.nodewright.cli.sequence.UserAction.CloseWindow;
 import io.nodewright.cli.sequence.UserAction.Downgrade;
 import io.nodewright.cli.sequence.UserAction.Edit;
 import io.nodewright.cli.sequence.UserAction.OpenWindow;
-import io.nodewright.cli.sequence.UserAction.RemoveKey;
+import io.nodewright.cli.sequence.UserAction.RemoveConfigKey;
 import io.nodewright.cli.sequence.UserAction.Rerun;
 import io.nodewright.cli.sequence.UserAction.RerunConfig;
 import io.nodewright.cli.sequence.UserAction.Reset;
 import io.nodewright.cli.sequence.UserAction.ResetNode;
 import io.nodewright.cli.sequence.UserAction.ResetPackage;
 import io.nodewright.cli.sequence.UserAction.Revert;
-import io.nodewright.cli.sequence.UserAction.SetKey;
+import io.nodewright.cli.sequence.UserAction.SetConfigKey;
 import io.nodewright.cli.sequence.UserAction.Uninstall;
 import io.nodewright.cli.sequence.UserAction.Upgrade;
 import io.nodewright.cli.sequence.UserAction.UpgradeToFailingVersion;
@@ -94,12 +94,12 @@ final class SequenceGenerator {
   private UserAction action() {
     List<UserAction> actions = new ArrayList<>();
     String value = "v" + (steps.size() + 1);
-    offer(actions, 3, new SetKey("kernel.a", value));
-    offer(actions, 2, new SetKey("service.a", value));
-    offer(actions, 3, new SetKey(pick(OPTIONAL_KEYS), value));
+    offer(actions, 3, new SetConfigKey("kernel.a", value));
+    offer(actions, 2, new SetConfigKey("service.a", value));
+    offer(actions, 3, new SetConfigKey(pick(OPTIONAL_KEYS), value));
     List<String> removable = OPTIONAL_KEYS.stream().filter(spec.config()::containsKey).toList();
     if (!removable.isEmpty()) {
-      offer(actions, 2, new RemoveKey(pick(removable)));
+      offer(actions, 2, new RemoveConfigKey(pick(removable)));
     }
     offer(actions, spec.config().equals(spec.previousConfig()) ? 0 : 4, new Revert());
     offer(actions, 4, new Upgrade());

@@ -43,7 +43,7 @@ final class SequenceRun implements AutoCloseable {
 
   private final Sequence sequence;
   private final List<SandboxNode> hosts;
-  private final User user;
+  private final UserActionPerformer user;
   private final RolloutObserver observer;
   private final Map<SandboxNode, RebootCauses> rebootCauses = new LinkedHashMap<>();
 
@@ -57,7 +57,7 @@ final class SequenceRun implements AutoCloseable {
   SequenceRun(Sandbox sandbox, Plugin plugin, Sequence sequence, List<SandboxNode> hosts) {
     this.sequence = sequence;
     this.hosts = hosts;
-    user = new User(sandbox, plugin, sequence, hosts);
+    user = new UserActionPerformer(sandbox, plugin, sequence, hosts);
     observer = new RolloutObserver(sandbox.client(), sequence.name(), hosts);
     hosts.forEach(host -> rebootCauses.put(host, new RebootCauses(sequence.interrupt())));
   }
@@ -174,7 +174,7 @@ final class SequenceRun implements AutoCloseable {
     for (var entry : rebootCauses.entrySet()) {
       HostState host = HostState.read(entry.getKey());
       List<String> found =
-          new ArrayList<>(HostCheck.differences(host, user.spec(), sequence.interrupt()));
+          new ArrayList<>(HostSpecComparison.differences(host, user.spec(), sequence.interrupt()));
       found.addAll(entry.getValue().settle(host.reboots()));
       found.forEach(difference -> differences.add(entry.getKey().name() + ": " + difference));
     }

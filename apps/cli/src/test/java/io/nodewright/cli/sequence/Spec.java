@@ -3,9 +3,9 @@ package io.nodewright.cli.sequence;
 import io.nodewright.cli.sequence.UserAction.CancelUninstall;
 import io.nodewright.cli.sequence.UserAction.Downgrade;
 import io.nodewright.cli.sequence.UserAction.Edit;
-import io.nodewright.cli.sequence.UserAction.RemoveKey;
+import io.nodewright.cli.sequence.UserAction.RemoveConfigKey;
 import io.nodewright.cli.sequence.UserAction.Revert;
-import io.nodewright.cli.sequence.UserAction.SetKey;
+import io.nodewright.cli.sequence.UserAction.SetConfigKey;
 import io.nodewright.cli.sequence.UserAction.Uninstall;
 import io.nodewright.cli.sequence.UserAction.Upgrade;
 import io.nodewright.cli.sequence.UserAction.UpgradeToFailingVersion;
@@ -40,8 +40,8 @@ record Spec(
 
   Spec after(Edit edit) {
     return switch (edit) {
-      case SetKey(var key, var value) -> withEdit(keys -> keys.put(key, value));
-      case RemoveKey(var key) -> withEdit(keys -> keys.remove(key));
+      case SetConfigKey(var key, var value) -> withEdit(keys -> keys.put(key, value));
+      case RemoveConfigKey(var key) -> withEdit(keys -> keys.remove(key));
       case Revert _ -> new Spec(version, previousConfig, config, uninstall);
       case Upgrade _ -> with(version.nextWorking());
       case UpgradeToFailingVersion _ -> with(version.nextFailing());

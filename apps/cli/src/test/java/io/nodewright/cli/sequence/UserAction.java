@@ -9,9 +9,9 @@ sealed interface UserAction {
   /// A command of the plugin.
   sealed interface Command extends UserAction {}
 
-  record SetKey(String key, String value) implements Edit {}
+  record SetConfigKey(String key, String value) implements Edit {}
 
-  record RemoveKey(String key) implements Edit {}
+  record RemoveConfigKey(String key) implements Edit {}
 
   /// Restores the config from before the last config edit.
   record Revert() implements Edit {}

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.nodewright.api.admission.PolicyDefaults;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateReconciler;
+import io.nodewright.operator.certificates.CertificateRotationTiming;
 import io.nodewright.operator.certificates.CertificateSource;
-import io.nodewright.operator.certificates.CertificateTimes;
 import io.nodewright.operator.certificates.ReloadableCertificate;
 import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class Webhooks implements AutoCloseable {
       ListenAddress.HostPort at,
       KubernetesClient client,
       CertificateIdentity identity,
-      CertificateTimes times,
+      CertificateRotationTiming times,
       CertificateSource source,
       AdmissionContext context)
       throws IOException {
@@ -53,7 +53,7 @@ public final class Webhooks implements AutoCloseable {
             PATH.formatted("mutate", "deploymentpolicy"),
             request -> AdmissionResponse.adding(PolicyDefaults.missing(request.object())),
             PATH.formatted("validate", "deploymentpolicy"),
-            new PolicyValidation(lookUps::usersOf),
+            new DeploymentPolicyValidation(lookUps::usersOf),
             PATH.formatted("validate", "maintenancepolicy"),
             new MaintenanceValidation(warnings, Clock.systemUTC())));
     server = new AdmissionServer(at, served.context(), routes);

@@ -30,12 +30,12 @@ public final class CertificateReconciler implements AutoCloseable {
 
   private final KubernetesClient client;
   private final CertificateIdentity identity;
-  private final CertificateTimes times;
+  private final CertificateRotationTiming times;
   private final CertificateSource source;
   private final ReloadableCertificate served;
   private final Clock clock;
   private final CaBundleInjector webhooks;
-  private final TrustTimer trusted = new TrustTimer();
+  private final TrustDurationTracker trusted = new TrustDurationTracker();
   private final CertificateIssuer issuer = new CertificateIssuer();
   private final Semaphore wake = new Semaphore(0);
   private final CertificateWatches watches;
@@ -52,7 +52,7 @@ public final class CertificateReconciler implements AutoCloseable {
   public CertificateReconciler(
       KubernetesClient client,
       CertificateIdentity identity,
-      CertificateTimes times,
+      CertificateRotationTiming times,
       CertificateSource source,
       ReloadableCertificate served,
       Clock clock) {
@@ -73,8 +73,8 @@ public final class CertificateReconciler implements AutoCloseable {
   }
 
   /// Whether the serving certificate is valid and trusted by every `caBundle`. False if the last
-  /// successful reconcile is older than [CertificateTimes#overlap], because another replica may
-  /// have removed the certificate's CA in that time.
+  /// successful reconcile is older than [CertificateRotationTiming#overlap], because another
+  /// replica may have removed the certificate's CA in that time.
   public boolean ready() {
     ServingCertificate now = served.get();
     Instant time = clock.instant();

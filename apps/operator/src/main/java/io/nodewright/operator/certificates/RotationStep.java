@@ -24,7 +24,7 @@ sealed interface RotationStep {
       String madeFor,
       String service,
       SortedSet<String> names,
-      CertificateTimes times,
+      CertificateRotationTiming times,
       Instant now) {
     if (!madeFor.equals(service)) {
       return new Issue("the current one was issued for Service \"" + madeFor + "\"");

@@ -23,7 +23,7 @@ public final class NodeExpressions {
   /// @param typeError why the type check failed, though the expression can run; empty if it passed
   private record Valid(
       CelRuntime.Program program,
-      EvaluationTracer.InterceptionPoints plan,
+      CelEvaluationMonitor.InterceptionPoints plan,
       String typeError,
       boolean misspelled)
       implements Compilation {}
@@ -90,7 +90,7 @@ public final class NodeExpressions {
       throws CelException {
     return new Valid(
         NodeCelEnvironment.CEL.createProgram(tree),
-        EvaluationTracer.InterceptionPoints.of(tree),
+        CelEvaluationMonitor.InterceptionPoints.of(tree),
         typeError,
         misspelled);
   }
@@ -100,8 +100,8 @@ public final class NodeExpressions {
   }
 
   private static Optional<String> run(Valid expression, Node node) {
-    ReadTracker reads = new ReadTracker();
-    EvaluationTracer trace = new EvaluationTracer(expression.plan(), reads);
+    NodeFieldReadTracker reads = new NodeFieldReadTracker();
+    CelEvaluationMonitor trace = new CelEvaluationMonitor(expression.plan(), reads);
     try {
       Object result = expression.program().trace(Map.of("node", reads.track(node)), trace);
       trace.throwIfStopped();
@@ -111,13 +111,13 @@ public final class NodeExpressions {
       return passed
           ? Optional.empty()
           : Optional.of(reads.describe().orElse("the expression is false"));
-    } catch (CelException | EvaluationTracer.EvaluationAbortedException e) {
+    } catch (CelException | CelEvaluationMonitor.EvaluationAbortedException e) {
       return Optional.of(
           trace.stopReason().map(why -> failure(why, reads)).orElseGet(() -> explain(e, reads)));
     }
   }
 
-  private static String explain(Exception error, ReadTracker reads) {
+  private static String explain(Exception error, NodeFieldReadTracker reads) {
     String text = firstLine(error).replaceFirst("^evaluation error( at \\d+)?: ", "");
     CelErrorCode code =
         error instanceof CelException cel ? cel.getErrorCode() : CelErrorCode.INTERNAL_ERROR;
@@ -134,7 +134,7 @@ public final class NodeExpressions {
         reads);
   }
 
-  private static String failure(String error, ReadTracker reads) {
+  private static String failure(String error, NodeFieldReadTracker reads) {
     return Utf8.shorten(error, MAX_ERROR) + reads.describe().map(read -> "; " + read).orElse("");
   }
 

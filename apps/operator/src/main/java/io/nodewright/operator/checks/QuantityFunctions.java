@@ -78,7 +78,8 @@ final class QuantityFunctions {
         .orElseThrow(
             () ->
                 new CelEvaluationException(
-                    ReadTracker.quote(text) + " is not a quantity such as 8, 500m or 2Gi"));
+                    NodeFieldReadTracker.quote(text)
+                        + " is not a quantity such as 8, 500m or 2Gi"));
   }
 
   static Optional<Amount> parse(String text) {

@@ -56,7 +56,7 @@ final class SemverFunctions {
     Optional<Semver> version = parse(text);
     if (version.isEmpty()) {
       throw new CelEvaluationException(
-          ReadTracker.quote(text)
+          NodeFieldReadTracker.quote(text)
               + " is not a semantic version"
               + (parse(normalize(text)).isPresent()
                   ? " (use semver(text, true) to normalize it)"

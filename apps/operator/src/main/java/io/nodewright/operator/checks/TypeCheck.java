@@ -57,8 +57,9 @@ final class TypeCheck {
     if (result.hasError()) {
       CelIssue issue = result.getErrors().getFirst();
       throw new TypeCheckException(
-          position(parsed.getSource(), issue.getExprId()) + TypeHints.explain(issue.getMessage()),
-          TypeHints.isMisspelling(issue.getMessage()));
+          position(parsed.getSource(), issue.getExprId())
+              + TypeErrorSuggestions.explain(issue.getMessage()),
+          TypeErrorSuggestions.isMisspelling(issue.getMessage()));
     }
     CelAbstractSyntaxTree checked = result.getAst();
     for (CelExpr expr :
@@ -86,7 +87,7 @@ final class TypeCheck {
 
   /// Whether the expression compiles with `node` as an untyped map. Earlier releases required no
   /// more, so stored policies may have expressions that pass only this check. They must still run;
-  /// [EvaluationTracer] catches their type mismatches at run time.
+  /// [CelEvaluationMonitor] catches their type mismatches at run time.
   static boolean passesUntyped(CelAbstractSyntaxTree parsed) {
     for (CelExpr expr :
         CelNavigableAst.fromAst(parsed).getRoot().allNodes().map(CelNavigableExpr::expr).toList()) {
@@ -145,8 +146,9 @@ final class TypeCheck {
   /// are allowed, because a Node may have fields that the model lacks.
   private static void requireNoTypo(String name, StructType object) throws CelException {
     if (!object.fieldNames().contains(name)
-        && object.fieldNames().stream().anyMatch(field -> TypeHints.isTypoOf(name, field))) {
-      throw new TypeCheckException(TypeHints.undefinedField(name), true);
+        && object.fieldNames().stream()
+            .anyMatch(field -> TypeErrorSuggestions.isTypoOf(name, field))) {
+      throw new TypeCheckException(TypeErrorSuggestions.undefinedField(name), true);
     }
   }
 
@@ -166,7 +168,7 @@ final class TypeCheck {
   private static void requireComparable(CelType left, CelType right) throws CelException {
     if (!canBeEqual(left, right)) {
       throw new TypeCheckException(
-          TypeHints.mismatch(CelTypes.format(left), CelTypes.format(right)));
+          TypeErrorSuggestions.mismatch(CelTypes.format(left), CelTypes.format(right)));
     }
   }
 

@@ -52,7 +52,8 @@ public final class Connection {
   /// @param base a client from [#open] or [#builder]; other clients cannot abort requests
   public static KubernetesClient guarded(
       KubernetesClient base, Duration timeout, BooleanSupplier allowed) {
-    return derive(base, timeout, base.getHttpClient().newBuilder().tag(new RequestGuard(allowed)));
+    return derive(
+        base, timeout, base.getHttpClient().newBuilder().tag(new InFlightRequestAborter(allowed)));
   }
 
   // Builds a new client, because raw() ignores a timeout set by Client.newClient(RequestConfig).

@@ -61,7 +61,7 @@ final class LeanSerialization extends KubernetesSerialization {
   }
 
   interface WithCordonOwners {
-    @JsonDeserialize(using = LeanManagedFields.class)
+    @JsonDeserialize(using = CordonOwnerFieldsDeserializer.class)
     void setManagedFields(List<ManagedFieldsEntry> entries);
   }
 

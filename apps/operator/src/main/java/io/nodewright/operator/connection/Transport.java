@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// fabric8's JDK HTTP client with two additions: silent watches are reopened ([IdleWatchListener]),
-/// and requests in flight can be aborted ([RequestGuard]). fabric8's interceptors can do neither.
+/// and requests in flight can be aborted ([InFlightRequestAborter]). fabric8's interceptors can do
+/// neither.
 final class Transport
     extends StandardHttpClient<Transport, Transport.ClientFactory, Transport.ClientBuilder> {
 
@@ -40,7 +41,7 @@ final class Transport
   @Override
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-    RequestGuard guard = getTag(RequestGuard.class);
+    InFlightRequestAborter guard = getTag(InFlightRequestAborter.class);
     return guard == null
         ? jdk.consumeBytesDirect(request, consumer)
         : guard.send(() -> jdk.consumeBytesDirect(request, consumer));

@@ -17,14 +17,14 @@ public final class FencedClient {
 
   private final KubernetesClient reader;
   private final KubernetesClient writer;
-  private final ApiRequest requests;
+  private final SingleRequestSender requests;
   private final WriteFence fence;
 
   /// @param client a client from [Connection], whose connections are shared
   public FencedClient(KubernetesClient client, WriteFence fence) {
     this.reader = Connection.withTimeout(client, REQUEST_TIMEOUT);
     this.writer = Connection.guarded(client, REQUEST_TIMEOUT, fence::isOpen);
-    this.requests = new ApiRequest(writer, REQUEST_TIMEOUT);
+    this.requests = new SingleRequestSender(writer, REQUEST_TIMEOUT);
     this.fence = fence;
   }
 

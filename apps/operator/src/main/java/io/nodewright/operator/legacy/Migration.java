@@ -28,14 +28,14 @@ public final class Migration implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Migration.class);
 
   private final MigrationContext context;
-  private final LegacyState state;
-  private final HoldReporter reporter;
+  private final SkyhookStateMigrator state;
+  private final MigrationHoldReporter reporter;
   private final Map<String, Takeover> takeoversByUid = new ConcurrentHashMap<>();
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("migration").factory());
 
   /// Null until API discovery and the first list have shown which legacy objects exist.
-  private volatile @Nullable Mirrors mirrors;
+  private volatile @Nullable MirrorReconcilerRunner mirrors;
 
   private volatile boolean occupiedNodesKnown;
   private @Nullable MigrationHold unreadable;
@@ -45,8 +45,8 @@ public final class Migration implements AutoCloseable {
   /// Creates the migration without sending a request. No NodeWright is reconciled before [#start].
   public Migration(MigrationContext context) {
     this.context = context;
-    this.state = new LegacyState(context);
-    this.reporter = new HoldReporter(context);
+    this.state = new SkyhookStateMigrator(context);
+    this.reporter = new MigrationHoldReporter(context);
   }
 
   /// Starts in the background. The legacy CRDs may be installed or removed at any time.
@@ -54,7 +54,7 @@ public final class Migration implements AutoCloseable {
     if (context.settings().legacyEnabled()) {
       threads.execute(this::run);
     } else {
-      mirrors = new Mirrors(context, Set.of());
+      mirrors = new MirrorReconcilerRunner(context, Set.of());
       LOG.info("Skyhook migration is off: LEGACY_ENABLED is false");
     }
   }
@@ -69,7 +69,7 @@ public final class Migration implements AutoCloseable {
   }
 
   private boolean mayReconcile(NodeWrightView nodeWright) {
-    Mirrors current = mirrors;
+    MirrorReconcilerRunner current = mirrors;
     if (current == null || held(current) || current.pending()) {
       return false;
     }
@@ -94,12 +94,12 @@ public final class Migration implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private static boolean held(Mirrors mirrors) {
+  private static boolean held(MirrorReconcilerRunner mirrors) {
     return mirrors.skyhookStatuses().values().stream().anyMatch(MigrationHold::unfinished);
   }
 
   /// Whether any Skyhook that has run on nodes (its status is not empty) is still being adopted.
-  private boolean adopting(Mirrors current) {
+  private boolean adopting(MirrorReconcilerRunner current) {
     return current.skyhookStatuses().entrySet().stream()
         .filter(skyhook -> !skyhook.getValue().isEmpty())
         .flatMap(skyhook -> context.caches().nodeWrights().view(skyhook.getKey()).stream())
@@ -128,7 +128,7 @@ public final class Migration implements AutoCloseable {
   }
 
   private boolean active() {
-    Mirrors current = mirrors;
+    MirrorReconcilerRunner current = mirrors;
     return context.leading().getAsBoolean() && current != null && !held(current);
   }
 
@@ -152,11 +152,11 @@ public final class Migration implements AutoCloseable {
 
   private void discover() {
     try {
-      Set<LegacyKind> served = Mirrors.served(context);
-      Mirrors current = mirrors;
+      Set<LegacyKind> served = MirrorReconcilerRunner.served(context);
+      MirrorReconcilerRunner current = mirrors;
       if (current == null || !current.watches(served)) {
         stopMirrors();
-        mirrors = new Mirrors(context, served);
+        mirrors = new MirrorReconcilerRunner(context, served);
         LOG.info(
             "Skyhook migration is {}",
             served.isEmpty() ? "off: the legacy CRDs are not installed" : "on");
@@ -176,7 +176,7 @@ public final class Migration implements AutoCloseable {
   }
 
   private void stopMirrors() {
-    Mirrors running = mirrors;
+    MirrorReconcilerRunner running = mirrors;
     mirrors = null;
     if (running != null) {
       running.close();
@@ -184,7 +184,7 @@ public final class Migration implements AutoCloseable {
   }
 
   private void reportHolds() {
-    Mirrors current = mirrors;
+    MirrorReconcilerRunner current = mirrors;
     Optional<MigrationHold> onAll =
         current == null
             ? Optional.ofNullable(unreadable)

@@ -31,14 +31,14 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
 
   // One subclass per kind, because the Java Operator SDK reads the resource type from the
   // reconciler's class.
-  static final class Skyhooks extends MirrorReconciler<LegacyObject.Skyhook> {
-    Skyhooks(MigrationContext context) {
+  static final class SkyhookMirrorReconciler extends MirrorReconciler<LegacyObject.Skyhook> {
+    SkyhookMirrorReconciler(MigrationContext context) {
       super(LegacyKind.SKYHOOK, context, context.caches().nodeWrights());
     }
   }
 
-  static final class Policies extends MirrorReconciler<LegacyObject.Policy> {
-    Policies(MigrationContext context) {
+  static final class PolicyMirrorReconciler extends MirrorReconciler<LegacyObject.Policy> {
+    PolicyMirrorReconciler(MigrationContext context) {
       super(LegacyKind.POLICY, context, context.caches().policies());
     }
   }

@@ -69,7 +69,7 @@ record MirrorWrites(MigrationContext context) {
   /// Copies the Skyhook's pending config changes and takes over its ConfigMaps. This runs even
   /// while the migration is on hold, because deleting the Skyhook would lose both.
   private void adoptBeforeDeletion(NodeWrightView nodeWright) {
-    LegacyState state = new LegacyState(context);
+    SkyhookStateMigrator state = new SkyhookStateMigrator(context);
     state.adoptConfigMaps(nodeWright);
     state.adoptConfigUpdates(nodeWright.name());
   }

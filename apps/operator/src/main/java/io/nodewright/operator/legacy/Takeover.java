@@ -40,7 +40,7 @@ final class Takeover implements Runnable {
   }
 
   private final MigrationContext context;
-  private final LegacyState state;
+  private final SkyhookStateMigrator state;
   private final MigrationEvents events;
   private final BooleanSupplier active;
   private final String name;
@@ -55,7 +55,7 @@ final class Takeover implements Runnable {
   /// @param active whether this replica leads and no migration hold is in place
   Takeover(
       MigrationContext context,
-      LegacyState state,
+      SkyhookStateMigrator state,
       NodeWrightView nodeWright,
       BooleanSupplier active) {
     this.context = context;

@@ -32,7 +32,7 @@ public record PrometheusSettings(
         from.read("PROMETHEUS_URL", "", PrometheusSettings::parseUrl),
         from.read("PROMETHEUS_CREDENTIALS_DIR", "/var/run/secrets/prometheus", Path::of),
         from.read("PROMETHEUS_TIMEOUT", "5s", text -> SettingParsers.duration(text, "1s", "5s")),
-        from.read("PROMETHEUS_HEADERS", "", Headers::parse, Headers::redact));
+        from.read("PROMETHEUS_HEADERS", "", HttpHeaderParser::parse, HttpHeaderParser::redact));
   }
 
   private static String parseUrl(String text) throws InvalidValueException {

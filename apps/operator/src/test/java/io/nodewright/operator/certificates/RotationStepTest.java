@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class RotationStepTest {
 
   private static final Instant NOW = Instant.parse("2026-11-30T10:00:00Z");
-  private static final CertificateTimes YEAR = CertificateTimes.STANDARD;
+  private static final CertificateRotationTiming YEAR = CertificateRotationTiming.STANDARD;
   private static final SortedSet<String> NAMES = names("hooks", "hooks.ns.svc");
 
   private final ServingCertificate fresh =
@@ -81,12 +81,12 @@ class RotationStepTest {
     assertThrows(
         IllegalArgumentException.class,
         () ->
-            new CertificateTimes(
+            new CertificateRotationTiming(
                 Duration.ofMinutes(9), Duration.ofMinutes(3), Duration.ZERO, Duration.ZERO));
     assertThrows(
         IllegalArgumentException.class,
         () ->
-            new CertificateTimes(
+            new CertificateRotationTiming(
                 Duration.ofMinutes(9),
                 Duration.ofMinutes(1),
                 Duration.ofMinutes(1),
@@ -137,7 +137,7 @@ class RotationStepTest {
   @Test
   @DisplayName("the trust timer restarts when trust is lost or the certificate changes")
   void since() {
-    TrustTimer trusted = new TrustTimer();
+    TrustDurationTracker trusted = new TrustDurationTracker();
 
     assertEquals(NOW, trusted.since(fresh, true, NOW));
     assertEquals(NOW, trusted.since(fresh, true, NOW.plusSeconds(9)));

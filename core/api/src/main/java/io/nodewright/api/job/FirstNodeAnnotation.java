@@ -1,7 +1,7 @@
 package io.nodewright.api.job;
 
 import io.nodewright.api.value.Times;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import java.time.Instant;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -17,24 +17,24 @@ final class FirstNodeAnnotation {
 
   /// Parses the annotation. Treating a malformed value as absent is safe, because the Nodes' own
   /// annotations also show whether order 0 is taken.
-  static FirstNode read(String text) {
+  static FirstNodeClaim read(String text) {
     try {
       JsonNode json = JSON.readTree(text);
       String node = json.path("node").stringValue("");
       return node.isEmpty()
-          ? FirstNode.NONE
-          : new FirstNode(
+          ? FirstNodeClaim.NONE
+          : new FirstNodeClaim(
               json.path("rollout").intValue(0),
               node,
               json.path("uid").stringValue(""),
               Times.parse(json.path("claimed").stringValue("")).orElse(Instant.EPOCH),
               json.path("started").booleanValue(false));
     } catch (JacksonException _) {
-      return FirstNode.NONE;
+      return FirstNodeClaim.NONE;
     }
   }
 
-  static String write(FirstNode claim) {
+  static String write(FirstNodeClaim claim) {
     return JSON.writeValueAsString(
         JSON.createObjectNode()
             .put("rollout", claim.rollout())

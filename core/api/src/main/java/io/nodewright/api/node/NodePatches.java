@@ -8,7 +8,7 @@ import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.RolloutRecord;
@@ -51,7 +51,8 @@ public final class NodePatches {
   }
 
   /// The patch that sets only the node's `unverified` annotation.
-  public static JsonPatch unverified(NodeView seen, SortedMap<String, Verification> policies) {
+  public static JsonPatch unverified(
+      NodeView seen, SortedMap<String, HealthVerification> policies) {
     List<PatchOperation> operations = new ArrayList<>();
     operations.add(new PatchOperation.Test(JsonPatch.pointer("metadata", "uid"), seen.uid()));
     unverified(seen, policies, false, operations, operations);
@@ -151,12 +152,12 @@ public final class NodePatches {
                 Keys.TRUE));
       }
       case NodeEdit.RemoveTaints(var taints) -> TaintPatches.remove(taints, seen, tests, changes);
-      case NodeEdit.PutUnverified(var policies) ->
+      case NodeEdit.PutPendingHealthChecks(var policies) ->
           unverified(seen, policies, unannotated, tests, changes);
       case NodeEdit.Relabel _,
           NodeEdit.PutRebooted _,
-          NodeEdit.PutManaged _,
-          NodeEdit.PutRollout _,
+          NodeEdit.PutPackageRecordBackup _,
+          NodeEdit.PutRolloutRecord _,
           NodeEdit.PutRecords _,
           NodeEdit.PutStatus _,
           NodeEdit.PutVersion _,
@@ -168,7 +169,7 @@ public final class NodePatches {
 
   private static void unverified(
       NodeView seen,
-      SortedMap<String, Verification> policies,
+      SortedMap<String, HealthVerification> policies,
       boolean unannotated,
       List<PatchOperation> tests,
       List<PatchOperation> changes) {
@@ -177,7 +178,7 @@ public final class NodePatches {
     if (!unannotated) {
       tests.add(test(path, old));
     }
-    changes.add(change(path, old, UnverifiedAnnotation.write(policies)));
+    changes.add(change(path, old, PendingHealthChecksAnnotation.write(policies)));
   }
 
   private static void cordon(
@@ -230,16 +231,16 @@ public final class NodePatches {
       case NodeEdit.PutDrainBlocked(var blockers) ->
           after.put(NodeEdit.Key.DRAIN_BLOCKED, DrainBlockers.write(blockers));
       case NodeEdit.PutRebooted(String resourceId) -> after.put(NodeEdit.Key.REBOOTED, resourceId);
-      case NodeEdit.PutManaged(var state) ->
+      case NodeEdit.PutPackageRecordBackup(var state) ->
           after.put(NodeEdit.Key.MANAGED, NodeStates.write(state));
-      case NodeEdit.PutRollout(var rollout) ->
+      case NodeEdit.PutRolloutRecord(var rollout) ->
           after.put(
               NodeEdit.Key.ROLLOUT,
               rollout.equals(RolloutRecord.NONE)
                   ? NodeRecord.ABSENT
-                  : RolloutRecords.write(rollout));
+                  : RolloutAnnotation.write(rollout));
       case NodeEdit.Relabel _,
-          NodeEdit.PutUnverified _,
+          NodeEdit.PutPendingHealthChecks _,
           NodeEdit.UnmarkPersistentCordon _,
           NodeEdit.PlacePersistentCordon _,
           NodeEdit.PreventScaleDown _,

@@ -2,7 +2,7 @@ package io.nodewright.api.node;
 
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.NodeState;
-import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +17,7 @@ final class NodeValueInterner {
 
   private final Map<String, String> texts = new ConcurrentHashMap<>();
   private final Map<String, Instant> times = new ConcurrentHashMap<>();
-  private final Map<String, Parsed<NodeState>> states = new ConcurrentHashMap<>();
+  private final Map<String, ParsedAnnotation<NodeState>> states = new ConcurrentHashMap<>();
 
   String text(String text) {
     if (texts.size() >= MAX_STRINGS) {
@@ -42,12 +42,12 @@ final class NodeValueInterner {
   }
 
   /// Parses a `nodeState` annotation, reusing the result for identical text.
-  Parsed<NodeState> state(String text) {
-    Parsed<NodeState> known = states.get(text);
+  ParsedAnnotation<NodeState> state(String text) {
+    ParsedAnnotation<NodeState> known = states.get(text);
     if (known != null) {
       return known;
     }
-    Parsed<NodeState> read = new Parsed<>(text, NodeStates.read(text));
+    ParsedAnnotation<NodeState> read = new ParsedAnnotation<>(text, NodeStates.read(text));
     if (text.length() <= MAX_STATE_LENGTH) {
       if (states.size() >= MAX_STATES) {
         states.clear();

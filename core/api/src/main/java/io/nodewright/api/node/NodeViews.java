@@ -105,7 +105,7 @@ public final class NodeViews {
             CordonClaims.of(meta),
             annotations.containsKey(Keys.OWN_TAINT),
             ScaleDownGuards.read(annotations),
-            UnverifiedAnnotation.read(annotations.get(Keys.UNVERIFIED)));
+            PendingHealthChecksAnnotation.read(annotations.get(Keys.UNVERIFIED)));
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 

@@ -6,7 +6,7 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.NodeRecord;
-import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ final class RawNodeRecord {
   }
 
   NodeRecord record(NodeValueInterner interner) {
-    Parsed<NodeState> state = state(NodeEdit.Key.STATE, interner);
+    ParsedAnnotation<NodeState> state = state(NodeEdit.Key.STATE, interner);
     String rollout = text(NodeEdit.Key.ROLLOUT);
     return new NodeRecord(
         state.value(),
@@ -88,10 +88,10 @@ final class RawNodeRecord {
         state(NodeEdit.Key.MANAGED, interner),
         rollout.equals(NodeRecord.ABSENT)
             ? NodeRecord.NONE.rollout()
-            : new Parsed<>(rollout, RolloutRecords.read(rollout)));
+            : new ParsedAnnotation<>(rollout, RolloutAnnotation.read(rollout)));
   }
 
-  private Parsed<NodeState> state(NodeEdit.Key key, NodeValueInterner interner) {
+  private ParsedAnnotation<NodeState> state(NodeEdit.Key key, NodeValueInterner interner) {
     return text(key).equals(NodeRecord.ABSENT)
         ? NodeRecord.NONE.managed()
         : interner.state(text(key));

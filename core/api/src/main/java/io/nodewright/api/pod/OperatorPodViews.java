@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.api.value.Tolerations;
-import io.nodewright.engine.drain.Placement;
+import io.nodewright.engine.drain.OperatorPodPlacement;
 import io.nodewright.engine.labels.OperatorFallback;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.LabelSelector.Operator;
@@ -41,14 +41,14 @@ public final class OperatorPodViews {
         .toList();
   }
 
-  static Placement placement(PodSpec spec) {
+  static OperatorPodPlacement placement(PodSpec spec) {
     List<NodeSelectorTerm> terms =
         Optional.ofNullable(spec.getAffinity())
             .map(Affinity::getNodeAffinity)
             .map(NodeAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
             .map(NodeSelector::getNodeSelectorTerms)
             .orElse(List.of(new NodeSelectorTerm()));
-    return new Placement(
+    return new OperatorPodPlacement(
         terms.stream()
             .map(term -> selector(NullDefaults.map(spec.getNodeSelector()), term))
             .toList(),

@@ -9,7 +9,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
-import io.nodewright.engine.drain.Placement;
+import io.nodewright.engine.drain.OperatorPodPlacement;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class PodViews {
             claims(meta, spec),
             namespace.equals(meta.getNamespace()) && labels.containsKey(Keys.OPERATOR_POD)
                 ? OperatorPodViews.placement(spec)
-                : Placement.NONE));
+                : OperatorPodPlacement.NONE));
   }
 
   private static List<String> claims(ObjectMeta meta, PodSpec spec) {

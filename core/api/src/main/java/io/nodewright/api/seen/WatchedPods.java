@@ -41,7 +41,7 @@ public final class WatchedPods implements AutoCloseable {
   private final Map<String, Instant> evictedAt = new HashMap<>();
   private final SortedMap<PodRef, Refused> refused = new TreeMap<>();
   private final Set<String> disruptionAllowed = new HashSet<>();
-  private final Map<String, RecreatedPods> recreated = new HashMap<>();
+  private final Map<String, EvictionLoopDetector> recreated = new HashMap<>();
 
   private record ProtectedPodWatch(LabelSelector selector, PodWatch watch) {}
 
@@ -215,7 +215,8 @@ public final class WatchedPods implements AutoCloseable {
   }
 
   private List<Refused> refusedOn(String node, List<PodView> pods) {
-    RecreatedPods replacements = recreated.computeIfAbsent(node, _ -> new RecreatedPods());
+    EvictionLoopDetector replacements =
+        recreated.computeIfAbsent(node, _ -> new EvictionLoopDetector());
     replacements.observe(pods);
     List<String> draining =
         wanted.entrySet().stream()

@@ -41,16 +41,16 @@ class StoredFormatTest {
         """
         {"order":{"p":{"rollout":2,"version":"1.0.0","number":0},"q":{"rollout":4}},\
         "orderKept":true,"batch":"2026-03-04T10:00:00Z","disrupting":true,"bootID":"b-1"}""";
-    RolloutRecord record = RolloutRecords.read(text);
+    RolloutRecord record = RolloutAnnotation.read(text);
     assertEquals(
         Map.of("p", new NodeOrder("1.0.0", 2, 0), "q", NodeOrder.reset(3)), record.orders());
-    assertEquals(text, RolloutRecords.write(record));
+    assertEquals(text, RolloutAnnotation.write(record));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "{", "null", "[1]", "{\"order\":{\"p\":{\"rollout\":1e99}},\"batch\":7}"})
   void aDamagedRolloutRecordCountsAsAbsent(String text) {
-    assertEquals(RolloutRecord.NONE, RolloutRecords.read(text));
+    assertEquals(RolloutRecord.NONE, RolloutAnnotation.read(text));
   }
 }

@@ -3,7 +3,7 @@ package io.nodewright.controller.cache;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
-import io.nodewright.api.maintenance.PolicyMarkers;
+import io.nodewright.api.maintenance.PolicyMarkerConfigMaps;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
@@ -41,7 +41,7 @@ final class PolicyMarkerStore {
       return;
     }
     try {
-      api.create(PolicyMarkers.of(policy, namespace));
+      api.create(PolicyMarkerConfigMaps.of(policy, namespace));
       marked.add(policy.uid());
     } catch (NotLeaderException e) {
       LOG.debug("did not record a MaintenancePolicy: not the leader");
@@ -60,7 +60,7 @@ final class PolicyMarkerStore {
   /// Lists the marker ConfigMaps, and returns the names of their policies.
   SortedSet<String> read() {
     SortedMap<String, String> owners =
-        PolicyMarkers.owners(
+        PolicyMarkerConfigMaps.owners(
             api.list(Query.in(namespace, ConfigMap.class).withLabel(Keys.POLICY_MARKER)));
     marked.addAll(owners.keySet());
     return new TreeSet<>(owners.values());

@@ -14,8 +14,8 @@ import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
@@ -113,7 +113,7 @@ public final class HealthMonitor {
   /// Updates the node's `unverified` annotation, unless it has changed since `seen`.
   ///
   /// @return whether the patch succeeded
-  boolean markUnverified(NodeView seen, SortedMap<String, Verification> policies) {
+  boolean markUnverified(NodeView seen, SortedMap<String, HealthVerification> policies) {
     Ref<Node> node = Ref.node(seen.name());
     JsonPatch patch = NodePatches.unverified(seen, policies);
     try {
@@ -161,15 +161,15 @@ public final class HealthMonitor {
     }
     Map<String, String> failures = new TreeMap<>();
     for (MaintenancePolicyView policy : policies) {
-      Optional<Verification> verification =
+      Optional<HealthVerification> verification =
           caches.nodes().view(name).map(view -> view.verifications().get(policy.name()));
       if (live.isPresent()
           && (verification.isPresent() || policy.status().slots().containsKey(name))) {
-        Verification.Reboot reboot =
+        HealthVerification.Reboot reboot =
             verification
                 .filter(_ -> policy.spec().uncordonAfterHealthy())
-                .map(Verification::reboot)
-                .orElse(Verification.Reboot.NONE);
+                .map(HealthVerification::reboot)
+                .orElse(HealthVerification.Reboot.NONE);
         firstFailure(
                 policy.spec().nodeChecks(),
                 expression ->

@@ -10,8 +10,8 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -151,7 +151,7 @@ public final class MaintenanceLoop {
 
   /// Writes the nodes' `unverified` annotations, and returns whether every patch succeeded.
   private boolean mark(
-      FleetSnapshot snapshot, SortedMap<String, SortedMap<String, Verification>> unverified)
+      FleetSnapshot snapshot, SortedMap<String, SortedMap<String, HealthVerification>> unverified)
       throws InterruptedException {
     AtomicInteger failures = new AtomicInteger();
     ParallelCalls.forEach(

@@ -5,7 +5,7 @@ import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.controller.port.Scheduler;
-import io.nodewright.engine.maintenance.HealthFacts.Trial;
+import io.nodewright.engine.maintenance.HealthFacts.PreflightResult;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
@@ -33,7 +33,7 @@ final class NodeCheckPreflight {
   private final Map<String, Result> results = new HashMap<>();
 
   /// @param at when the checks ran, on the monotonic clock
-  private record Result(long generation, long at, Trial trial) {}
+  private record Result(long generation, long at, PreflightResult trial) {}
 
   NodeCheckPreflight(KubeApi api, Scheduler scheduler, HealthProbe probe) {
     this.api = api;
@@ -58,8 +58,10 @@ final class NodeCheckPreflight {
     }
   }
 
-  Trial result(MaintenancePolicyView policy) {
-    return Optional.ofNullable(results.get(policy.uid())).map(Result::trial).orElse(Trial.NONE);
+  PreflightResult result(MaintenancePolicyView policy) {
+    return Optional.ofNullable(results.get(policy.uid()))
+        .map(Result::trial)
+        .orElse(PreflightResult.NONE);
   }
 
   private boolean due(MaintenancePolicyView policy) {
@@ -76,7 +78,7 @@ final class NodeCheckPreflight {
         policy.spec(), snapshot.nodes().values().stream().filter(NodeView::ready).toList(), SAMPLE);
   }
 
-  private Trial trial(MaintenancePolicyView policy, List<String> sample) {
+  private PreflightResult trial(MaintenancePolicyView policy, List<String> sample) {
     SortedMap<String, String> unproven = new TreeMap<>(policy.spec().nodeChecks());
     SortedMap<String, String> examples = new TreeMap<>();
     int tried = 0;
@@ -101,9 +103,9 @@ final class NodeCheckPreflight {
       }
     }
     if (tried == 0 || unproven.isEmpty()) {
-      return new Trial(tried > 0, "");
+      return new PreflightResult(tried > 0, "");
     }
-    return new Trial(
+    return new PreflightResult(
         true,
         "check %s fails on all %d node(s) that were tried, such as %s. Unless the work makes it pass, the first node to return will hold its rollout"
             .formatted(unproven.firstKey(), tried, examples.get(unproven.firstKey())));

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,7 +18,7 @@ final class StaleConditions {
 
   /// Returns a failure message if `expression` reads a node condition whose last heartbeat predates
   /// the reboot, because its value may be outdated. Otherwise returns empty.
-  static Optional<String> readBy(String expression, Node node, Verification.Reboot reboot) {
+  static Optional<String> readBy(String expression, Node node, HealthVerification.Reboot reboot) {
     if (!reboot.completed() || node.getStatus() == null) {
       return Optional.empty();
     }

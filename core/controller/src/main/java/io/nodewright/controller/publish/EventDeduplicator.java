@@ -18,10 +18,10 @@ final class EventDeduplicator {
 
   private static final int MAX_ENTRIES = 4_096;
 
-  private final Map<Identity, Times> recorded =
+  private final Map<Identity, LastOccurrence> recorded =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Identity, Times> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Identity, LastOccurrence> eldest) {
           return size() > MAX_ENTRIES;
         }
       };
@@ -35,7 +35,7 @@ final class EventDeduplicator {
     }
   }
 
-  private record Times(Instant recorded, Instant seen) {}
+  private record LastOccurrence(Instant recorded, Instant seen) {}
 
   /// Whether to suppress the event because an equal one was recorded recently.
   boolean repeats(Action.Event event) {
@@ -43,13 +43,13 @@ final class EventDeduplicator {
       return false; // Normal events report transitions, so none is a repeat
     }
     Identity identity = Identity.of(event);
-    Times before = recorded.get(identity);
+    LastOccurrence before = recorded.get(identity);
     boolean repeats =
         before != null
             && event.at().isBefore(before.seen().plus(GAP))
             && event.at().isBefore(before.recorded().plus(PAUSE));
     if (before != null && repeats) {
-      recorded.put(identity, new Times(before.recorded(), event.at()));
+      recorded.put(identity, new LastOccurrence(before.recorded(), event.at()));
     }
     return repeats;
   }
@@ -57,7 +57,7 @@ final class EventDeduplicator {
   /// Call after the event was written, so that its repeats are suppressed.
   void recorded(Action.Event event) {
     if (event.warning()) {
-      recorded.put(Identity.of(event), new Times(event.at(), event.at()));
+      recorded.put(Identity.of(event), new LastOccurrence(event.at(), event.at()));
     }
   }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +30,8 @@ class StaleConditionsTest {
             .endCondition()
             .endStatus()
             .build();
-    var reboot = new Verification.Reboot("old", Instant.parse("2030-01-01T10:00:00Z"), completed);
+    var reboot =
+        new HealthVerification.Reboot("old", Instant.parse("2030-01-01T10:00:00Z"), completed);
     String expression = "node.status.conditions.exists(c, c.type == '%s')".formatted(named);
     assertEquals(stale, StaleConditions.readBy(expression, node, reboot).isPresent(), title);
   }

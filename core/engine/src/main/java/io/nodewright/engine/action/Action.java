@@ -7,7 +7,7 @@ import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -176,7 +176,7 @@ public sealed interface Action {
 
   /// Records on a package's ConfigMap which node is first in the rollout (`SKYHOOK_NODE_ORDER` 0).
   /// Precondition: the ConfigMap's resourceVersion.
-  record ClaimFirstNode(ConfigMapView seen, FirstNode claim) implements Action {}
+  record ClaimFirstNode(ConfigMapView seen, FirstNodeClaim claim) implements Action {}
 
   /// Annotates a package's ConfigMap as about to change. Precondition: its resourceVersion. The
   /// engine no longer returns this action.

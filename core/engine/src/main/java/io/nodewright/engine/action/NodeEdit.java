@@ -4,7 +4,7 @@ import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.RolloutRecord;
@@ -88,15 +88,16 @@ public sealed interface NodeEdit {
   record PutRebooted(String resourceId) implements NodeEdit {}
 
   /// Sets the annotation `managed_<nw>`, a copy of the package records that survives a reset.
-  record PutManaged(NodeState.Known state) implements NodeEdit {}
+  record PutPackageRecordBackup(NodeState.Known state) implements NodeEdit {}
 
   /// Sets the annotation `rollout_<nw>`; [RolloutRecord#NONE] removes it.
-  record PutRollout(RolloutRecord rollout) implements NodeEdit {}
+  record PutRolloutRecord(RolloutRecord rollout) implements NodeEdit {}
 
   /// Sets the annotation `unverified`, which lists the node's pending health checks for all
   /// NodeWrights. An empty map removes it.
-  record PutUnverified(SortedMap<String, Verification> policies) implements NodeEdit {
-    public PutUnverified {
+  record PutPendingHealthChecks(SortedMap<String, HealthVerification> policies)
+      implements NodeEdit {
+    public PutPendingHealthChecks {
       policies = ByName.copyOf(policies);
     }
   }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 /// @param controllerUid empty if it has no controller
 /// @param disruptionAllowed whether its latest dry-run eviction succeeded
 /// @param claims the PersistentVolumeClaims that it mounts, as `namespace/name`
-/// @param placement [Placement#NONE] unless it is a replica of the operator
+/// @param placement [OperatorPodPlacement#NONE] unless it is a replica of the operator
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PodView(
@@ -38,7 +38,7 @@ public record PodView(
     boolean disruptionAllowed,
     Termination termination,
     List<String> claims,
-    Placement placement) {
+    OperatorPodPlacement placement) {
 
   /// A pod without PersistentVolumeClaims.
   public PodView(
@@ -70,7 +70,7 @@ public record PodView(
         disruptionAllowed,
         termination,
         List.of(),
-        Placement.NONE);
+        OperatorPodPlacement.NONE);
   }
 
   /// A pod's pending deletion.

@@ -13,7 +13,7 @@ public sealed interface QuietStep {
   record Unseen() implements QuietStep {}
 
   /// The node runs an operator pod, so the drain waits for a fallback replica of the operator.
-  record AwaitsFallback() implements QuietStep {}
+  record AwaitsFallbackReplica() implements QuietStep {}
 
   /// Protected pods are still running on the node.
   record Held(List<PodRef> by) implements QuietStep {

@@ -5,7 +5,7 @@ import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
-import io.nodewright.engine.internal.admission.StartLimit;
+import io.nodewright.engine.internal.admission.NodeStartThrottle;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.DecisionValidity;
 import io.nodewright.engine.internal.cache.PlanCache;
@@ -45,7 +45,7 @@ public final class Reconcile {
   private final ReconcileContext context;
   private final CachingPlanner planner;
   private final Scope scope;
-  private final StartLimit startLimit;
+  private final NodeStartThrottle startLimit;
   private final NodeCleanup cleanup;
   private final NodeOrderAssigner orders;
   private final List<NodeActions> nodeActions = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class Reconcile {
       DecisionValidity validity) {}
 
   public Reconcile(ReconcileContext context, PlanCache cache, int maxStarts) {
-    this.startLimit = new StartLimit(maxStarts);
+    this.startLimit = new NodeStartThrottle(maxStarts);
     this.context = context;
     this.planner = cache.planner(context);
     this.scope = planner.scope();
@@ -93,7 +93,8 @@ public final class Reconcile {
     }
     Checks checks = factory.of(scope);
     Batches batches = planner.admit(checks);
-    AdmissionCheck.Requests requests = new AdmissionCheck.Requests(slotsWanted, podsWanted);
+    AdmissionCheck.SlotAndPodWatchRequests requests =
+        new AdmissionCheck.SlotAndPodWatchRequests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
     NodePlans plans =

@@ -15,7 +15,7 @@ public record Allocation(
     List<MaintenancePolicyView> updates,
     List<String> confirm,
     Instant requeueAt,
-    SortedMap<String, SortedMap<String, Verification>> unverified) {
+    SortedMap<String, SortedMap<String, HealthVerification>> unverified) {
 
   /// An allocation that changes no node.
   public Allocation(List<MaintenancePolicyView> updates, List<String> confirm, Instant requeueAt) {

@@ -9,14 +9,14 @@ public sealed interface Budget {
   /// An absolute number of nodes; with 0, no node starts.
   record Count(int nodes) implements Budget {
     public Count {
-      Ranges.atLeast("count", nodes, 0);
+      RangeChecks.atLeast("count", nodes, 0);
     }
   }
 
   /// A percentage of the nodes, from 0 to 100.
   record Percent(int percent) implements Budget {
     public Percent {
-      Ranges.percent("percent", percent);
+      RangeChecks.percent("percent", percent);
     }
   }
 

@@ -166,8 +166,8 @@ public final class Rollout {
     boolean thresholdDecides =
         !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
     CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
-    CompartmentRun.Result result =
-        new CompartmentRun(spec, scope, population, members, slots)
+    CompartmentBatcher.Result result =
+        new CompartmentBatcher(spec, scope, population, members, slots)
             .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch));
     running.addAll(result.running());
     admitted.addAll(result.picked());

@@ -9,15 +9,15 @@ public sealed interface Strategy {
   /// Every batch has the same size.
   record Fixed(int initialBatch, Thresholds thresholds) implements Strategy {
     public Fixed {
-      Ranges.atLeast("initialBatch", initialBatch, 1);
+      RangeChecks.atLeast("initialBatch", initialBatch, 1);
     }
   }
 
   /// The size grows by `delta` after a successful batch, and shrinks by it after a failed one.
   record Linear(int initialBatch, int delta, Thresholds thresholds) implements Strategy {
     public Linear {
-      Ranges.atLeast("initialBatch", initialBatch, 1);
-      Ranges.atLeast("delta", delta, 1);
+      RangeChecks.atLeast("initialBatch", initialBatch, 1);
+      RangeChecks.atLeast("delta", delta, 1);
     }
   }
 
@@ -26,8 +26,8 @@ public sealed interface Strategy {
   record Exponential(int initialBatch, int growthFactor, Thresholds thresholds)
       implements Strategy {
     public Exponential {
-      Ranges.atLeast("initialBatch", initialBatch, 1);
-      Ranges.atLeast("growthFactor", growthFactor, 1);
+      RangeChecks.atLeast("initialBatch", initialBatch, 1);
+      RangeChecks.atLeast("growthFactor", growthFactor, 1);
     }
   }
 
@@ -43,9 +43,9 @@ public sealed interface Strategy {
     public static final Thresholds DEFAULTS = new Thresholds(100, 0, 50);
 
     public Thresholds {
-      Ranges.percent("batchThreshold", batchThreshold);
-      Ranges.atLeast("failureThreshold", failureThreshold, 0);
-      Ranges.percent("safetyLimit", safetyLimit);
+      RangeChecks.percent("batchThreshold", batchThreshold);
+      RangeChecks.atLeast("failureThreshold", failureThreshold, 0);
+      RangeChecks.percent("safetyLimit", safetyLimit);
     }
 
     /// The strategy's thresholds; [#DEFAULTS] if there is no strategy.

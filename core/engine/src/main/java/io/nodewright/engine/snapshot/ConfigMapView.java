@@ -25,7 +25,7 @@ public record ConfigMapView(
     boolean deleting,
     boolean gateOpen,
     SortedMap<String, String> data,
-    FirstNode firstNode) {
+    FirstNodeClaim firstNode) {
 
   /// A ConfigMap on which no node has claimed `SKYHOOK_NODE_ORDER` 0.
   public ConfigMapView(
@@ -48,7 +48,7 @@ public record ConfigMapView(
         deleting,
         gateOpen,
         data,
-        FirstNode.NONE);
+        FirstNodeClaim.NONE);
   }
 
   public ConfigMapView {

@@ -1,6 +1,6 @@
 package io.nodewright.engine.snapshot;
 
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.names.ByName;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,11 +17,15 @@ public record NodeMarks(
     List<String> cordonClaims,
     boolean ownTaint,
     ScaleDown scaleDown,
-    Parsed<SortedMap<String, Verification>> unverified) {
+    ParsedAnnotation<SortedMap<String, HealthVerification>> unverified) {
 
   /// The value for a node without pending health checks.
   public NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {
-    this(cordonClaims, ownTaint, scaleDown, new Parsed<>(NodeRecord.ABSENT, ByName.empty()));
+    this(
+        cordonClaims,
+        ownTaint,
+        scaleDown,
+        new ParsedAnnotation<>(NodeRecord.ABSENT, ByName.empty()));
   }
 
   public static final NodeMarks NONE = new NodeMarks(List.of(), false, ScaleDown.NONE);

@@ -37,8 +37,8 @@ public record NodeRecord(
     String drainBlockedText,
     String rebootedText,
     List<DrainBlocker> drainBlocked,
-    Parsed<NodeState> managed,
-    Parsed<RolloutRecord> rollout) {
+    ParsedAnnotation<NodeState> managed,
+    ParsedAnnotation<RolloutRecord> rollout) {
 
   /// A record without `managed_<nw>` and `rollout_<nw>`.
   public NodeRecord(
@@ -63,8 +63,8 @@ public record NodeRecord(
         drainBlockedText,
         rebootedText,
         drainBlocked,
-        new Parsed<>(ABSENT, NodeState.EMPTY),
-        new Parsed<>(ABSENT, RolloutRecord.NONE));
+        new ParsedAnnotation<>(ABSENT, NodeState.EMPTY),
+        new ParsedAnnotation<>(ABSENT, RolloutRecord.NONE));
   }
 
   public NodeRecord {

@@ -1,7 +1,7 @@
 package io.nodewright.engine.snapshot;
 
 import io.nodewright.engine.drain.CordonFacts;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -177,7 +177,7 @@ public record NodeView(
   }
 
   /// The node's pending health checks and soak time, keyed by MaintenancePolicy name.
-  public SortedMap<String, Verification> verifications() {
+  public SortedMap<String, HealthVerification> verifications() {
     return marks.unverified().value();
   }
 

@@ -44,7 +44,7 @@ public record HeldNodes(List<Verdict> waits) {
             .filter(
                 stored ->
                     stored.node().equals(wait.node())
-                        || wait.reason().scope() == Verdict.Scope.ROLLOUT)
+                        || wait.reason().scope() == Verdict.WaitStartScope.ROLLOUT)
             .map(Verdict::since)
             .orElse(otherwise);
     return new Verdict(

@@ -61,7 +61,7 @@ public record Verdict(
   }
 
   /// Whether all nodes that wait for the same reason share one start time.
-  public enum Scope {
+  public enum WaitStartScope {
     /// Each node's wait begins separately.
     NODE,
     /// The wait begins for all affected nodes at once.
@@ -99,18 +99,19 @@ public record Verdict(
     WAITS_FOR_OTHERS("RuntimeRequired", Severity.ROUTINE, Category.NODE),
     IGNORED("Ignored", Severity.HELD, Category.NODE),
     TAINTED("TaintNotTolerable", Severity.BLOCKED, Category.NODE),
-    PAUSED("Paused", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
-    DISABLED("Disabled", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
-    POLICY_MISSING("DeploymentPolicyNotFound", Severity.BLOCKED, Category.SPEC, Scope.ROLLOUT),
+    PAUSED("Paused", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    DISABLED("Disabled", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    POLICY_MISSING(
+        "DeploymentPolicyNotFound", Severity.BLOCKED, Category.SPEC, WaitStartScope.ROLLOUT),
     STATE_UNREADABLE("NodeStateMalformed", Severity.BLOCKED, Category.NODE),
     NAME_TAKEN("NameConflict", Severity.BLOCKED, Category.STAGE),
     REFUSED("RequestRejected", Severity.BLOCKED, Category.STAGE),
-    SPEC_UNUSABLE("InvalidSpec", Severity.BLOCKED, Category.SPEC, Scope.ROLLOUT),
+    SPEC_UNUSABLE("InvalidSpec", Severity.BLOCKED, Category.SPEC, WaitStartScope.ROLLOUT),
     BEING_DELETED("Deleting", Severity.ROUTINE, Category.PROGRESS),
-    BUDGET_EXHAUSTED("BudgetExhausted", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
+    BUDGET_EXHAUSTED("BudgetExhausted", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
     UNSUPPORTED_OS("NotLinux", Severity.NONE, Category.NODE),
     MIGRATION_HELD("MigrationHeld", Severity.BLOCKED, Category.SCHEDULING),
-    ROLLOUT_STOPPED("RolloutStopped", Severity.HELD, Category.SCHEDULING, Scope.ROLLOUT),
+    ROLLOUT_STOPPED("RolloutStopped", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
     DEPENDENCY_UNINSTALLED("DependencyUninstalled", Severity.BLOCKED, Category.SPEC),
     DEPENDENCY_MISSING("DependencyMissing", Severity.BLOCKED, Category.SPEC),
     POD_PENDING("PodPending", Severity.ROUTINE, Category.STAGE),
@@ -118,18 +119,24 @@ public record Verdict(
     POD_STUCK_TERMINATING("PodStuckTerminating", Severity.BLOCKED, Category.DRAIN),
     LEFTOVER_POD("LeftoverPod", Severity.BLOCKED, Category.STAGE),
     MAINTENANCE_SLOT("MaintenanceSlot", Severity.ROUTINE, Category.MAINTENANCE),
-    MAINTENANCE_WINDOW("MaintenanceWindow", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
-    MAINTENANCE_BUDGET("MaintenanceBudget", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
-    MAINTENANCE_TOPOLOGY("MaintenanceTopology", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+    MAINTENANCE_WINDOW(
+        "MaintenanceWindow", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    MAINTENANCE_BUDGET(
+        "MaintenanceBudget", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
+    MAINTENANCE_TOPOLOGY(
+        "MaintenanceTopology", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
     MAINTENANCE_HEALTH(
-        "MaintenanceHealthCheck", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+        "MaintenanceHealthCheck", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
     MAINTENANCE_POLICY_INVALID(
-        "InvalidMaintenancePolicy", Severity.BLOCKED, Category.MAINTENANCE, Scope.ROLLOUT),
+        "InvalidMaintenancePolicy", Severity.BLOCKED, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
     THROTTLED("Throttled", Severity.ROUTINE, Category.SCHEDULING),
     MAINTENANCE_POLICY_UNREADABLE(
-        "MaintenancePolicyUnreadable", Severity.BLOCKED, Category.MAINTENANCE, Scope.ROLLOUT),
+        "MaintenancePolicyUnreadable",
+        Severity.BLOCKED,
+        Category.MAINTENANCE,
+        WaitStartScope.ROLLOUT),
     MAINTENANCE_CONTROL_PLANE(
-        "MaintenanceControlPlane", Severity.HELD, Category.MAINTENANCE, Scope.ROLLOUT),
+        "MaintenanceControlPlane", Severity.HELD, Category.MAINTENANCE, WaitStartScope.ROLLOUT),
     HEALTH_CHECK_PENDING("HealthCheckPending", Severity.ROUTINE, Category.HEALTH),
     HEALTH_CHECK_FAILING("HealthCheckFailing", Severity.HELD, Category.HEALTH),
     HEALTH_CHECK_TIMED_OUT("HealthCheckTimeout", Severity.FAILED, Category.HEALTH),
@@ -141,13 +148,13 @@ public record Verdict(
     private final Severity severity;
 
     private final Category category;
-    private final Scope scope;
+    private final WaitStartScope scope;
 
     Reason(String word, Severity severity, Category category) {
-      this(word, severity, category, Scope.NODE);
+      this(word, severity, category, WaitStartScope.NODE);
     }
 
-    Reason(String word, Severity severity, Category category, Scope scope) {
+    Reason(String word, Severity severity, Category category, WaitStartScope scope) {
       this.word = word;
       this.severity = severity;
       this.category = category;
@@ -163,7 +170,7 @@ public record Verdict(
       return category;
     }
 
-    public Scope scope() {
+    public WaitStartScope scope() {
       return scope;
     }
 

@@ -22,7 +22,7 @@ public final class PodBuilder {
   private Controller controller = Controller.OTHER;
   private boolean terminating;
   private boolean emptyDir;
-  private Placement placement = Placement.NONE;
+  private OperatorPodPlacement placement = OperatorPodPlacement.NONE;
   private List<String> claims = List.of();
   private PodView.Termination termination = PodView.Termination.NONE;
 
@@ -72,7 +72,7 @@ public final class PodBuilder {
   }
 
   public PodBuilder ofOperator(LabelSelector nodes) {
-    placement = new Placement(List.of(nodes), List.of());
+    placement = new OperatorPodPlacement(List.of(nodes), List.of());
     return this;
   }
 

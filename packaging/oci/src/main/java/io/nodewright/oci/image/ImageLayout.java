@@ -59,18 +59,18 @@ public record ImageLayout(Path folder) {
   public ImageLayout extended(
       Path target, String name, String architecture, Map<String, String> labels, PackedLayer layer)
       throws IOException {
-    return new ExtendedImage(this, architecture).write(target, name, labels, layer);
+    return new SingleArchitectureImage(this, architecture).write(target, name, labels, layer);
   }
 
   /// The layer files of the image for that architecture, base layer first.
   ///
   /// @throws IOException if this layout has no such image
   public List<Path> layerFiles(String architecture) throws IOException {
-    return new ExtendedImage(this, architecture).layers();
+    return new SingleArchitectureImage(this, architecture).layers();
   }
 
   public boolean supports(String architecture) throws IOException {
-    return new ExtendedImage(this, architecture).find().isPresent();
+    return new SingleArchitectureImage(this, architecture).find().isPresent();
   }
 
   /// The image's manifest.

@@ -1,8 +1,8 @@
 package io.nodewright.bench.rollout;
 
 import io.nodewright.sandbox.binaries.ProgramCache;
-import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.Commands;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ record OperatorBuild(String name, Path root) {
   private static final JsonMapper JSON = new JsonMapper();
 
   static OperatorBuild ofCheckout() throws IOException {
-    return new OperatorBuild("checkout", Checkout.root()).buildImage();
+    return new OperatorBuild("checkout", SourceCheckout.root()).buildImage();
   }
 
   /// Builds the operator image of `commit` in the user's cache directory, unless it is cached.
@@ -26,7 +26,13 @@ record OperatorBuild(String name, Path root) {
     String id;
     try {
       id =
-          run(Checkout.root(), "git", "rev-parse", "--short", "--verify", commit + "^{commit}")
+          run(
+                  SourceCheckout.root(),
+                  "git",
+                  "rev-parse",
+                  "--short",
+                  "--verify",
+                  commit + "^{commit}")
               .strip();
     } catch (IOException e) {
       throw new IOException(
@@ -38,7 +44,7 @@ record OperatorBuild(String name, Path root) {
       return build;
     }
     Path archive = Files.createDirectories(root).resolve("source.tar");
-    run(Checkout.root(), "git", "archive", "-o", archive.toString(), id);
+    run(SourceCheckout.root(), "git", "archive", "-o", archive.toString(), id);
     run(root, "tar", "-xf", archive.toString(), "--exclude=*/src/test");
     // Older commits always run Error Prone. Remove it: it is slow and does not affect the classes.
     Path pom = root.resolve("pom.xml");

@@ -12,7 +12,7 @@ import java.util.List;
 ///
 /// @param chart Helm's arguments for the chart
 /// @param plugin the plugin, unpacked from its archive
-public record Distribution(List<String> chart, Plugin plugin) {
+public record Distribution(List<String> chart, KubectlPlugin plugin) {
   /// Whether the chart comes from the registry, in which case it already names the right images.
   public boolean published() {
     return chart.getFirst().startsWith("oci://");
@@ -29,7 +29,7 @@ public record Distribution(List<String> chart, Plugin plugin) {
                 "tar", "-xf", archive.toString(), "-C", target.toString(), "--strip-components=1"))
         .run();
     return new Distribution(
-        List.of(chart.toString()), new Plugin(target.resolve("bin/kubectl-nodewright")));
+        List.of(chart.toString()), new KubectlPlugin(target.resolve("bin/kubectl-nodewright")));
   }
 
   private static Path find(Path directory, String... globs) throws IOException {

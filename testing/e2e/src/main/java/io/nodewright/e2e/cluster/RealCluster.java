@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.e2e.machine.Addresses;
 import io.nodewright.e2e.machine.Bridge;
-import io.nodewright.e2e.machine.NodeRoot;
+import io.nodewright.e2e.machine.NodeRootFileSystem;
 import io.nodewright.e2e.machine.RealNode;
 import io.nodewright.e2e.machine.StaleMounts;
 import io.nodewright.images.process.Folders;
@@ -114,7 +114,7 @@ public final class RealCluster implements AutoCloseable {
     RealNode.SharedSettings kind =
         new RealNode.SharedSettings(
             project.resolve("testing/e2e/node"),
-            NodeRoot.in(keep),
+            NodeRootFileSystem.in(keep),
             binaries,
             images.pauseArchive(),
             TestImages.PAUSE,

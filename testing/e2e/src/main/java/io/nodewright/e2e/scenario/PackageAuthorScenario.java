@@ -2,7 +2,7 @@ package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.nodewright.e2e.cluster.Plugin;
+import io.nodewright.e2e.cluster.KubectlPlugin;
 import io.nodewright.e2e.cluster.RealCluster;
 import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.RealNode;
@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Tests a package author's workflow: builds every sample package with `kubectl nodewright package
 /// build`, pushes it, installs it on a node and uninstalls it.
-public record PackageAuthorScenario(RealCluster cluster, Path samples, Plugin plugin) {
+public record PackageAuthorScenario(RealCluster cluster, Path samples, KubectlPlugin plugin) {
   private static final String NAME = "every-sample";
   private static final String LOCAL = "nodewright.local/";
   private static final Duration TIMEOUT = Duration.ofMinutes(4);

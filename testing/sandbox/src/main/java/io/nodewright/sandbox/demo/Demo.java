@@ -13,8 +13,8 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxNode;
 import io.nodewright.sandbox.SandboxOptions;
-import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.ShutdownSignal;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ final class Demo implements AutoCloseable {
 
   /// Starts the sandbox and the operator, and applies the resource.
   static Demo start(SandboxOptions options, Screen screen) throws IOException {
-    Path project = Checkout.root();
+    Path project = SourceCheckout.root();
     screen.println(
         "Starting a %d-node Kubernetes %s cluster"
             .formatted(options.nodes(), options.kubernetes()));

@@ -9,6 +9,6 @@ record KubeletContext(PodApi api, ExecutorService executor, BackOff backOff) {
 
   /// Returns a copy whose API requests are held back while `node` is down.
   KubeletContext on(NodeRuntime node) {
-    return new KubeletContext(new NodePodApi(api, node.runtime()), executor, backOff);
+    return new KubeletContext(new NodeUpGatedPodApi(api, node.runtime()), executor, backOff);
   }
 }

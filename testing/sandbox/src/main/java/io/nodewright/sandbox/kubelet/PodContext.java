@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 record PodContext(
     Pod pod,
     TerminationSignal termination,
-    PodProgress progress,
+    PodContainerStates progress,
     BackOff backOff,
     Runnable changed) {
 

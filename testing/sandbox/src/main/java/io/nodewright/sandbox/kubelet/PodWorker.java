@@ -22,7 +22,7 @@ final class PodWorker implements Runnable {
   private final NodeRuntime node;
   private final KubeletContext parts;
   private final TerminationSignal termination = new TerminationSignal();
-  private final PodProgress progress;
+  private final PodContainerStates progress;
   private final PodStatusWriter reporter;
   private final PodContext work;
   private final Instant startTime;
@@ -36,7 +36,7 @@ final class PodWorker implements Runnable {
     this.node = node;
     this.parts = parts.on(node);
     this.lastReported = pod.getStatus();
-    this.progress = new PodProgress(pod);
+    this.progress = new PodContainerStates(pod);
     this.reporter = new PodStatusWriter(pod, this.parts.api(), parts.executor());
     this.work = new PodContext(pod, termination, progress, parts.backOff(), this::reportStatus);
     String known = pod.getStatus().getStartTime();

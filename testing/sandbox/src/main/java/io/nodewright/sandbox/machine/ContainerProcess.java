@@ -109,7 +109,7 @@ public final class ContainerProcess {
         || RUNNING.stream().anyMatch(other -> other.namespace().equals(name))) {
       return;
     }
-    List<ProcessHandle> left = NamespaceMembers.of(name, machine.init()).toList();
+    List<ProcessHandle> left = MountNamespaceProcesses.of(name, machine.init()).toList();
     if (left.isEmpty()) {
       return;
     }

@@ -21,9 +21,9 @@ final class Environment {
   private static final byte[] NOTHING = {};
 
   private final DownwardApiValues values;
-  private final ClusterData cluster;
+  private final PodReferenceSource cluster;
 
-  Environment(DownwardApiValues values, ClusterData cluster) {
+  Environment(DownwardApiValues values, PodReferenceSource cluster) {
     this.values = values;
     this.cluster = cluster;
   }

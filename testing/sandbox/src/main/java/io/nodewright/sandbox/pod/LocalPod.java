@@ -26,7 +26,7 @@ final class LocalPod implements PodSandbox {
   private final DownwardApiValues values;
   private final Machine machine;
   private final ImageStore images;
-  private final ClusterData cluster;
+  private final PodReferenceSource cluster;
   private final Volumes volumes;
   private final PodFolders folders;
 
@@ -34,7 +34,7 @@ final class LocalPod implements PodSandbox {
       DownwardApiValues values,
       Machine machine,
       ImageStore images,
-      ClusterData cluster,
+      PodReferenceSource cluster,
       Volumes volumes,
       PodFolders folders) {
     this.values = values;
@@ -53,7 +53,7 @@ final class LocalPod implements PodSandbox {
       NodeFolder node,
       Machine machine,
       ImageStore images,
-      ClusterData cluster,
+      PodReferenceSource cluster,
       Path logs)
       throws MissingReferenceException, IOException {
     PodFolders folders = PodFolders.of(values.pod(), node, logs);

@@ -15,13 +15,13 @@ import java.util.Optional;
 public final class NamespaceRuntime implements ContainerRuntime {
   private final Host host;
   private final ImageStore images;
-  private final ClusterData cluster;
+  private final PodReferenceSource cluster;
   private final Path logs;
   private final String address;
 
   /// @param logs the parent of each pod's log directory
   public NamespaceRuntime(
-      Host host, ImageStore images, ClusterData cluster, Path logs, String address) {
+      Host host, ImageStore images, PodReferenceSource cluster, Path logs, String address) {
     this.host = host;
     this.images = images;
     this.cluster = cluster;

@@ -17,9 +17,9 @@ final class VolumeContent {
   private static final int MODE = 0644;
 
   private final DownwardApiValues values;
-  private final ClusterData cluster;
+  private final PodReferenceSource cluster;
 
-  VolumeContent(DownwardApiValues values, ClusterData cluster) {
+  VolumeContent(DownwardApiValues values, PodReferenceSource cluster) {
     this.values = values;
     this.cluster = cluster;
   }

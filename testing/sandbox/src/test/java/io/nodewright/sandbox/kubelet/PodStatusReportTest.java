@@ -141,12 +141,12 @@ class PodStatusReportTest {
         status.getContainerStatuses().getFirst().getState().getWaiting().getReason());
   }
 
-  private void initFails(PodProgress progress) {
+  private void initFails(PodContainerStates progress) {
     progress.update("init", record -> record.toRunning(aContainer()));
     progress.update("init", record -> record.toTerminated(ContainerExit.of(3, "no space", NOW)));
   }
 
-  private void allSucceed(PodProgress progress) {
+  private void allSucceed(PodContainerStates progress) {
     for (String name : java.util.List.of("init", "check", "done")) {
       progress.update(name, record -> record.toRunning(aContainer()));
       progress.update(name, record -> record.toTerminated(ContainerExit.of(0, "", NOW)));
@@ -154,8 +154,8 @@ class PodStatusReportTest {
   }
 
   private static PodStatus report(
-      Pod pod, PodDisposition verdict, java.util.function.Consumer<PodProgress> happens) {
-    PodProgress progress = new PodProgress(pod);
+      Pod pod, PodDisposition verdict, java.util.function.Consumer<PodContainerStates> happens) {
+    PodContainerStates progress = new PodContainerStates(pod);
     happens.accept(progress);
     return PodStatusReport.of(
         pod,

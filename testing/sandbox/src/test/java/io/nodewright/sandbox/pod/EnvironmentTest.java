@@ -145,11 +145,11 @@ class EnvironmentTest {
 
   private static Map<String, String> resolved(Container container)
       throws MissingReferenceException {
-    return new Environment(new DownwardApiValues(POD, "198.18.0.2"), new FakeClusterData())
+    return new Environment(new DownwardApiValues(POD, "198.18.0.2"), new FakePodReferenceSource())
         .of(container);
   }
 
-  private static final class FakeClusterData implements ClusterData {
+  private static final class FakePodReferenceSource implements PodReferenceSource {
     @Override
     public Optional<Map<String, byte[]>> configMap(String namespace, String name) {
       return name.equals("profile") ? Optional.of(data("mode", "fast")) : Optional.empty();

@@ -121,7 +121,7 @@ final class BatchSizeInvariant implements Invariant {
 
   /// Whether the operator must have seen the node as neither complete nor failed.
   private boolean isUnprocessed(CheckContext context, NodeWrightView view, Node node) {
-    return context.known(TrackedCondition.incomplete(view.name(), node.getMetadata().getName()))
+    return context.known(TrackedFlag.incomplete(view.name(), node.getMetadata().getName()))
         && !drainTimedOut(context, view, node)
         && context.state().entries(node, view.name()).values().stream()
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
@@ -158,10 +158,10 @@ final class BatchSizeInvariant implements Invariant {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
     boolean out =
-        context.possible(TrackedCondition.ignored(name))
-            || context.possible(TrackedCondition.tainted(name))
-            || (context.possible(TrackedCondition.lost(name)) && !begun(state, view, node))
-            || context.possible(TrackedCondition.unreadable(view.name(), name))
+        context.possible(TrackedFlag.ignored(name))
+            || context.possible(TrackedFlag.tainted(name))
+            || (context.possible(TrackedFlag.lost(name)) && !begun(state, view, node))
+            || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
             || mayAwaitMaintenance(state, view, node);
     boolean failedPermanently =
@@ -182,7 +182,7 @@ final class BatchSizeInvariant implements Invariant {
         && !drainTimedOut(context, view, node)
         && !deletionFinished(state, view, node)
         && !PriorityOrderInvariant.mayBeBlocked(context, view, node)
-        && context.known(TrackedCondition.incomplete(view.name(), name));
+        && context.known(TrackedFlag.incomplete(view.name(), name));
   }
 
   /// Whether a MaintenancePolicy selects the node but has not given it a `Working` slot for this
@@ -213,11 +213,11 @@ final class BatchSizeInvariant implements Invariant {
             ref ->
                 Arrays.stream(Stage.values())
                     .map(stage -> new JobKey(view.name(), ref, stage, name)))
-        .map(key -> TrackedCondition.taken(Names.packageJob(key)))
+        .map(key -> TrackedFlag.taken(Names.packageJob(key)))
         .anyMatch(taken -> context.possible(taken) || recheckMayBePending(context, taken));
   }
 
-  private static boolean recheckMayBePending(CheckContext context, TrackedCondition taken) {
+  private static boolean recheckMayBePending(CheckContext context, TrackedFlag taken) {
     return !context
         .state()
         .ceased(taken)

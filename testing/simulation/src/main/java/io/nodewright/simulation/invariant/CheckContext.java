@@ -18,12 +18,12 @@ record CheckContext(
     Instant at, ClusterState state, Instant decidedAt, Duration lag, Duration liveReadLag) {
 
   /// Whether the condition has been true for so long that the operator must have seen it.
-  boolean known(TrackedCondition fact) {
+  boolean known(TrackedFlag fact) {
     return state.since(fact).filter(since -> !since.isAfter(decidedAt.minus(lag))).isPresent();
   }
 
   /// Whether the condition is true, or was so recently that the operator's cache may still show it.
-  boolean possible(TrackedCondition fact) {
+  boolean possible(TrackedFlag fact) {
     return state.since(fact).isPresent() || mayBeUnknown(state.ceased(fact));
   }
 

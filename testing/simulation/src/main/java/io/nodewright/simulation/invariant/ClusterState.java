@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -22,8 +22,8 @@ import io.nodewright.simulation.operator.ClientNames;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.DecodedObjectCache;
 import io.nodewright.simulation.server.Kind;
-import io.nodewright.simulation.server.StoredViews;
 import io.nodewright.simulation.user.RuntimeRequiredTaints;
 import java.time.Instant;
 import java.util.Collection;
@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
 
   private final ApiServer server;
-  private final StartedWork begun = new StartedWork();
-  private final Map<TrackedCondition, Instant> since = new HashMap<>();
-  private final Map<TrackedCondition, Instant> ceased = new HashMap<>();
+  private final NodesWithWorkInProgress begun = new NodesWithWorkInProgress();
+  private final Map<TrackedFlag, Instant> since = new HashMap<>();
+  private final Map<TrackedFlag, Instant> ceased = new HashMap<>();
   private final Map<RecordKey, PackageRecord> userWritten = new HashMap<>();
   private final Map<String, Instant> touched = new HashMap<>();
   private final SortedMap<String, Node> nodes = new TreeMap<>();
@@ -81,16 +81,16 @@ public final class ClusterState {
   }
 
   /// When the condition became true; empty if it is false now.
-  public Optional<Instant> since(TrackedCondition fact) {
+  public Optional<Instant> since(TrackedFlag fact) {
     return Optional.ofNullable(since.get(fact));
   }
 
   /// When the condition last became false; [Instant#MIN] if it never has.
-  Instant ceased(TrackedCondition fact) {
+  Instant ceased(TrackedFlag fact) {
     return ceased.getOrDefault(fact, Instant.MIN);
   }
 
-  StartedWork begun() {
+  NodesWithWorkInProgress begun() {
     return begun;
   }
 
@@ -158,7 +158,7 @@ public final class ClusterState {
     return entryChanges;
   }
 
-  StoredViews views() {
+  DecodedObjectCache views() {
     return server.views();
   }
 
@@ -314,19 +314,19 @@ public final class ClusterState {
     }
     String name = change.name();
     set(
-        TrackedCondition.ignored(name),
+        TrackedFlag.ignored(name),
         Keys.TRUE.equals(NullDefaults.map(after.getMetadata().getLabels()).get(Keys.IGNORE)),
         change.at());
     set(
-        TrackedCondition.tainted(name),
+        TrackedFlag.tainted(name),
         hasTaint(after, "example.com/") || hasTaint(after, UserAction.TaintForRemoval.KEY),
         change.at());
     set(
-        TrackedCondition.lost(name),
+        TrackedFlag.lost(name),
         hasTaint(after, "node.kubernetes.io/not-ready")
             || hasTaint(after, "node.kubernetes.io/unreachable"),
         change.at());
-    set(TrackedCondition.awaitsAutoTaint(name), awaitsAutoTaint(after), change.at());
+    set(TrackedFlag.awaitsAutoTaint(name), awaitsAutoTaint(after), change.at());
     nodeWrights.values().forEach(each -> onNode(each, after, change.at()));
     userWritten.entrySet().removeIf(each -> each.getKey().node.equals(name) && moved(each, after));
     if (!ClientNames.isOperator(change.who()) && change.before() instanceof Node before) {
@@ -369,8 +369,8 @@ public final class ClusterState {
     }
     NodeWrightView view = views().nodeWright(after);
     boolean gated = autoTaints(nodeWrights.put(name, view));
-    set(TrackedCondition.paused(name), view.paused(), change.at());
-    set(TrackedCondition.disabled(name), view.disabled(), change.at());
+    set(TrackedFlag.paused(name), view.paused(), change.at());
+    set(TrackedFlag.disabled(name), view.disabled(), change.at());
     boolean sameSpec =
         change.before() instanceof NodeWright before
             && Objects.equals(before.getSpec(), after.getSpec())
@@ -387,7 +387,7 @@ public final class ClusterState {
   /// Recomputes the tracked conditions that depend on which nodes await the runtime-required taint.
   private void autoTaintChanged(Instant at) {
     nodes.forEach(
-        (name, node) -> set(TrackedCondition.awaitsAutoTaint(name), awaitsAutoTaint(node), at));
+        (name, node) -> set(TrackedFlag.awaitsAutoTaint(name), awaitsAutoTaint(node), at));
     nodeWrights.values().forEach(each -> nodes.values().forEach(node -> onNode(each, node, at)));
   }
 
@@ -400,10 +400,7 @@ public final class ClusterState {
     Optional<JobFacts> after =
         change.after() instanceof Job job ? views().job(job) : Optional.empty();
     after.ifPresent(facts -> jobs.put(change.name(), facts));
-    set(
-        TrackedCondition.taken(change.name()),
-        change.after() != null && after.isEmpty(),
-        change.at());
+    set(TrackedFlag.taken(change.name()), change.after() != null && after.isEmpty(), change.at());
   }
 
   private void onNode(NodeWrightView nodeWright, Node node, Instant at) {
@@ -411,16 +408,16 @@ public final class ClusterState {
     String nodeName = node.getMetadata().getName();
     NodeState record = record(node, name);
     boolean inScope = selects(nodeWright, node) && !awaitsAutoTaint(node);
-    set(TrackedCondition.unreadable(name, nodeName), record instanceof NodeState.Unreadable, at);
-    set(TrackedCondition.incomplete(name, nodeName), inScope && !complete(nodeWright, node), at);
-    set(TrackedCondition.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
+    set(TrackedFlag.unreadable(name, nodeName), record instanceof NodeState.Unreadable, at);
+    set(TrackedFlag.incomplete(name, nodeName), inScope && !complete(nodeWright, node), at);
+    set(TrackedFlag.holdsBack(name, nodeName), inScope && holdsBack(nodeWright, node), at);
     SortedMap<PackageRef, PackageRecord> entries = entries(node, name);
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
-      set(TrackedCondition.notDone(name, spec.name(), nodeName), !done(spec, entries), at);
+      set(TrackedFlag.notDone(name, spec.name(), nodeName), !done(spec, entries), at);
     }
   }
 
-  private void set(TrackedCondition fact, boolean holds, Instant at) {
+  private void set(TrackedFlag fact, boolean holds, Instant at) {
     if (holds) {
       since.putIfAbsent(fact, at);
     } else if (since.remove(fact) != null) {
@@ -470,7 +467,7 @@ public final class ClusterState {
   }
 
   static RolloutRecord rollout(Node node, String nodeWright) {
-    return RolloutRecords.read(
+    return RolloutAnnotation.read(
         NullDefaults.map(node.getMetadata().getAnnotations())
             .getOrDefault(Keys.rollout(nodeWright), "{}"));
   }

@@ -55,8 +55,8 @@ final class ConfigMapUpdateInvariant implements Invariant {
   }
 
   private Optional<String> hold(CheckContext context, NodeWrightView view, ConfigMapView map) {
-    if (context.known(TrackedCondition.paused(view.name()))
-        || context.known(TrackedCondition.disabled(view.name()))) {
+    if (context.known(TrackedFlag.paused(view.name()))
+        || context.known(TrackedFlag.disabled(view.name()))) {
       return Optional.of("the NodeWright is paused or disabled");
     }
     if (context.mayBeUnknown(context.state().lastTouched("Node"))

@@ -158,12 +158,13 @@ public final class ConvergenceCheck {
     if (host.isEmpty()) {
       return Optional.empty();
     }
-    SortedMap<Host.Installation, Host.Installed> installed = host.get().installed();
+    SortedMap<Host.PackageInstallKey, Host.InstalledFiles> installed = host.get().installed();
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
       if (!ClusterState.done(spec, state.entries(node, nodeWright.name()))) {
         continue;
       }
-      Host.Installed found = installed.get(new Host.Installation(nodeWright.name(), spec.name()));
+      Host.InstalledFiles found =
+          installed.get(new Host.PackageInstallKey(nodeWright.name(), spec.name()));
       boolean right =
           found != null
               && found.version().equals(spec.ref().version())

@@ -63,9 +63,7 @@ final class CordonBudgetInvariant implements Invariant {
             .toList();
     List<String> held =
         population.stream()
-            .filter(
-                node ->
-                    holds(view, node) && !context.possible(TrackedCondition.ignored(name(node))))
+            .filter(node -> holds(view, node) && !context.possible(TrackedFlag.ignored(name(node))))
             .filter(
                 node ->
                     compartments.failureThreshold(compartment) == 0

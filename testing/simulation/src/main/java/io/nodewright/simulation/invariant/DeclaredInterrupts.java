@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.scenario.PackageDraft;
 import java.time.Instant;
 import java.util.Collections;
@@ -24,22 +24,22 @@ final class DeclaredInterrupts {
   /// The interrupts required when a change to one config key reaches a host after `since`.
   record Declaration(List<Interrupt.Of> interrupts, Instant since) {}
 
-  private final Map<Installation, SortedMap<String, Declaration>> declared = new HashMap<>();
-  private final Map<Installation, SortedMap<String, String>> lastConfig = new HashMap<>();
+  private final Map<PackageInstallKey, SortedMap<String, Declaration>> declared = new HashMap<>();
+  private final Map<PackageInstallKey, SortedMap<String, String>> lastConfig = new HashMap<>();
 
   /// The package's declarations for each config key, including removed keys that a wildcard
   /// matches.
-  SortedMap<String, Declaration> of(Installation installation) {
+  SortedMap<String, Declaration> of(PackageInstallKey installation) {
     return declared.getOrDefault(installation, Collections.emptySortedMap());
   }
 
   void specStored(NodeWrightView view, Instant at) {
     for (PackageSpec spec : view.spec().packages().values()) {
-      update(new Installation(view.name(), spec.name()), spec, at);
+      update(new PackageInstallKey(view.name(), spec.name()), spec, at);
     }
   }
 
-  private void update(Installation installation, PackageSpec spec, Instant at) {
+  private void update(PackageInstallKey installation, PackageSpec spec, Instant at) {
     SortedMap<String, Declaration> byKey =
         declared.computeIfAbsent(installation, _ -> new TreeMap<>());
     Map<String, String> before = lastConfig.getOrDefault(installation, new TreeMap<>());

@@ -34,8 +34,7 @@ final class DependencyOrderInvariant implements Invariant {
                 && change.after() instanceof Node after
                 && ClusterState.done(needed, context.state().entries(after, entry.nodeWright()));
         if (!doneByThis
-            && context.known(
-                TrackedCondition.notDone(entry.nodeWright(), dependency, entry.nodeName()))
+            && context.known(TrackedFlag.notDone(entry.nodeWright(), dependency, entry.nodeName()))
             && context.knewLatest("NodeWright", entry.nodeWright())
             && context.knewLatest("Node", entry.nodeName())) {
           findings.violated(

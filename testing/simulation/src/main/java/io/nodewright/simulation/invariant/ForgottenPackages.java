@@ -5,7 +5,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.node.Host;
-import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ import java.util.Set;
 /// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that a reboot undoes packages.
 final class ForgottenPackages {
 
-  private record PackageOnNode(String node, Installation installation) {}
+  private record PackageOnNode(String node, PackageInstallKey installation) {}
 
   private final Set<PackageOnNode> known = new HashSet<>();
   private final Set<PackageOnNode> forgotten = new HashSet<>();
@@ -30,7 +30,7 @@ final class ForgottenPackages {
 
   /// When the package was installed again on that host after the operator lost track of it. Returns
   /// [Instant#MIN] if it was never forgotten, and [Instant#MAX] if it is forgotten now.
-  Instant knownSince(String node, Installation installation) {
+  Instant knownSince(String node, PackageInstallKey installation) {
     PackageOnNode key = new PackageOnNode(node, installation);
     return forgotten.contains(key) ? Instant.MAX : reinstalled.getOrDefault(key, Instant.MIN);
   }
@@ -62,7 +62,8 @@ final class ForgottenPackages {
     }
   }
 
-  private static boolean untraceable(ClusterState state, Node node, Installation installation) {
+  private static boolean untraceable(
+      ClusterState state, Node node, PackageInstallKey installation) {
     NodeWrightView view = state.nodeWrights().get(installation.nodeWright());
     String name = installation.packageName();
     return switch (state.record(node, installation.nodeWright())) {

@@ -6,7 +6,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.simulation.node.HealthLabel;
+import io.nodewright.simulation.node.LabelHealthCheck;
 import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 /// `AfterHealthy`, the node also stays cordoned.
 final class HealthCheckInvariant implements Invariant {
   private final MaintenanceSetup maintenance;
-  private final SlotExemptNodes exempt;
+  private final NotYetInServiceNodes exempt;
 
   /// UIDs of the NodeWrights that interrupted a node while it was unhealthy, keyed by node name.
   private final Map<String, Set<String>> failing = new HashMap<>();
 
-  HealthCheckInvariant(MaintenanceSetup maintenance, SlotExemptNodes exempt) {
+  HealthCheckInvariant(MaintenanceSetup maintenance, NotYetInServiceNodes exempt) {
     this.maintenance = maintenance;
     this.exempt = exempt;
   }
@@ -74,10 +74,10 @@ final class HealthCheckInvariant implements Invariant {
   }
 
   private boolean fails(Node node) {
-    return HealthLabel.fails(node) && checking(node).findAny().isPresent();
+    return LabelHealthCheck.fails(node) && checking(node).findAny().isPresent();
   }
 
-  private Stream<MaintenanceSetup.Limit> checking(Node node) {
+  private Stream<MaintenanceSetup.MaintenancePolicyPlan> checking(Node node) {
     return maintenance.limits().stream()
         .filter(limit -> limit.healthCheck() && NodeAvailability.of(node).under(limit));
   }
@@ -97,7 +97,7 @@ final class HealthCheckInvariant implements Invariant {
         if (UncordonInvariant.cordoned(before)
             && !UncordonInvariant.cordoned(after)
             && annotations(before).containsKey(Keys.cordon(each.name()))
-            && checking(after).anyMatch(MaintenanceSetup.Limit::afterHealthy)) {
+            && checking(after).anyMatch(MaintenanceSetup.MaintenancePolicyPlan::afterHealthy)) {
           violated(context, findings, after, "it is uncordoned");
         }
       }

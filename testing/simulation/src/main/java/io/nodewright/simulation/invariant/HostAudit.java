@@ -6,8 +6,8 @@ import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.node.Host;
-import io.nodewright.simulation.node.Host.Installation;
-import io.nodewright.simulation.node.Host.Installed;
+import io.nodewright.simulation.node.Host.InstalledFiles;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,7 +91,8 @@ final class HostAudit {
                         each, each.spec().configMap(), each.toUninstall() ? ", uninstalled" : ""),
                 "%s, running %s"
                     .formatted(
-                        each.files(), each.running().stream().map(Installed::version).toList()));
+                        each.files(),
+                        each.running().stream().map(InstalledFiles::version).toList()));
           }
         }
       }
@@ -103,7 +104,7 @@ final class HostAudit {
     if (knownSince(of).equals(Instant.MAX)) {
       return List.of();
     }
-    if (!of.files().equals(Installed.NOTHING)) {
+    if (!of.files().equals(InstalledFiles.NOTHING)) {
       return List.of("%s should be uninstalled, but the host has %s".formatted(of, of.files()));
     }
     return of.running().stream()
@@ -123,7 +124,7 @@ final class HostAudit {
         .toList();
   }
 
-  private static boolean has(Installed installed, String version) {
+  private static boolean has(InstalledFiles installed, String version) {
     return installed.version().equals(version) && installed.configured().equals(version);
   }
 
@@ -178,20 +179,20 @@ final class HostAudit {
 
   private record PackageOnHost(NodeWrightView view, PackageSpec spec, String node, Host host) {
 
-    Installation installation() {
-      return new Installation(view.name(), spec.name());
+    PackageInstallKey installation() {
+      return new PackageInstallKey(view.name(), spec.name());
     }
 
     boolean toUninstall() {
       return ClusterState.uninstallRequested(view, spec);
     }
 
-    Installed files() {
+    InstalledFiles files() {
       return host.installed(installation());
     }
 
     /// The files that the host loaded at its last interrupt of the kind that the spec declares.
-    List<Installed> running() {
+    List<InstalledFiles> running() {
       return spec.interrupt() instanceof Interrupt.Of own
           ? host.inEffect(installation(), own)
           : List.of();

@@ -25,7 +25,7 @@ public final class Invariants {
   private final Duration liveReadLag;
   private final ClusterState state;
   private final HostAudit audit;
-  private final SlotExemptNodes exempt = new SlotExemptNodes();
+  private final NotYetInServiceNodes exempt = new NotYetInServiceNodes();
   private final Findings findings;
   private final List<Invariant> all;
 
@@ -51,13 +51,13 @@ public final class Invariants {
             new BatchMembershipInvariant(),
             new CordonBudgetInvariant(),
             new MaintenancePolicyInvariant(scenario, windows, exempt),
-            new DrainWindowInvariant(scenario.maintenance(), windows, exempt),
+            new DrainPastWindowInvariant(scenario.maintenance(), windows, exempt),
             new HealthCheckInvariant(scenario.maintenance(), exempt),
             new HostStateInvariant(audit),
             new PendingConfigInvariant(audit),
             new RevertedConfigInvariant(delays),
-            new FirstNodeInvariant(delays),
-            new ServingNodeTaintInvariant(scenario.settings().reapplyOnReboot()),
+            new NodeOrderZeroInvariant(delays),
+            new NoRetaintAsNewNodeInvariant(scenario.settings().reapplyOnReboot()),
             new ReadyConditionInvariant(hosts),
             new NodeOrderInvariant(),
             new StoppedRolloutInvariant(),
@@ -70,7 +70,7 @@ public final class Invariants {
             new StageRunsOnceInvariant(scenario),
             new FinalizerInvariant(),
             new ObjectSizeInvariant(),
-            new NewRecordInvariant(),
+            new InitialPackageRecordInvariant(),
             new CompletedStageInvariant(),
             new SingleUnfinishedJobInvariant(),
             new RecordBeforeJobInvariant(),

@@ -41,7 +41,7 @@ record JobCreationDelays(Scenario scenario) {
           act.action() instanceof UserAction.KillOperator
               || act.action() instanceof UserAction.LeaderTakeover
               || act.action() instanceof UserAction.BreakWatches
-              || act.action() instanceof UserAction.TakeJobName;
+              || act.action() instanceof UserAction.CreateNameClashingJob;
     };
   }
 }

@@ -29,7 +29,7 @@ final class MaintenancePolicyInvariant implements Invariant {
   private final MaintenanceSetup maintenance;
   private final WindowSchedule windows;
   private final RecoveringNodes returned;
-  private final SlotExemptNodes exempt;
+  private final NotYetInServiceNodes exempt;
 
   /// Nodes that were deleted while they had a `Working` slot, by policy and node.
   private final Map<List<String>, DeletedNode> vanished = new HashMap<>();
@@ -39,7 +39,8 @@ final class MaintenancePolicyInvariant implements Invariant {
   /// When a client other than the operator last changed each node's availability.
   private final Map<String, Instant> foreignChanges = new HashMap<>();
 
-  MaintenancePolicyInvariant(Scenario scenario, WindowSchedule windows, SlotExemptNodes exempt) {
+  MaintenancePolicyInvariant(
+      Scenario scenario, WindowSchedule windows, NotYetInServiceNodes exempt) {
     this.exempt = exempt;
     maintenance = scenario.maintenance();
     this.windows = windows;
@@ -163,7 +164,7 @@ final class MaintenancePolicyInvariant implements Invariant {
   }
 
   private void check(
-      MaintenanceSetup.Limit limit,
+      MaintenanceSetup.MaintenancePolicyPlan limit,
       String cordoned,
       String zone,
       CheckContext context,

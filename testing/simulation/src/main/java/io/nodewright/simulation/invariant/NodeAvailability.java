@@ -39,7 +39,7 @@ record NodeAvailability(
     return cordoned || !ready || departing;
   }
 
-  boolean under(MaintenanceSetup.Limit limit) {
+  boolean under(MaintenanceSetup.MaintenancePolicyPlan limit) {
     return limit.selects(zone);
   }
 }

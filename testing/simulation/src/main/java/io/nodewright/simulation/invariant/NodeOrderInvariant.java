@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.NodeOrder;
-import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.operator.ClientNames;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
@@ -15,11 +15,12 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Invariant `node-order`: a node keeps its `SKYHOOK_NODE_ORDER` for a whole rollout, shares it
-/// with no other node, and passes it to its Jobs. [FirstNodeInvariant] checks which node gets 0.
+/// with no other node, and passes it to its Jobs. [NodeOrderZeroInvariant] checks which node gets
+/// 0.
 final class NodeOrderInvariant implements Invariant {
 
   /// One order number in one rollout of a package.
-  private record OrderNumber(Installation installation, NodeOrder order) {}
+  private record OrderNumber(PackageInstallKey installation, NodeOrder order) {}
 
   /// The write that assigned an order number to a node.
   private record Assignment(String node, String process, Instant at) {}
@@ -49,7 +50,7 @@ final class NodeOrderInvariant implements Invariant {
             (name, order) -> {
               if (!order.equals(old.get(name))) {
                 OrderNumber place =
-                    new OrderNumber(new Installation(nodeWright.get(), name), order);
+                    new OrderNumber(new PackageInstallKey(nodeWright.get(), name), order);
                 Assignment holder =
                     new Assignment(change.name(), ClientNames.process(change.who()), context.at());
                 checkAssignment(context, place, holder, old.get(name), findings);
@@ -93,17 +94,18 @@ final class NodeOrderInvariant implements Invariant {
     }
     findings.checked(id());
     NodeOrder order =
-        stored(context, key.node(), new Installation(key.nodeWright(), key.ref().name()));
-    if (order == null || order.number() != FirstNodeInvariant.order(job)) {
+        stored(context, key.node(), new PackageInstallKey(key.nodeWright(), key.ref().name()));
+    if (order == null || order.number() != NodeOrderZeroInvariant.order(job)) {
       findings.violated(
           id(),
           context.at(),
           "%s gets order %d, but its node records %s"
-              .formatted(key, FirstNodeInvariant.order(job), order));
+              .formatted(key, NodeOrderZeroInvariant.order(job), order));
     }
   }
 
-  private static @Nullable NodeOrder stored(CheckContext context, String name, Installation of) {
+  private static @Nullable NodeOrder stored(
+      CheckContext context, String name, PackageInstallKey of) {
     Node node = context.state().nodes().get(name);
     return node == null
         ? null

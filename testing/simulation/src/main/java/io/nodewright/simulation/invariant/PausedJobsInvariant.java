@@ -40,14 +40,14 @@ final class PausedJobsInvariant implements Invariant {
     findings.checked(id());
     String nodeWright = job.get().key().nodeWright();
     String node = job.get().key().node();
-    List<TrackedCondition> holds =
+    List<TrackedFlag> holds =
         created
             ? List.of(
-                TrackedCondition.paused(nodeWright),
-                TrackedCondition.disabled(nodeWright),
-                TrackedCondition.ignored(node))
-            : List.of(TrackedCondition.paused(nodeWright));
-    for (TrackedCondition fact : holds) {
+                TrackedFlag.paused(nodeWright),
+                TrackedFlag.disabled(nodeWright),
+                TrackedFlag.ignored(node))
+            : List.of(TrackedFlag.paused(nodeWright));
+    for (TrackedFlag fact : holds) {
       if (context.known(fact)) {
         findings.violated(
             id(),
@@ -66,11 +66,11 @@ final class PausedJobsInvariant implements Invariant {
       return;
     }
     findings.checked(id());
-    for (TrackedCondition fact :
+    for (TrackedFlag fact :
         List.of(
-            TrackedCondition.paused(nodeWright.get()),
-            TrackedCondition.disabled(nodeWright.get()),
-            TrackedCondition.ignored(before.getSpec().getNodeName()))) {
+            TrackedFlag.paused(nodeWright.get()),
+            TrackedFlag.disabled(nodeWright.get()),
+            TrackedFlag.ignored(before.getSpec().getNodeName()))) {
       if (context.known(fact)) {
         findings.violated(
             id(),

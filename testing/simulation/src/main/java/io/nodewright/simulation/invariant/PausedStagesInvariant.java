@@ -20,12 +20,12 @@ final class PausedStagesInvariant implements Invariant {
         continue;
       }
       findings.checked(id());
-      for (TrackedCondition fact :
+      for (TrackedFlag fact :
           List.of(
-              TrackedCondition.paused(entry.nodeWright()),
-              TrackedCondition.disabled(entry.nodeWright()),
-              TrackedCondition.ignored(entry.nodeName()),
-              TrackedCondition.unreadable(entry.nodeWright(), entry.nodeName()))) {
+              TrackedFlag.paused(entry.nodeWright()),
+              TrackedFlag.disabled(entry.nodeWright()),
+              TrackedFlag.ignored(entry.nodeName()),
+              TrackedFlag.unreadable(entry.nodeWright(), entry.nodeName()))) {
         if (context.known(fact)) {
           findings.violated(id(), context.at(), entry + " starts, though " + fact);
         }

@@ -90,7 +90,7 @@ final class PriorityOrderInvariant implements Invariant {
         && held(context, other, subject, node)
             .anyMatch(
                 name ->
-                    context.possible(TrackedCondition.holdsBack(other.name(), name))
+                    context.possible(TrackedFlag.holdsBack(other.name(), name))
                         || ClusterState.rebootUnhandled(
                             other, Objects.requireNonNull(context.state().nodes().get(name))));
   }
@@ -108,7 +108,7 @@ final class PriorityOrderInvariant implements Invariant {
         || !context.knewLatest("NodeWright", subject.name())) {
       return Optional.empty();
     }
-    if (context.known(TrackedCondition.paused(other.name()))) {
+    if (context.known(TrackedFlag.paused(other.name()))) {
       return selects ? Optional.of(other.name() + " is paused") : Optional.empty();
     }
     if (other.disabled()) {
@@ -117,9 +117,8 @@ final class PriorityOrderInvariant implements Invariant {
     // Started work need not wait for `other`'s config edit, which may be waiting for other nodes.
     boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
     return waitsFor(context, other, subject, node)
-        .filter(name -> context.known(TrackedCondition.holdsBack(other.name(), name)))
-        .filter(
-            name -> !passesEdits || context.known(TrackedCondition.incomplete(other.name(), name)))
+        .filter(name -> context.known(TrackedFlag.holdsBack(other.name(), name)))
+        .filter(name -> !passesEdits || context.known(TrackedFlag.incomplete(other.name(), name)))
         .findFirst()
         .map(name -> other.name() + " is not complete on " + name);
   }

@@ -49,7 +49,8 @@ final class ReadyConditionInvariant implements Invariant {
       CheckContext context, NodeWrightView view, Node node, Host host, Findings findings) {
     findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
-      Host.Installed found = host.installed().get(new Host.Installation(view.name(), spec.name()));
+      Host.InstalledFiles found =
+          host.installed().get(new Host.PackageInstallKey(view.name(), spec.name()));
       // For an uninstall, check only the record. Invariant `V-running` checks the host's files.
       boolean done =
           ClusterState.uninstallRequested(view, spec)

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.simulation.node.HealthLabel;
+import io.nodewright.simulation.node.LabelHealthCheck;
 import io.nodewright.simulation.scenario.MaintenanceSetup;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class RecoveringNodes {
 
   void observeHealth(Node node, Instant at) {
     String name = node.getMetadata().getName();
-    if (HealthLabel.fails(node)) {
+    if (LabelHealthCheck.fails(node)) {
       unhealthySince.putIfAbsent(name, at);
     } else if (unhealthySince.remove(name) != null) {
       recovered.put(name, at);
@@ -56,7 +56,8 @@ final class RecoveringNodes {
   }
 
   /// Whether the node certainly had a slot when the write was decided.
-  boolean holdsSlot(String node, MaintenanceSetup.Limit limit, CheckContext context) {
+  boolean holdsSlot(
+      String node, MaintenanceSetup.MaintenancePolicyPlan limit, CheckContext context) {
     Instant since = returned.get(node);
     if (since == null || since.isAfter(context.decidedAt())) {
       return false;

@@ -5,7 +5,7 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.simulation.node.Host;
-import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.server.Change;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class RevertedConfigInvariant implements Invariant {
   }
 
   private final JobCreationDelays delays;
-  private final Map<Installation, List<Edit>> edits = new HashMap<>();
+  private final Map<PackageInstallKey, List<Edit>> edits = new HashMap<>();
 
   RevertedConfigInvariant(JobCreationDelays delays) {
     this.delays = delays;
@@ -48,13 +48,14 @@ final class RevertedConfigInvariant implements Invariant {
     if (change.after() instanceof NodeWright stored && !CheckContext.byOperator(change)) {
       for (PackageSpec spec :
           context.state().views().nodeWright(stored).spec().packages().values()) {
-        edited(context, new Installation(change.name(), spec.name()), spec.configMap());
+        edited(context, new PackageInstallKey(change.name(), spec.name()), spec.configMap());
       }
     }
     context.createdJob(change).ifPresent(job -> created(context, job.key()));
   }
 
-  private void edited(CheckContext context, Installation of, SortedMap<String, String> config) {
+  private void edited(
+      CheckContext context, PackageInstallKey of, SortedMap<String, String> config) {
     List<Edit> history = edits.computeIfAbsent(of, _ -> new ArrayList<>());
     if (!history.isEmpty() && history.getLast().config.equals(config)) {
       return;
@@ -106,7 +107,7 @@ final class RevertedConfigInvariant implements Invariant {
         && !delays.possible(edit.made, edit.withdrawn.plus(JobCreationDelays.USUAL));
   }
 
-  private static Installation installation(JobKey job) {
-    return new Installation(job.nodeWright(), job.ref().name());
+  private static PackageInstallKey installation(JobKey job) {
+    return new PackageInstallKey(job.nodeWright(), job.ref().name());
   }
 }

@@ -68,7 +68,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
                       "%s gates %s, though %s".formatted(change.who(), change.name(), why)));
     } else if (ClusterState.untouched(before) && !ClusterState.untouched(after)) {
       findings.checked(id());
-      if (context.known(TrackedCondition.awaitsAutoTaint(change.name()))) {
+      if (context.known(TrackedFlag.awaitsAutoTaint(change.name()))) {
         findings.violated(
             id(),
             context.at(),
@@ -96,9 +96,7 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
       }
       if (!each.spec().runtimeRequired()
           || each.disabled()
-          || (ours
-              && each.deleting()
-              && !context.known(TrackedCondition.holdsBack(each.name(), name)))
+          || (ours && each.deleting() && !context.known(TrackedFlag.holdsBack(each.name(), name)))
           || !context.state().selects(each, node)) {
         continue;
       }
@@ -113,10 +111,10 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
 
   private Optional<String> whyStillRequired(CheckContext context, NodeWrightView by, Node node) {
     String name = node.getMetadata().getName();
-    if (context.known(TrackedCondition.incomplete(by.name(), name))) {
+    if (context.known(TrackedFlag.incomplete(by.name(), name))) {
       return Optional.of(by.name() + " is not complete there");
     }
-    if (context.known(TrackedCondition.paused(by.name()))) {
+    if (context.known(TrackedFlag.paused(by.name()))) {
       return Optional.of(by.name() + " is paused");
     }
     if (by.deleting()) {

@@ -25,11 +25,11 @@ final class UntoleratedTaintInvariant implements Invariant {
               && !entry.after().getFirst().stage().after(entry.before().getFirst().stage());
       if (!entry.starts()
           || sentBack
-          || context.state().since(TrackedCondition.tainted(entry.nodeName())).isEmpty()) {
+          || context.state().since(TrackedFlag.tainted(entry.nodeName())).isEmpty()) {
         continue;
       }
       findings.checked(id());
-      if (context.known(TrackedCondition.tainted(entry.nodeName()))
+      if (context.known(TrackedFlag.tainted(entry.nodeName()))
           && context.knewLatest("NodeWright", entry.nodeWright())
           && !tolerates(context, entry.nodeWright())) {
         findings.violated(id(), context.at(), entry + " starts, though the node is tainted");

@@ -5,13 +5,13 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.ConfigMapView;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Status;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class RecordMutations {
 
   /// Pretends that `SKYHOOK_NODE_ORDER` 0 went to a node of the first batch that never starts.
   private static FleetSnapshot spendingZero(FleetSnapshot seen) {
-    FirstNode claim = new FirstNode(1, "absent", "", Instant.EPOCH, true);
+    FirstNodeClaim claim = new FirstNodeClaim(1, "absent", "", Instant.EPOCH, true);
     var maps = new TreeMap<>(seen.configMaps());
     maps.replaceAll((_, map) -> map.toBuilder().firstNode(claim).build());
     return seen.toBuilder().configMaps(maps).build();
@@ -105,8 +105,8 @@ final class RecordMutations {
       NodeRecord record, NodeState state, NodeState managed, RolloutRecord rollout) {
     return record.toBuilder()
         .state(state)
-        .managed(new Parsed<>(record.managed().text(), managed))
-        .rollout(new Parsed<>(record.rollout().text(), rollout))
+        .managed(new ParsedAnnotation<>(record.managed().text(), managed))
+        .rollout(new ParsedAnnotation<>(record.rollout().text(), rollout))
         .build();
   }
 

@@ -2,21 +2,21 @@ package io.nodewright.simulation.node;
 
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.PackageConfig;
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.agent.record.VersionHistory;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.settings.ResourceId;
+import io.nodewright.agent.step.StepCompletionTracker;
 import io.nodewright.agent.step.StepDecision;
-import io.nodewright.agent.step.StepProgress;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// Simulates the agent's work and check containers in one Pod. The real agent's [StepProgress]
-/// decides which steps run.
+/// Simulates the agent's work and check containers in one Pod. The real agent's
+/// [StepCompletionTracker] decides which steps run.
 final class AgentStage {
 
   private final Kubelet kubelet;
@@ -34,7 +34,7 @@ final class AgentStage {
 
   /// Starts the stage and leaves one step running, so that a later failure or kill interrupts it.
   void start(Host.StageRun run) throws AgentFailure {
-    StepProgress journal = journal(mode);
+    StepCompletionTracker journal = journal(mode);
     if (!kubelet.faults().keepsStaleMarkers()) {
       journal.begin();
     }
@@ -47,7 +47,7 @@ final class AgentStage {
   }
 
   void finish(Host.StageRun run) throws AgentFailure {
-    StepProgress journal = journal(mode);
+    StepCompletionTracker journal = journal(mode);
     while (!remaining.isEmpty()) {
       finishOne(journal, run);
     }
@@ -57,14 +57,14 @@ final class AgentStage {
     journal(mode.check().orElseThrow()).checksPassed();
   }
 
-  private void finishOne(StepProgress journal, Host.StageRun run) throws AgentFailure {
+  private void finishOne(StepCompletionTracker journal, Host.StageRun run) throws AgentFailure {
     PackageStep script = remaining.removeFirst();
     kubelet.host().stepFinished(script, run);
     journal.succeeded(script.step());
     startNext(journal, run);
   }
 
-  private void startNext(StepProgress journal, Host.StageRun run) throws AgentFailure {
+  private void startNext(StepCompletionTracker journal, Host.StageRun run) throws AgentFailure {
     while (!remaining.isEmpty()) {
       if (journal.decide(remaining.getFirst().step(), false) != StepDecision.SKIP) {
         kubelet.host().stepStarted(remaining.getFirst(), run);
@@ -77,15 +77,15 @@ final class AgentStage {
 
   /// Opens the agent's record of finished steps. The record is named after the package's image, so
   /// two packages with the same image share it.
-  private StepProgress journal(Mode of) throws AgentFailure {
+  private StepCompletionTracker journal(Mode of) throws AgentFailure {
     InstantSource clock = kubelet::now;
     String image = identity.packaged().image();
     PackageConfig manifest =
         PackageStep.manifest(
             image.substring(image.lastIndexOf('/') + 1), identity.packaged().ref().version());
-    StateTree state = kubelet.host().agentState(identity.packaged().nodeWright(), clock);
+    AgentStateDirectory state = kubelet.host().agentState(identity.packaged().nodeWright(), clock);
     AgentLog discarded = new AgentLog(OutputStream.nullOutputStream(), clock, Path.of(""));
-    return new StepProgress(
+    return new StepCompletionTracker(
         of,
         manifest,
         ResourceId.parse(identity.resourceId()),

@@ -1,6 +1,6 @@
 package io.nodewright.simulation.node;
 
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
@@ -22,9 +22,9 @@ public final class Host {
   private final List<StageRun> begun = new ArrayList<>();
   private final List<StageRun> worked = new ArrayList<>();
   private final List<StageRun> checked = new ArrayList<>();
-  private final SortedMap<Installation, PackageFiles> packages = new TreeMap<>();
+  private final SortedMap<PackageInstallKey, PackageFiles> packages = new TreeMap<>();
   private final LoadedFiles running = new LoadedFiles();
-  private final Map<String, StateTree> agentState = new HashMap<>();
+  private final Map<String, AgentStateDirectory> agentState = new HashMap<>();
   private final Map<String, List<String>> podsOfJob = new HashMap<>();
   private final Map<String, Integer> starts = new HashMap<>();
   private final List<Listener> listeners = new ArrayList<>();
@@ -50,27 +50,27 @@ public final class Host {
   }
 
   /// The packages on the disk. Two hosts with equal results are in the same state.
-  public SortedMap<Installation, Installed> installed() {
-    SortedMap<Installation, Installed> installed = new TreeMap<>();
+  public SortedMap<PackageInstallKey, InstalledFiles> installed() {
+    SortedMap<PackageInstallKey, InstalledFiles> installed = new TreeMap<>();
     packages.forEach((installation, files) -> installed.put(installation, files.contents()));
-    installed.values().removeIf(Installed.NOTHING::equals);
+    installed.values().removeIf(InstalledFiles.NOTHING::equals);
     return installed;
   }
 
   /// The files of one package on the disk.
-  public Installed installed(Installation installation) {
+  public InstalledFiles installed(PackageInstallKey installation) {
     PackageFiles files = packages.get(installation);
-    return files == null ? Installed.NOTHING : files.contents();
+    return files == null ? InstalledFiles.NOTHING : files.contents();
   }
 
   /// The package's files that are in effect for whatever `interrupt` restarts. The list has one
   /// element per named service, one for a reboot or a restart of all services, and none for `noop`.
-  public List<Installed> inEffect(Installation installation, Interrupt.Of interrupt) {
+  public List<InstalledFiles> inEffect(PackageInstallKey installation, Interrupt.Of interrupt) {
     return running.of(installation, interrupt);
   }
 
   /// When a config step last began to change that key; [Instant#MIN] if none has.
-  public Instant configChanged(Installation installation, String key) {
+  public Instant configChanged(PackageInstallKey installation, String key) {
     PackageFiles files = packages.get(installation);
     return files == null ? Instant.MIN : files.configChanged(key);
   }
@@ -89,7 +89,7 @@ public final class Host {
     return pods.indexOf(podUid);
   }
 
-  StateTree agentState(String nodeWright, InstantSource clock) {
+  AgentStateDirectory agentState(String nodeWright, InstantSource clock) {
     return agentState.computeIfAbsent(nodeWright, _ -> new MemoryStateTree(clock));
   }
 
@@ -174,16 +174,16 @@ public final class Host {
       config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
     }
 
-    public Installation installation() {
-      return new Installation(nodeWright, ref.name());
+    public PackageInstallKey installation() {
+      return new PackageInstallKey(nodeWright, ref.name());
     }
   }
 
   /// Identifies one package of one NodeWright, regardless of version.
-  public record Installation(String nodeWright, String packageName)
-      implements Comparable<Installation> {
+  public record PackageInstallKey(String nodeWright, String packageName)
+      implements Comparable<PackageInstallKey> {
     @Override
-    public int compareTo(Installation other) {
+    public int compareTo(PackageInstallKey other) {
       int order = nodeWright.compareTo(other.nodeWright);
       return order != 0 ? order : packageName.compareTo(other.packageName);
     }
@@ -195,11 +195,12 @@ public final class Host {
   ///   a description of the partial or mixed files
   /// @param config what `config` steps have written, by key
   /// @param configured the version whose `config` step finished last; empty for none
-  public record Installed(String version, SortedMap<String, String> config, String configured) {
+  public record InstalledFiles(
+      String version, SortedMap<String, String> config, String configured) {
 
-    public static final Installed NOTHING = new Installed("", new TreeMap<>(), "");
+    public static final InstalledFiles NOTHING = new InstalledFiles("", new TreeMap<>(), "");
 
-    public Installed {
+    public InstalledFiles {
       config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
     }
   }

@@ -1,8 +1,8 @@
 package io.nodewright.simulation.node;
 
 import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.simulation.node.Host.Installation;
-import io.nodewright.simulation.node.Host.Installed;
+import io.nodewright.simulation.node.Host.InstalledFiles;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,38 +13,38 @@ import java.util.SortedMap;
 /// restart of all services also counts as a restart of each individual service.
 final class LoadedFiles {
 
-  private Map<Installation, Installed> atBoot = new HashMap<>();
-  private Map<Installation, Installed> atRestartOfAll = new HashMap<>();
-  private final Map<String, Map<Installation, Installed>> atRestartOf = new HashMap<>();
+  private Map<PackageInstallKey, InstalledFiles> atBoot = new HashMap<>();
+  private Map<PackageInstallKey, InstalledFiles> atRestartOfAll = new HashMap<>();
+  private final Map<String, Map<PackageInstallKey, InstalledFiles>> atRestartOf = new HashMap<>();
 
-  void booted(Map<Installation, Installed> disk) {
+  void booted(Map<PackageInstallKey, InstalledFiles> disk) {
     atBoot = new HashMap<>(disk);
     restartedAll(disk);
   }
 
-  void restartedAll(Map<Installation, Installed> disk) {
+  void restartedAll(Map<PackageInstallKey, InstalledFiles> disk) {
     atRestartOfAll = new HashMap<>(disk);
     atRestartOf.clear();
   }
 
-  void restarted(String unit, Map<Installation, Installed> disk) {
+  void restarted(String unit, Map<PackageInstallKey, InstalledFiles> disk) {
     atRestartOf.put(unit, new HashMap<>(disk));
   }
 
   /// Marks a first installation's config as loaded without a restart. Only later edits need one,
   /// through `configInterrupts`.
-  void firstConfigured(Installation installation, SortedMap<String, String> config) {
-    List<Map<Installation, Installed>> all = new ArrayList<>(atRestartOf.values());
+  void firstConfigured(PackageInstallKey installation, SortedMap<String, String> config) {
+    List<Map<PackageInstallKey, InstalledFiles>> all = new ArrayList<>(atRestartOf.values());
     all.addAll(List.of(atBoot, atRestartOfAll));
-    for (Map<Installation, Installed> loaded : all) {
-      Installed before = loaded.getOrDefault(installation, Installed.NOTHING);
-      loaded.put(installation, new Installed(before.version(), config, before.configured()));
+    for (Map<PackageInstallKey, InstalledFiles> loaded : all) {
+      InstalledFiles before = loaded.getOrDefault(installation, InstalledFiles.NOTHING);
+      loaded.put(installation, new InstalledFiles(before.version(), config, before.configured()));
     }
   }
 
   /// The package's files as loaded at the last boot or service restart, depending on `interrupt`.
-  List<Installed> of(Installation installation, Interrupt.Of interrupt) {
-    List<Map<Installation, Installed>> loaded =
+  List<InstalledFiles> of(PackageInstallKey installation, Interrupt.Of interrupt) {
+    List<Map<PackageInstallKey, InstalledFiles>> loaded =
         switch (interrupt.type()) {
           case REBOOT -> List.of(atBoot);
           case RESTART_ALL_SERVICES -> List.of(atRestartOfAll);
@@ -54,6 +54,8 @@ final class LoadedFiles {
                   .toList();
           case NOOP -> List.of();
         };
-    return loaded.stream().map(each -> each.getOrDefault(installation, Installed.NOTHING)).toList();
+    return loaded.stream()
+        .map(each -> each.getOrDefault(installation, InstalledFiles.NOTHING))
+        .toList();
   }
 }

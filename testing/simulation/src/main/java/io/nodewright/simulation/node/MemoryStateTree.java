@@ -1,6 +1,6 @@
 package io.nodewright.simulation.node;
 
-import io.nodewright.agent.host.StateTree;
+import io.nodewright.agent.host.AgentStateDirectory;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The agent's state directory for one NodeWright on a simulated host.
-final class MemoryStateTree implements StateTree {
+final class MemoryStateTree implements AgentStateDirectory {
 
   @SuppressWarnings("ArrayRecordComponent") // private, and copied in both directions
-  private record Stored(byte[] content, Instant modified) {}
+  private record StoredFile(byte[] content, Instant modified) {}
 
-  private final NavigableMap<String, Stored> files = new TreeMap<>();
+  private final NavigableMap<String, StoredFile> files = new TreeMap<>();
   private final InstantSource clock;
 
   MemoryStateTree(InstantSource clock) {
@@ -40,7 +40,7 @@ final class MemoryStateTree implements StateTree {
 
   @Override
   public void write(String path, byte[] content) {
-    files.put(path, new Stored(content.clone(), clock.instant()));
+    files.put(path, new StoredFile(content.clone(), clock.instant()));
   }
 
   @Override
@@ -50,7 +50,7 @@ final class MemoryStateTree implements StateTree {
 
   @Override
   public void rename(String path, String newName) throws NoSuchFileException {
-    Stored file = existing(path);
+    StoredFile file = existing(path);
     files.remove(path);
     files.put(path.substring(0, path.lastIndexOf('/') + 1) + newName, file);
   }
@@ -85,8 +85,8 @@ final class MemoryStateTree implements StateTree {
         .map(path -> path.substring(prefix.length()));
   }
 
-  private Stored existing(String path) throws NoSuchFileException {
-    Stored file = files.get(path);
+  private StoredFile existing(String path) throws NoSuchFileException {
+    StoredFile file = files.get(path);
     if (file == null) {
       throw new NoSuchFileException(path);
     }

@@ -108,9 +108,9 @@ final class PackageFiles {
     return configChanged.getOrDefault(key, Instant.MIN);
   }
 
-  Host.Installed contents() {
+  Host.InstalledFiles contents() {
     String version =
         payload.equals(links) ? payload : "payload \"%s\", links \"%s\"".formatted(payload, links);
-    return new Host.Installed(version, config, configured);
+    return new Host.InstalledFiles(version, config, configured);
   }
 }

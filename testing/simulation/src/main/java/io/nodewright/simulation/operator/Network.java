@@ -24,7 +24,7 @@ final class Network {
   private static final Duration LATENCY = Duration.ofMillis(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private final Environment environment;
+  private final OperatorProcessContext environment;
   private final String instance;
   private final SimulatedScheduler scheduler;
   private final WriteFaultPlan plan;
@@ -35,7 +35,10 @@ final class Network {
   private record InFlight(EventQueue.Entry scheduled, Runnable arrive) {}
 
   Network(
-      Environment environment, String instance, SimulatedScheduler scheduler, WriteFaultPlan plan) {
+      OperatorProcessContext environment,
+      String instance,
+      SimulatedScheduler scheduler,
+      WriteFaultPlan plan) {
     this.environment = environment;
     this.instance = instance;
     this.scheduler = scheduler;

@@ -45,7 +45,7 @@ final class OperatorProcess implements ReconcileHooks {
   private final Map<String, EventQueue.Entry> queued = new HashMap<>();
 
   OperatorProcess(
-      Environment environment,
+      OperatorProcessContext environment,
       OperatorSettings settings,
       String instance,
       SeededRandom random,

@@ -14,7 +14,7 @@ public final class OperatorProcesses {
   /// The time from a crash until the next process leads.
   private static final Duration RESTART = Duration.ofSeconds(4);
 
-  private final Environment environment;
+  private final OperatorProcessContext environment;
   private final OperatorSettings settings;
   private final SeededRandom random;
   private final WriteFaultPlan plan;
@@ -23,7 +23,7 @@ public final class OperatorProcesses {
   private int begun;
 
   public OperatorProcesses(
-      Environment environment,
+      OperatorProcessContext environment,
       OperatorSettings settings,
       SeededRandom random,
       WriteFaultPlan plan,

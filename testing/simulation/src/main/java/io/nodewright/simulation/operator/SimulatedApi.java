@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 
 /// The Kubernetes API of the simulated cluster, as one operator process sees it.
 final class SimulatedApi implements KubeApi {
-  private final Environment environment;
+  private final OperatorProcessContext environment;
   private final String instance;
   private final SimulatedScheduler scheduler;
   private final Network network;
@@ -35,7 +35,7 @@ final class SimulatedApi implements KubeApi {
   private int opened;
 
   SimulatedApi(
-      Environment environment,
+      OperatorProcessContext environment,
       String instance,
       SimulatedScheduler scheduler,
       Network network,

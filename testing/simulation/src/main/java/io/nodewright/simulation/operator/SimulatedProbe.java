@@ -2,14 +2,14 @@ package io.nodewright.simulation.operator;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.controller.port.HealthProbe;
-import io.nodewright.simulation.node.HealthLabel;
+import io.nodewright.simulation.node.LabelHealthCheck;
 import java.util.Optional;
 
 /// Evaluates the one health check that scenarios use. CEL and Prometheus are not simulated.
 final class SimulatedProbe implements HealthProbe {
   @Override
   public Optional<String> validate(String expression) {
-    if (!expression.equals(HealthLabel.EXPRESSION)) {
+    if (!expression.equals(LabelHealthCheck.EXPRESSION)) {
       throw new IllegalStateException("CEL is not simulated: " + expression);
     }
     return Optional.empty();
@@ -17,7 +17,7 @@ final class SimulatedProbe implements HealthProbe {
 
   @Override
   public Optional<String> evaluate(String expression, Node node) {
-    return HealthLabel.fails(node) ? Optional.of("returned false") : validate(expression);
+    return LabelHealthCheck.fails(node) ? Optional.of("returned false") : validate(expression);
   }
 
   @Override

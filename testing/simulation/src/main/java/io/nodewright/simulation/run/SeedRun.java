@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /// Runs one seed's scenario and, for some seeds, the crash and isolation comparisons.
 public final class SeedRun {
 
-  /// One in this many seeds also gets a [CrashComparison].
+  /// One in this many seeds also gets a [CrashEquivalenceCheck].
   private static final int CRASHES = 100;
 
-  /// One in this many seeds also gets an [IsolationComparison].
+  /// One in this many seeds also gets an [FailureIsolationCheck].
   private static final int ISOLATIONS = 100;
 
   private static final int SAMPLES = 2;
@@ -26,23 +26,23 @@ public final class SeedRun {
     Result result = once(scenario, safeguards, new RunObserver());
     Findings compared = result.compared();
     if (result.passed() && Math.floorMod(seed, CRASHES) == 0) {
-      new CrashComparison(safeguards, compared).sample(scenario, SAMPLES);
+      new CrashEquivalenceCheck(safeguards, compared).sample(scenario, SAMPLES);
     }
     // Skip scenarios with a MaintenancePolicy, where a broken node is meant to block the others.
     if (result.passed()
         && Math.floorMod(seed, ISOLATIONS) == 1
         && scenario.maintenance().limits().isEmpty()) {
-      new IsolationComparison(safeguards, compared).compare(scenario);
+      new FailureIsolationCheck(safeguards, compared).compare(scenario);
     }
     return result;
   }
 
-  /// Runs the scenario and its [StatusComparison], but no crash or isolation comparison.
+  /// Runs the scenario and its [StatusWipeCheck], but no crash or isolation comparison.
   static Result once(Scenario scenario, Safeguards safeguards, RunObserver observer) {
     ScenarioRun.Outcome outcome =
         ScenarioRun.of(scenario, safeguards, WriteFaultPlan.none(), observer);
     Findings compared = new Findings();
-    StatusComparison.compare(outcome, safeguards, compared);
+    StatusWipeCheck.compare(outcome, safeguards, compared);
     return new Result(scenario.seed(), outcome.findings(), compared, outcome.faults());
   }
 

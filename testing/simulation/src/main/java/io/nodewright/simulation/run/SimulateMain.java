@@ -138,7 +138,7 @@ public final class SimulateMain {
     var first = result.first();
     out.println(
         "seed %d: %s at %s: %s".formatted(result.seed(), first.id(), first.at(), first.message()));
-    if (result.compared().broken() && !first.id().equals(StatusComparison.ID)) {
+    if (result.compared().broken() && !first.id().equals(StatusWipeCheck.ID)) {
       return; // a derived scenario failed, which the seed alone cannot replay
     }
     Scenario whole = options.mix().scenario(result.seed());

@@ -12,11 +12,11 @@ import io.nodewright.simulation.controller.WorkloadController;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.mutant.Safeguards;
-import io.nodewright.simulation.node.HealthLabel;
 import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.node.LabelHealthCheck;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.operator.DecisionListener;
-import io.nodewright.simulation.operator.Environment;
+import io.nodewright.simulation.operator.OperatorProcessContext;
 import io.nodewright.simulation.operator.OperatorProcesses;
 import io.nodewright.simulation.operator.OperatorSettings;
 import io.nodewright.simulation.operator.WriteDecisionTime;
@@ -28,7 +28,7 @@ import io.nodewright.simulation.scenario.ScenarioFaults;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.time.EventQueue;
 import io.nodewright.simulation.user.AdmissionRules;
-import io.nodewright.simulation.user.Users;
+import io.nodewright.simulation.user.UserActionExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class SimulatedSystem {
   private final WriteDecisionTime origin = new WriteDecisionTime();
   private final VirtualCluster cluster;
   private final OperatorProcesses operators;
-  private final Users users;
+  private final UserActionExecutor users;
   private final WorkloadController workloads;
   private final HostListener hosts;
 
@@ -73,7 +73,8 @@ public final class SimulatedSystem {
     admission.connect(cluster.server());
     operators =
         new OperatorProcesses(
-            new Environment(queue, cluster.server(), cluster.podBudgets(), faults, counts, origin),
+            new OperatorProcessContext(
+                queue, cluster.server(), cluster.podBudgets(), faults, counts, origin),
             settings(scenario.settings(), safeguards),
             new SeededRandom(scenario.seed()).part("operators"),
             plan,
@@ -87,7 +88,7 @@ public final class SimulatedSystem {
             cluster.server(),
             new SeededRandom(scenario.seed()).part("workloads"),
             scenario.workloads());
-    users = new Users(scenario, cluster, this::addMachine, operators, queue, counts);
+    users = new UserActionExecutor(scenario, cluster, this::addMachine, operators, queue, counts);
   }
 
   /// Creates the scenario's initial objects, and starts the workloads and the operator.
@@ -129,7 +130,7 @@ public final class SimulatedSystem {
     return operators;
   }
 
-  Users users() {
+  UserActionExecutor users() {
     return users;
   }
 
@@ -152,7 +153,7 @@ public final class SimulatedSystem {
 
   /// Builds a MaintenancePolicy. To disable a safeguard, it omits the corresponding field: the
   /// operator then ignores that rule, but the invariants still check it.
-  private MaintenancePolicy policy(MaintenanceSetup.Limit limit) {
+  private MaintenancePolicy policy(MaintenanceSetup.MaintenancePolicyPlan limit) {
     MaintenancePolicy policy = new MaintenancePolicy();
     policy.getMetadata().setName(limit.name());
     policy.setSpec(
@@ -168,7 +169,8 @@ public final class SimulatedSystem {
             limit.soakSeconds() + "s",
             limit.healthCheck() && safeguards.on(Safeguard.HEALTH_CHECKS)
                 ? List.of(
-                    new MaintenancePolicySpec.HealthCheck("label", HealthLabel.EXPRESSION, null))
+                    new MaintenancePolicySpec.HealthCheck(
+                        "label", LabelHealthCheck.EXPRESSION, null))
                 : null,
             limit.healthTimeoutSeconds() + "s",
             limit.afterHealthy() && safeguards.on(Safeguard.CORDON_UNTIL_HEALTHY)

@@ -172,7 +172,7 @@ final class ChangeSequence {
   }
 
   private void wipe(Duration time) {
-    List<MaintenanceSetup.Limit> policies = base.maintenance().limits();
+    List<MaintenanceSetup.MaintenancePolicyPlan> policies = base.maintenance().limits();
     at(
         time,
         !policies.isEmpty() && roll(2) == 0

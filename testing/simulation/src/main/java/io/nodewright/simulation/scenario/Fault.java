@@ -39,13 +39,13 @@ public sealed interface Fault {
       implements Fault {}
 
   /// A kubelet rejects some Pods.
-  record PodsRefused(String node, double share, String reason) implements Fault {}
+  record KubeletRejectsPods(String node, double share, String reason) implements Fault {}
 
   /// A kubelet never reports a status for some Pods.
-  record PodsIgnored(String node, double share) implements Fault {}
+  record PodsNeverAcknowledged(String node, double share) implements Fault {}
 
   /// Deleted Pods on a node stay in Terminating.
-  record PodsStuck(String node) implements Fault {}
+  record PodsStuckTerminating(String node) implements Fault {}
 
   /// The API server rejects the Pods of all Jobs, as an exceeded quota does.
   record PodsForbidden() implements Fault {}

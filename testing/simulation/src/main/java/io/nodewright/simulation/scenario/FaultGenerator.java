@@ -75,9 +75,10 @@ final class FaultGenerator {
     String node = random.roll(3, "every node", number) == 0 ? "" : node(number);
     return switch (random.roll(6, "pods", number)) {
       case 0, 1 ->
-          new Fault.PodsRefused(node, share(number), random.pick(REFUSALS, "reason", number));
-      case 2 -> new Fault.PodsIgnored(node, share(number));
-      case 3 -> new Fault.PodsStuck(node);
+          new Fault.KubeletRejectsPods(
+              node, share(number), random.pick(REFUSALS, "reason", number));
+      case 2 -> new Fault.PodsNeverAcknowledged(node, share(number));
+      case 3 -> new Fault.PodsStuckTerminating(node);
       case 4 -> new Fault.PodsForbidden();
       default ->
           new Fault.ImageMissing(

@@ -22,7 +22,7 @@ final class MaintenanceGenerator {
         new MaintenanceSetup(
             random.pick(List.of(MaintenanceCalendar.values()), "night"),
             List.of(
-                new MaintenanceSetup.Limit(
+                new MaintenanceSetup.MaintenancePolicyPlan(
                         "all",
                         "",
                         1 + random.roll(3, "all"),
@@ -30,7 +30,8 @@ final class MaintenanceGenerator {
                         10 * random.roll(2, "soak"),
                         random.roll(2, "health check") == 0)
                     .varied(random),
-                new MaintenanceSetup.Limit("east", "east", 1 + random.roll(2, "east"), 1, 0)
+                new MaintenanceSetup.MaintenancePolicyPlan(
+                        "east", "east", 1 + random.roll(2, "east"), 1, 0)
                     .varied(random)));
     List<Disturbance> disturbances = new ArrayList<>(base.disturbances());
     int id = disturbances.stream().mapToInt(Disturbance::id).max().orElse(-1);

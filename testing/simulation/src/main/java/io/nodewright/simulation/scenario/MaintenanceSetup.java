@@ -4,7 +4,7 @@ import io.nodewright.simulation.random.SeededRandom;
 import java.util.List;
 
 /// The MaintenancePolicies of a scenario. `night` is the calendar of windows that they all share.
-public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
+public record MaintenanceSetup(MaintenanceCalendar night, List<MaintenancePolicyPlan> limits) {
   public static final MaintenanceSetup NONE =
       new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of());
 
@@ -14,7 +14,7 @@ public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
   /// @param healthCheck whether nodes must pass the simulated health check after an interrupt
   /// @param afterHealthy whether they stay cordoned until they pass
   /// @param healthTimeoutSeconds 0 for no timeout
-  public record Limit(
+  public record MaintenancePolicyPlan(
       String name,
       String zone,
       int maxUnavailable,
@@ -25,7 +25,7 @@ public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
       int healthTimeoutSeconds) {
 
     /// A policy that uncordons at once and never times out.
-    public Limit(
+    public MaintenancePolicyPlan(
         String name,
         String zone,
         int maxUnavailable,
@@ -36,8 +36,8 @@ public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
     }
 
     /// A copy with a random `uncordon` mode and health timeout.
-    Limit varied(SeededRandom random) {
-      return new Limit(
+    MaintenancePolicyPlan varied(SeededRandom random) {
+      return new MaintenancePolicyPlan(
           name,
           zone,
           maxUnavailable,
@@ -49,7 +49,8 @@ public record MaintenanceSetup(MaintenanceCalendar night, List<Limit> limits) {
     }
 
     /// A policy without a health check.
-    public Limit(String name, String zone, int maxUnavailable, int maxZones, int soakSeconds) {
+    public MaintenancePolicyPlan(
+        String name, String zone, int maxUnavailable, int maxZones, int soakSeconds) {
       this(name, zone, maxUnavailable, maxZones, soakSeconds, false);
     }
 

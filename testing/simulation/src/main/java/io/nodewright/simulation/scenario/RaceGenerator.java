@@ -91,7 +91,7 @@ final class RaceGenerator {
   /// Stages restart while their old Pods are stuck terminating. Meanwhile, an injected fault makes
   /// the operator's Pod list come back empty, or a user deletes a Job.
   private void stuckAttempt() {
-    during(new Fault.PodsStuck(""));
+    during(new Fault.PodsStuckTerminating(""));
     during(new Fault.SlowSteps("", Duration.ofSeconds(30)));
     during(new Fault.BrokenWatches("Pod", 0.2, Duration.ofSeconds(1), true));
     act(6, new UserAction.DeleteJob(node(0), nodeWright(0)));

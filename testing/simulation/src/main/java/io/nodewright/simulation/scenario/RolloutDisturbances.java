@@ -78,13 +78,16 @@ final class RolloutDisturbances {
         act(at, new UserAction.DeletePolicy(policy));
         act(later(number, at), new UserAction.CreatePolicy(policy));
       }
-      case 4 -> act(at, new UserAction.FollowPolicy(nodeWright, policy, 0));
+      case 4 -> act(at, new UserAction.SwitchPolicyOrBudget(nodeWright, policy, 0));
       case 5 ->
-          act(at, new UserAction.FollowPolicy(nodeWright, "", random.roll(3, "budget", number)));
+          act(
+              at,
+              new UserAction.SwitchPolicyOrBudget(
+                  nodeWright, "", random.roll(3, "budget", number)));
       case 6 ->
           act(
               at,
-              new UserAction.SetOrder(
+              new UserAction.SetPriorityAndSequencing(
                   nodeWright,
                   List.of(10, 100, 300).get(random.roll(3, "priority", number)),
                   random.roll(2, "sequencing", number) == 0 ? "all" : "node"));

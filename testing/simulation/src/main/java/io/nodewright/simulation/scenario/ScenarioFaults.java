@@ -130,12 +130,12 @@ public class ScenarioFaults implements FaultPlan {
         continue;
       }
       switch (window.fault()) {
-        case Fault.PodsRefused(String node, double share, String reason)
+        case Fault.KubeletRejectsPods(String node, double share, String reason)
             when isFor(node, pod.node())
                 && random.happens(share, "refuses", window.id(), pod.uid()) -> {
           return new PodAdmission.Rejected(Duration.ofMillis(150), reason);
         }
-        case Fault.PodsIgnored(String node, double share)
+        case Fault.PodsNeverAcknowledged(String node, double share)
             when isFor(node, pod.node())
                 && random.happens(share, "ignores", window.id(), pod.uid()) -> {
           return new PodAdmission.NeverAcknowledged();
@@ -205,7 +205,7 @@ public class ScenarioFaults implements FaultPlan {
         .anyMatch(
             window ->
                 on(window, pod.at())
-                    && window.fault() instanceof Fault.PodsStuck(String node)
+                    && window.fault() instanceof Fault.PodsStuckTerminating(String node)
                     && isFor(node, pod.node()));
   }
 

@@ -46,7 +46,7 @@ public final class ScenarioGenerator {
     ScenarioSize size = ScenarioSize.of(random);
     SeededRandom changes = random.part("changes");
     if (size == ScenarioSize.SMALL && changes.roll(MOSTLY_CHANGES, "mostly") == 0) {
-      return ChangeGenerator.of(seed, size);
+      return ChangeScenarioGenerator.of(seed, size);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0

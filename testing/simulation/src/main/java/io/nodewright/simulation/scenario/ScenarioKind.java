@@ -57,7 +57,7 @@ public enum ScenarioKind {
       case BUDGETS -> ScenarioGenerator.underBudget(seed, size(seed));
       case MAINTENANCE ->
           MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
-      case CHANGES -> ChangeGenerator.of(seed, size(seed));
+      case CHANGES -> ChangeScenarioGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }

@@ -64,10 +64,11 @@ public sealed interface UserAction {
   ///
   /// @param policy empty to use `budget`
   /// @param budget the number of nodes at once; 0 for all
-  record FollowPolicy(String nodeWright, String policy, int budget) implements UserAction {}
+  record SwitchPolicyOrBudget(String nodeWright, String policy, int budget) implements UserAction {}
 
   /// Sets a NodeWright's priority and sequencing.
-  record SetOrder(String nodeWright, int priority, String sequencing) implements UserAction {}
+  record SetPriorityAndSequencing(String nodeWright, int priority, String sequencing)
+      implements UserAction {}
 
   /// Sets `runtimeRequired`, `autoTaintNewNodes` and `runtimeRequiredCordonAfter`.
   record SetRuntimeRequired(
@@ -158,7 +159,7 @@ public sealed interface UserAction {
   record SuspendJob(String node, String nodeWright) implements UserAction {}
 
   /// Removes the `state-recorded` annotation from the NodeWright's Jobs on the node.
-  record RemoveStateRecorded(String node, String nodeWright) implements UserAction {}
+  record RemoveStateRecordedAnnotation(String node, String nodeWright) implements UserAction {}
 
   /// Deletes one of the NodeWright's Pods on the node.
   record DeletePod(String node, String nodeWright) implements UserAction {}
@@ -171,11 +172,11 @@ public sealed interface UserAction {
   record EditConfigMap(String nodeWright, String name) implements UserAction {}
 
   /// Creates an unrelated Job with the name that one of the operator's Jobs needs.
-  record TakeJobName(String nodeWright, String name, String stage, String node)
+  record CreateNameClashingJob(String nodeWright, String name, String stage, String node)
       implements UserAction {}
 
-  /// Deletes the Jobs that [TakeJobName] created.
-  record ReleaseJobNames() implements UserAction {}
+  /// Deletes the Jobs that [CreateNameClashingJob] created.
+  record DeleteNameClashingJobs() implements UserAction {}
 
   // Actions on the operator's processes.
 

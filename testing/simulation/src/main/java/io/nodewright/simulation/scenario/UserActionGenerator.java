@@ -168,7 +168,7 @@ final class UserActionGenerator {
     return switch (random.roll(9, "object", number)) {
       case 0, 1 -> one(at, new UserAction.DeleteJob(node, nodeWright));
       case 2 -> one(at, new UserAction.SuspendJob(node, nodeWright));
-      case 3 -> one(at, new UserAction.RemoveStateRecorded(node, nodeWright));
+      case 3 -> one(at, new UserAction.RemoveStateRecordedAnnotation(node, nodeWright));
       case 4 -> one(at, new UserAction.DeletePod(node, nodeWright));
       case 5 -> one(at, new UserAction.EvictPod(node, nodeWright));
       case 6 -> one(at, new UserAction.DeleteConfigMap(nodeWright, name(number, nodeWright)));
@@ -177,12 +177,12 @@ final class UserActionGenerator {
           List.of(
               new ScheduledAction(
                   at,
-                  new UserAction.TakeJobName(
+                  new UserAction.CreateNameClashingJob(
                       nodeWright,
                       name(number, nodeWright),
                       random.pick(JOB_STAGES, "stage", number),
                       node)),
-              new ScheduledAction(later(number, at, 60), new UserAction.ReleaseJobNames()));
+              new ScheduledAction(later(number, at, 60), new UserAction.DeleteNameClashingJobs()));
     };
   }
 

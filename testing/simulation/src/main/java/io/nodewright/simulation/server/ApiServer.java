@@ -22,7 +22,7 @@ public final class ApiServer {
   private final Map<Kind<?>, KindStore<?>> stores = new LinkedHashMap<>();
   private final List<Consumer<Change<?>>> observers = new ArrayList<>();
   private final EventLog events = new EventLog();
-  private final StoredViews views = new StoredViews();
+  private final DecodedObjectCache views = new DecodedObjectCache();
   private final WriteOperations writes;
   private long version = 1;
   private long idsIssued;
@@ -40,7 +40,7 @@ public final class ApiServer {
     return new ApiClient(this, writes, who);
   }
 
-  public StoredViews views() {
+  public DecodedObjectCache views() {
     return views;
   }
 

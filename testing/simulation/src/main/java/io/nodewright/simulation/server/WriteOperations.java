@@ -50,7 +50,7 @@ final class WriteOperations {
     meta.setDeletionTimestamp(null);
     meta.setDeletionGracePeriodSeconds(null);
     meta.setGeneration(kind.countsGenerations() ? 1L : null);
-    CreateDefaults.prepare(kind, created);
+    DefaultsOnCreate.prepare(kind, created);
     admission.check(kind, null, created);
     ObjectValidation.check(kind, created);
     long number = server.nextVersion();

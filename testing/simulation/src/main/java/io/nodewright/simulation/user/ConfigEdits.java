@@ -1,7 +1,7 @@
 package io.nodewright.simulation.user;
 
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.simulation.node.Host.Installation;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.UserAction;
 import java.util.HashMap;
@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 final class ConfigEdits {
 
   private final SpecEdits specs;
-  private final Map<Installation, PackageDefinition> beforeLastEdit = new HashMap<>();
+  private final Map<PackageInstallKey, PackageDefinition> beforeLastEdit = new HashMap<>();
 
   ConfigEdits(SpecEdits specs) {
     this.specs = specs;
@@ -37,7 +37,8 @@ final class ConfigEdits {
   }
 
   void revert(UserAction.RevertConfig edit) {
-    PackageDefinition before = beforeLastEdit.get(new Installation(edit.nodeWright(), edit.name()));
+    PackageDefinition before =
+        beforeLastEdit.get(new PackageInstallKey(edit.nodeWright(), edit.name()));
     if (before != null) {
       edit(edit.nodeWright(), edit.name(), draft -> draft.configOf(before));
     }
@@ -48,7 +49,7 @@ final class ConfigEdits {
         nodeWright,
         name,
         draft -> {
-          beforeLastEdit.put(new Installation(nodeWright, name), draft.definition());
+          beforeLastEdit.put(new PackageInstallKey(nodeWright, name), draft.definition());
           return change.apply(draft);
         });
   }

@@ -3,7 +3,7 @@ package io.nodewright.simulation.user;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.node.RolloutRecords;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.value.NullDefaults;
@@ -182,12 +182,12 @@ final class NodeStateCommands {
     RolloutRecord stored = rollout(annotations, nodeWright);
     RolloutRecord changed = change.apply(stored);
     if (!changed.equals(stored)) {
-      annotations.put(Keys.rollout(nodeWright), RolloutRecords.write(changed));
+      annotations.put(Keys.rollout(nodeWright), RolloutAnnotation.write(changed));
     }
   }
 
   private static RolloutRecord rollout(Map<String, String> annotations, String nodeWright) {
-    return RolloutRecords.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
+    return RolloutAnnotation.read(annotations.getOrDefault(Keys.rollout(nodeWright), "{}"));
   }
 
   private static boolean releaseCordon(Map<String, String> annotations, String nodeWright) {

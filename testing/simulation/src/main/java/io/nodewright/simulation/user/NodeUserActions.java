@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.cluster.VirtualCluster;
-import io.nodewright.simulation.node.HealthLabel;
+import io.nodewright.simulation.node.LabelHealthCheck;
 import io.nodewright.simulation.node.Machine;
 import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.ApiClient;
@@ -40,7 +40,7 @@ final class NodeUserActions {
     this.cluster = cluster;
     this.machines = machines;
     this.queue = queue;
-    this.client = cluster.server().as(Users.PERSON);
+    this.client = cluster.server().as(UserActionExecutor.PERSON);
   }
 
   void add(String node) {
@@ -72,13 +72,13 @@ final class NodeUserActions {
 
   void remove(String node) {
     if (cluster.machines().size() > 1) {
-      cluster.removeMachine(node, Users.PERSON);
+      cluster.removeMachine(node, UserActionExecutor.PERSON);
     }
   }
 
   void recreate(String node, Duration after) {
     if (cluster.machines().containsKey(node)) {
-      cluster.removeMachine(node, Users.PERSON);
+      cluster.removeMachine(node, UserActionExecutor.PERSON);
       queue.after(after, "a new machine " + node, () -> add(node));
     }
   }
@@ -124,7 +124,7 @@ final class NodeUserActions {
   }
 
   void failHealthCheck(String node, boolean on) {
-    relabel(node, HealthLabel.KEY, on ? Keys.TRUE : "");
+    relabel(node, LabelHealthCheck.KEY, on ? Keys.TRUE : "");
   }
 
   void reboot(String node, Duration down) {
@@ -202,7 +202,7 @@ final class NodeUserActions {
       if (NullDefaults.map(node.getMetadata().getLabels()).containsKey(Keys.IGNORE)) {
         ignore(name, false);
       }
-      if (HealthLabel.fails(node)) {
+      if (LabelHealthCheck.fails(node)) {
         failHealthCheck(name, false);
       }
       NullDefaults.list(node.getSpec().getTaints()).stream()

@@ -168,7 +168,7 @@ final class SpecEdits {
         });
   }
 
-  void followPolicy(UserAction.FollowPolicy edit) {
+  void followPolicy(UserAction.SwitchPolicyOrBudget edit) {
     spec(
         edit.nodeWright(),
         from ->
@@ -179,7 +179,7 @@ final class SpecEdits {
                 from.deploymentPolicyOptions()));
   }
 
-  void setOrder(UserAction.SetOrder edit) {
+  void setOrder(UserAction.SetPriorityAndSequencing edit) {
     spec(
         edit.nodeWright(),
         from -> NodeWrightSpecs.withOrder(from, edit.priority(), edit.sequencing()));

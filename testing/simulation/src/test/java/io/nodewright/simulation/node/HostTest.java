@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.simulation.node.Host.Installation;
-import io.nodewright.simulation.node.Host.Installed;
+import io.nodewright.simulation.node.Host.InstalledFiles;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// 1.0.0 installed.
 class HostTest {
 
-  private static final Installation AIDE = new Installation("alpha", "aide");
+  private static final PackageInstallKey AIDE = new PackageInstallKey("alpha", "aide");
   private static final Interrupt.Of REBOOT = new Interrupt.Of(Interrupt.Type.REBOOT, List.of());
   private static final Interrupt.Of RESTART =
       new Interrupt.Of(Interrupt.Type.SERVICE, List.of("unit"));
@@ -61,7 +61,7 @@ class HostTest {
     assertEquals("1.0.0", host.installed(AIDE).configured());
 
     complete("1.0.0", "first", PackageStep.REMOVE_LINKS, PackageStep.REMOVE_PAYLOAD);
-    assertEquals(Installed.NOTHING, host.installed(AIDE));
+    assertEquals(InstalledFiles.NOTHING, host.installed(AIDE));
   }
 
   @Test

@@ -10,8 +10,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.Keys;
 import io.nodewright.simulation.fault.PodAdmission;
 import io.nodewright.simulation.fault.StepOutcome;
-import io.nodewright.simulation.node.Host.Installation;
-import io.nodewright.simulation.node.Host.Installed;
+import io.nodewright.simulation.node.Host.InstalledFiles;
+import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.server.DeleteRequest;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ObjectPart;
@@ -180,11 +180,12 @@ class MachineTest {
   @Test
   void aStageLeavesItsEffectOnTheHost() {
     cluster.createConfigMap(Map.of("a.conf", "1"));
-    Installation tuning = new Installation("gpu", "tuning");
+    PackageInstallKey tuning = new PackageInstallKey("gpu", "tuning");
     run("apply");
-    assertEquals(new Installed("1.2.3", new java.util.TreeMap<>(), ""), installed().get(tuning));
+    assertEquals(
+        new InstalledFiles("1.2.3", new java.util.TreeMap<>(), ""), installed().get(tuning));
     run("config");
-    assertEquals(new Installed("1.2.3", config("1"), "1.2.3"), installed().get(tuning));
+    assertEquals(new InstalledFiles("1.2.3", config("1"), "1.2.3"), installed().get(tuning));
     Host.StageRun last = cluster.machine().host().checked().getLast();
     assertEquals(TestCluster.UID, last.nodeWrightUid());
     assertEquals(4, last.generation());
@@ -282,7 +283,7 @@ class MachineTest {
     cluster.until(() -> cluster.phase("p-" + stage).equals("Succeeded"));
   }
 
-  private Map<Installation, Installed> installed() {
+  private Map<PackageInstallKey, InstalledFiles> installed() {
     return cluster.machine().host().installed();
   }
 

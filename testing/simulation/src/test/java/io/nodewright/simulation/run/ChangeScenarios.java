@@ -157,7 +157,7 @@ final class ChangeScenarios {
   static ScenarioBuilder policyStatusLostWithAnUnhealthyNode() {
     return nodes(2)
         .interrupt("service")
-        .policy(new MaintenanceSetup.Limit("all", "", 1, 1, 0, true))
+        .policy(new MaintenanceSetup.MaintenancePolicyPlan("all", "", 1, 1, 0, true))
         .at(5, new UserAction.FailHealthCheck("n0", true))
         .at(50, new UserAction.WipePolicyStatus("all"));
   }

@@ -85,24 +85,24 @@ enum NamedScenario {
   JOB_DELETED_WHILE_ITS_POD_IS_STUCK(
       nodes(1)
           .from(0, new Fault.SlowSteps("", ofSeconds(30)))
-          .from(0, new Fault.PodsStuck(""))
+          .from(0, new Fault.PodsStuckTerminating(""))
           .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
           .at(3, new UserAction.DeleteJob("n0", "alpha"))),
   JOB_DELETED_BEFORE_ITS_POD_IS_SEEN(
       nodes(1)
-          .from(0, new Fault.PodsStuck(""))
+          .from(0, new Fault.PodsStuckTerminating(""))
           .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
           .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
           .at(3, new UserAction.DeleteJob("n0", "alpha"))),
   JOB_REPLACED_BEFORE_ITS_POD_IS_SEEN(
       nodes(1)
-          .from(0, new Fault.PodsStuck(""))
+          .from(0, new Fault.PodsStuckTerminating(""))
           .from(0, new Fault.LateWatches("Pod", ofSeconds(30)))
           .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))),
   EMPTY_LIST_HIDES_A_STUCK_POD(
       nodes(1)
           .from(0, new Fault.SlowSteps("", ofSeconds(30)))
-          .from(0, new Fault.PodsStuck(""))
+          .from(0, new Fault.PodsStuckTerminating(""))
           .from(2, new Fault.BrokenWatches("Pod", 1, ofSeconds(1), true))
           .at(2, new UserAction.ChangeEnv("alpha", "aide", "second"))
           .at(3, new UserAction.DeleteJob("n0", "alpha"))),
@@ -154,7 +154,8 @@ enum NamedScenario {
           .budget(1)
           .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
           .at(60, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
-  DRAIN_WITH_STUCK_PODS(nodes(2).budget(1).interrupt("service").from(0, new Fault.PodsStuck(""))),
+  DRAIN_WITH_STUCK_PODS(
+      nodes(2).budget(1).interrupt("service").from(0, new Fault.PodsStuckTerminating(""))),
   REAPPLY_AFTER_OUR_OWN_REBOOT(nodes(2).budget(1).interrupt("reboot").reapplyOnReboot()),
   INTERRUPT_FAILS_ONCE(
       nodes(2)

@@ -16,7 +16,8 @@ final class PolicyScenarios {
   static ScenarioBuilder lastNodeFailsItsCheck(boolean afterHealthy) {
     return nodes(1)
         .interrupt("reboot")
-        .policy(new MaintenanceSetup.Limit("all", "", 1, 1, 0, true, afterHealthy, 30))
+        .policy(
+            new MaintenanceSetup.MaintenancePolicyPlan("all", "", 1, 1, 0, true, afterHealthy, 30))
         .at(3, new UserAction.FailHealthCheck("n0", true));
   }
 
@@ -49,7 +50,7 @@ final class PolicyScenarios {
     ScenarioBuilder builder =
         nodes(3)
             .interrupt("reboot")
-            .policy(new MaintenanceSetup.Limit("all", "", 3, 1, 0))
+            .policy(new MaintenanceSetup.MaintenancePolicyPlan("all", "", 3, 1, 0))
             .at(0, new UserAction.KillOperator(Duration.ofSeconds(5)));
     List.of("n0", "n1", "n2")
         .forEach(
@@ -67,7 +68,7 @@ final class PolicyScenarios {
         .from(0, new Fault.SlowShutdown("web"))
         .at(0, new UserAction.Disable("alpha", true))
         .at(0, new UserAction.KillOperator(Duration.ofSeconds(10)))
-        .at(35, new UserAction.SetOrder("alpha", 10, "all"))
+        .at(35, new UserAction.SetPriorityAndSequencing("alpha", 10, "all"))
         .at(35, new UserAction.Disable("alpha", false));
   }
 }

@@ -81,7 +81,10 @@ final class ScenarioBuilder {
             .toList();
     maintenance =
         new MaintenanceSetup(
-            night, List.of(new MaintenanceSetup.Limit("all", "", maxUnavailable, maxZones, 0)));
+            night,
+            List.of(
+                new MaintenanceSetup.MaintenancePolicyPlan(
+                    "all", "", maxUnavailable, maxZones, 0)));
     var packages =
         Map.of("aide", PackageDraft.of("1.0.0", "example/aide").interrupt("reboot").definition());
     specs.put("alpha", NodeWrightSpecs.of("east", 0, "", false, 100, "node", false, packages));
@@ -92,10 +95,10 @@ final class ScenarioBuilder {
   /// Puts all nodes under a MaintenancePolicy named `all`, with `maxUnavailable: 1`. Its window is
   /// open until a user closes it.
   ScenarioBuilder policy(int soakSeconds) {
-    return policy(new MaintenanceSetup.Limit("all", "", 1, 1, soakSeconds));
+    return policy(new MaintenanceSetup.MaintenancePolicyPlan("all", "", 1, 1, soakSeconds));
   }
 
-  ScenarioBuilder policy(MaintenanceSetup.Limit limit) {
+  ScenarioBuilder policy(MaintenanceSetup.MaintenancePolicyPlan limit) {
     maintenance = new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of(limit));
     return this;
   }

@@ -9,8 +9,8 @@ import io.nodewright.operator.admission.AdmissionContext;
 import io.nodewright.operator.admission.WebhookManifests;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
+import io.nodewright.operator.certificates.CertificateRotationTiming;
 import io.nodewright.operator.certificates.CertificateSource;
-import io.nodewright.operator.certificates.CertificateTimes;
 import io.nodewright.operator.checks.HealthChecks;
 import io.nodewright.operator.settings.ListenAddress;
 import io.nodewright.operator.settings.PrometheusSettings;
@@ -81,7 +81,7 @@ final class AdmissionCluster implements AutoCloseable {
   }
 
   /// Starts a replica, which receives requests once it is ready.
-  Replica start(CertificateTimes times, CertificateSource source) throws IOException {
+  Replica start(CertificateRotationTiming times, CertificateSource source) throws IOException {
     KubernetesClient own = new KubernetesClientBuilder().withConfig(sandbox.clientConfig()).build();
     Webhooks webhooks =
         new Webhooks(

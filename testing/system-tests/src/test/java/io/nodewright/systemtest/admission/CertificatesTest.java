@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.nodewright.operator.certificates.CertificateRotationTiming;
 import io.nodewright.operator.certificates.CertificateSource;
-import io.nodewright.operator.certificates.CertificateTimes;
 import io.nodewright.systemtest.admission.AdmissionCluster.Replica;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertificatesTest {
 
-  private static final CertificateTimes LONG =
-      new CertificateTimes(
+  private static final CertificateRotationTiming LONG =
+      new CertificateRotationTiming(
           Duration.ofDays(1), Duration.ofMinutes(5), Duration.ofSeconds(1), Duration.ofSeconds(1));
 
   private static final String DAMAGED_PEM =
@@ -70,13 +70,13 @@ class CertificatesTest {
   }
 
   /// Certificate timing for a lifetime of `seconds`, so that rotations happen during a test.
-  private static CertificateTimes scaled(int seconds) {
+  private static CertificateRotationTiming scaled(int seconds) {
     Duration lifetime = Duration.ofSeconds(seconds);
-    return new CertificateTimes(
+    return new CertificateRotationTiming(
         lifetime, lifetime.dividedBy(4), lifetime.dividedBy(12), Duration.ofMillis(300));
   }
 
-  private void rotate(int rotations, CertificateTimes times) throws Exception {
+  private void rotate(int rotations, CertificateRotationTiming times) throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica first = cluster.start(times, CertificateSource.OPERATOR);
     Replica second = cluster.start(times, CertificateSource.OPERATOR);

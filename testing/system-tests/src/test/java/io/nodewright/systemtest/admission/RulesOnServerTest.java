@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.nodewright.api.admission.AdmissionRows;
+import io.nodewright.api.admission.AdmissionCases;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.operator.certificates.CertificateRotationTiming;
 import io.nodewright.operator.certificates.CertificateSource;
-import io.nodewright.operator.certificates.CertificateTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RulesOnServerTest {
 
-  private static final CertificateTimes TIMES =
-      new CertificateTimes(
+  private static final CertificateRotationTiming TIMES =
+      new CertificateRotationTiming(
           Duration.ofDays(1),
           Duration.ofMinutes(5),
           Duration.ofMillis(500),
@@ -46,8 +46,8 @@ class RulesOnServerTest {
 
   @BeforeAll
   void install() throws IOException {
-    cluster.sandbox().apply(policy(AdmissionRows.POLICY, "default: {budget: {count: 1}}"));
-    List<AdmissionRows.Row> rows = AdmissionRows.all();
+    cluster.sandbox().apply(policy(AdmissionCases.POLICY, "default: {budget: {count: 1}}"));
+    List<AdmissionCases.Row> rows = AdmissionCases.all();
     for (int i = 0; i < rows.size(); i++) {
       store(i, rows.get(i));
     }
@@ -68,14 +68,14 @@ class RulesOnServerTest {
   }
 
   static Stream<Arguments> rows() {
-    List<AdmissionRows.Row> rows = AdmissionRows.all();
+    List<AdmissionCases.Row> rows = AdmissionCases.all();
     return IntStream.range(0, rows.size())
         .mapToObj(i -> Arguments.of(rows.get(i).toString(), i, rows.get(i)));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void row(String title, int index, AdmissionRows.Row row) {
+  void row(String title, int index, AdmissionCases.Row row) {
     String manifest = row.manifest(as(index));
     RawRequests.Response answer =
         row.stored() == null
@@ -168,7 +168,7 @@ class RulesOnServerTest {
         requests.read("nodewrights", "verbatim").at("/spec/packages/foo").toString());
   }
 
-  private void store(int index, AdmissionRows.Row row) {
+  private void store(int index, AdmissionCases.Row row) {
     if (row.stored() == null) {
       return;
     }
@@ -190,7 +190,7 @@ class RulesOnServerTest {
     }
   }
 
-  private String version(int index, AdmissionRows.Row row) {
+  private String version(int index, AdmissionCases.Row row) {
     String version =
         requests.read(plural(row), name(index, row)).at("/metadata/resourceVersion").asString("");
     return "resourceVersion: '" + version + "', name: ";
@@ -200,11 +200,11 @@ class RulesOnServerTest {
     return "row-" + index;
   }
 
-  private static String name(int index, AdmissionRows.Row row) {
+  private static String name(int index, AdmissionCases.Row row) {
     return row.name().isEmpty() ? as(index) : row.name();
   }
 
-  private static String plural(AdmissionRows.Row row) {
+  private static String plural(AdmissionCases.Row row) {
     return row.kind().equals("NodeWright") ? "nodewrights" : "deploymentpolicies";
   }
 

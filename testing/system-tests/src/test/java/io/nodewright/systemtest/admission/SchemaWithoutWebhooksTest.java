@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.api.Crds;
-import io.nodewright.api.admission.AdmissionRows;
+import io.nodewright.api.admission.AdmissionCases;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
@@ -103,7 +103,7 @@ class SchemaWithoutWebhooksTest {
   }
 
   static Stream<Arguments> rows() {
-    List<AdmissionRows.Row> rows = AdmissionRows.all();
+    List<AdmissionCases.Row> rows = AdmissionCases.all();
     return IntStream.range(0, rows.size())
         .filter(i -> rows.get(i).stored() == null)
         .filter(i -> rows.get(i).accepted() || rows.get(i).refusedBySchema())
@@ -112,7 +112,7 @@ class SchemaWithoutWebhooksTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
-  void row(String title, int index, AdmissionRows.Row row) {
+  void row(String title, int index, AdmissionCases.Row row) {
     String plural = row.kind().equals("NodeWright") ? "nodewrights" : "deploymentpolicies";
     RawRequests.Response answer = requests.tryCreate(plural, row.manifest("row-" + index));
 

@@ -127,7 +127,9 @@ class InstalledOperatorTest {
     // Ignore the warning about an outdated JDK, which depends on the machine.
     assertEquals(
         List.of(),
-        installed.lines("warn").stream().filter(line -> !line.contains("RuntimeReport")).toList());
+        installed.lines("warn").stream()
+            .filter(line -> !line.contains("RuntimeVersionLogger"))
+            .toList());
     assertEquals(List.of(), installed.lines("error"));
   }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.api.Keys;
 import io.nodewright.engine.Engine;
 import io.nodewright.sandbox.Sandbox;
-import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.SourceCheckout;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -80,7 +80,8 @@ class JavaApiTest {
       Release release, Path folder, Class<?>... modules) throws IOException {
     Path current =
         ApiSignatures.write(
-            Stream.of(modules).map(Checkout::locationOf).toList(), folder.resolve("current.jar"));
+            Stream.of(modules).map(SourceCheckout::locationOf).toList(),
+            folder.resolve("current.jar"));
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.setNoAnnotations(true);
     // Ignore missing sandbox classes, since internal ones may have been removed.

@@ -1,6 +1,6 @@
 package io.nodewright.systemtest.compatibility;
 
-import io.nodewright.sandbox.process.Checkout;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.nio.file.Path;
 
 /// The releases that this build must stay compatible with, oldest first.
@@ -20,7 +20,7 @@ enum Release {
 
   /// The directory with the release's recorded state, which lets tests run without git history.
   Path fixtures() {
-    return Checkout.root().resolve("testing/system-tests/src/test/releases").resolve(commit);
+    return SourceCheckout.root().resolve("testing/system-tests/src/test/releases").resolve(commit);
   }
 
   /// Whether `-Drelease.record=COMMIT` asks this run to record the fixtures again.

@@ -1,9 +1,9 @@
 package io.nodewright.systemtest.compatibility;
 
 import io.nodewright.sandbox.binaries.ProgramCache;
-import io.nodewright.sandbox.process.Checkout;
 import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.FolderRemoval;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ record ReleaseBuild(Path root) {
     try {
       Commands.run(
           new ProcessBuilder("git", "archive", "-o", archive, commit)
-              .directory(Checkout.root().toFile()));
+              .directory(SourceCheckout.root().toFile()));
     } catch (IOException e) {
       throw new IOException(
           "cannot read commit " + commit + "; in a shallow clone, run git fetch --unshallow", e);

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.api.Keys;
 import io.nodewright.sandbox.ChartRelease;
-import io.nodewright.sandbox.Edits;
+import io.nodewright.sandbox.ConflictRetryingEdits;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
 import io.nodewright.sandbox.binaries.KubernetesVersion;
-import io.nodewright.systemtest.rollout.RolloutWatch;
+import io.nodewright.systemtest.rollout.RolloutDisruptionRecorder;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +88,8 @@ class UpgradeTest {
   private void assertTakesOver(ChartRelease chart) throws IOException {
     String stored = webhookCertificate();
     Instant upgraded = Instant.now();
-    try (RolloutWatch watch = new RolloutWatch(sandbox.client(), "training");
+    try (RolloutDisruptionRecorder watch =
+            new RolloutDisruptionRecorder(sandbox.client(), "training");
         OperatorProcess operator = chart.startOperator()) {
       rollout.awaitBlocked(upgraded);
       rollout.finish();
@@ -105,7 +106,7 @@ class UpgradeTest {
   /// the old agent's files on the host that `apply` is done, and run only `apply-check`.
   private void assertHonorsHostRecords() {
     int before = rollout.journal("node-0").size();
-    Edits.edit(
+    ConflictRetryingEdits.edit(
         sandbox.client().nodes().withName("node-0"),
         node ->
             node.toBuilder()

@@ -10,7 +10,7 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.sandbox.Edits;
+import io.nodewright.sandbox.ConflictRetryingEdits;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
@@ -72,7 +72,9 @@ final class KillDrill implements AutoCloseable {
     operator = OperatorProcess.start(sandbox, AGENT, Map.of("KUBECONFIG", kubeconfig.toString()));
 
     NODES.forEach(
-        node -> Edits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
+        node ->
+            ConflictRetryingEdits.edit(
+                client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
     TracingPackages packages = new TracingPackages(sandbox, folder);
     for (String version : List.of("1.0.0", "2.0.0")) {
       packages.add("base", version).add("tool", version).add("slow", version);
@@ -201,7 +203,8 @@ final class KillDrill implements AutoCloseable {
       for (String trace : TracingPackages.HOST_DIRECTORIES) {
         FolderRemoval.of(sandbox.node(node).file(trace));
       }
-      Edits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata);
+      ConflictRetryingEdits.edit(
+          client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata);
     }
   }
 
@@ -271,7 +274,7 @@ final class KillDrill implements AutoCloseable {
     SortedMap<PackageRef, PackageRecord> left = new TreeMap<>(known.entries());
     left.keySet().removeIf(ref -> ref.name().equals(name));
     String text = NodeStates.write(new NodeState.Known(left));
-    Edits.edit(
+    ConflictRetryingEdits.edit(
         client().nodes().withName(node),
         stored ->
             stored.toBuilder()

@@ -31,7 +31,7 @@ final class KillSchedule implements WriteInterceptor {
   private final Set<String> expected = new TreeSet<>();
   private final Set<String> refused = new TreeSet<>();
   private final Map<WriteAction, Integer> counts = new EnumMap<>(WriteAction.class);
-  private final LinkedBlockingQueue<KillBatch> dead = new LinkedBlockingQueue<>();
+  private final LinkedBlockingQueue<WritesSharingKill> dead = new LinkedBlockingQueue<>();
   private boolean armed;
   private boolean expecting;
   private boolean down;
@@ -40,7 +40,7 @@ final class KillSchedule implements WriteInterceptor {
   private int incidental;
   private int kills;
   private long lastWrite = System.nanoTime();
-  private @Nullable KillBatch batch;
+  private @Nullable WritesSharingKill batch;
 
   /// @param kill kills the operator and waits for it to exit
   /// @param story receives a log line for each kill and each write involved
@@ -166,8 +166,8 @@ final class KillSchedule implements WriteInterceptor {
       return action;
     }
     if (batch == null) {
-      batch = new KillBatch();
-      KillBatch begun = batch;
+      batch = new WritesSharingKill();
+      WritesSharingKill begun = batch;
       Thread.ofVirtual().start(() -> fire(begun));
     }
     if (action == WriteAction.DIES_AFTER) {
@@ -193,7 +193,7 @@ final class KillSchedule implements WriteInterceptor {
 
   @Override
   public void awaitDrop() throws InterruptedException {
-    KillBatch held;
+    WritesSharingKill held;
     synchronized (this) {
       held = batch;
     }
@@ -212,7 +212,7 @@ final class KillSchedule implements WriteInterceptor {
   }
 
   private void count(WriteRequest write, WriteAction action) {
-    KillBatch current = batch;
+    WritesSharingKill current = batch;
     if (current != null) {
       current.deadly = true;
     }
@@ -222,14 +222,14 @@ final class KillSchedule implements WriteInterceptor {
   }
 
   private void answered() {
-    KillBatch current = batch;
+    WritesSharingKill current = batch;
     if (current != null) {
       current.unanswered--;
       notifyAll();
     }
   }
 
-  private void fire(KillBatch fired) {
+  private void fire(WritesSharingKill fired) {
     try {
       TimeUnit.MILLISECONDS.sleep(BATCH_WINDOW.toMillis());
       boolean deadly;
@@ -256,7 +256,7 @@ final class KillSchedule implements WriteInterceptor {
   }
 
   /// Concurrent writes that share one kill.
-  private static final class KillBatch {
+  private static final class WritesSharingKill {
     private final CountDownLatch over = new CountDownLatch(1);
     private int unanswered;
     private boolean deadly;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.status.Status;
+import io.nodewright.sandbox.ConflictRetryingEdits;
 import io.nodewright.sandbox.Deployments;
-import io.nodewright.sandbox.Edits;
 import io.nodewright.sandbox.workload.WorkloadEnd;
 import java.io.IOException;
 import java.util.Collections;
@@ -52,7 +52,7 @@ class DrainingRolloutTest {
     try (RolloutCluster cluster =
         new RolloutCluster(options -> options.withNodes(NODES).withWorkloads(), Map.of())) {
       cluster.image("p", TrivialPackage.files());
-      Edits.cordon(cluster.client(), FOREIGN);
+      ConflictRetryingEdits.cordon(cluster.client(), FOREIGN);
       cluster
           .apply(Deployments.yaml("web", REPLICAS, "1", "1", 5))
           .apply(Deployments.yaml("slow", 4, "1", "600", 5));
@@ -64,7 +64,8 @@ class DrainingRolloutTest {
           spec: {maxUnavailable: 10%, selector: {matchLabels: {app: web}}}
           """);
       Map<String, String> boots = boots(cluster);
-      try (RolloutWatch watch = new RolloutWatch(cluster.client(), "web")) {
+      try (RolloutDisruptionRecorder watch =
+          new RolloutDisruptionRecorder(cluster.client(), "web")) {
         cluster.until("the workload serves", () -> watch.healthy() == REPLICAS);
         watch.begin();
         cluster.apply(NODE_WRIGHT);
@@ -117,7 +118,7 @@ class DrainingRolloutTest {
     assertEquals(
         List.of(),
         cluster.client().nodes().list().getItems().stream()
-            .filter(RolloutWatch::cordonedByNodeWright)
+            .filter(RolloutDisruptionRecorder::cordonedByNodeWright)
             .toList());
   }
 

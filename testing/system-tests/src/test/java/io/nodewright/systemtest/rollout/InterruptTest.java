@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.nodewright.engine.status.Status;
-import io.nodewright.sandbox.Edits;
+import io.nodewright.sandbox.ConflictRetryingEdits;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -44,7 +44,7 @@ class InterruptTest {
       cluster.sample("motd", "1.0.0");
       String node = cluster.client().nodes().list().getItems().getFirst().getMetadata().getName();
       String foreign = cluster.client().nodes().list().getItems().get(1).getMetadata().getName();
-      Edits.cordon(cluster.client(), foreign);
+      ConflictRetryingEdits.cordon(cluster.client(), foreign);
       workload(cluster, "web", node, "app", "web");
       workload(cluster, "train", node, "job", "training");
       cluster.until("the workload runs", () -> ready(cluster, "web") && ready(cluster, "train"));

@@ -92,7 +92,8 @@ final class OperatorReplicas implements AutoCloseable {
     } catch (IllegalStateException e) {
       throw new AssertionError(
           "%s\n%s%s"
-              .formatted(e.getMessage(), new UnfinishedWork(sandbox.client()).describe(), logs()),
+              .formatted(
+                  e.getMessage(), new TimeoutDiagnostics(sandbox.client()).describe(), logs()),
           e);
     }
   }

@@ -9,7 +9,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
-import io.nodewright.sandbox.Edits;
+import io.nodewright.sandbox.ConflictRetryingEdits;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
@@ -98,12 +98,12 @@ final class RolloutCluster implements AutoCloseable {
   }
 
   RolloutCluster label(String node, String key, String value) {
-    Edits.edit(client().nodes().withName(node), n -> labelled(n, key, value));
+    ConflictRetryingEdits.edit(client().nodes().withName(node), n -> labelled(n, key, value));
     return this;
   }
 
   RolloutCluster annotate(String node, String key, String value) {
-    Edits.edit(client().nodes().withName(node), n -> annotated(n, key, value));
+    ConflictRetryingEdits.edit(client().nodes().withName(node), n -> annotated(n, key, value));
     return this;
   }
 
@@ -139,7 +139,7 @@ final class RolloutCluster implements AutoCloseable {
       throw new AssertionError(
           e.getMessage()
               + "\n"
-              + new UnfinishedWork(client()).describe()
+              + new TimeoutDiagnostics(client()).describe()
               + "operator:\n"
               + logTail(),
           e);

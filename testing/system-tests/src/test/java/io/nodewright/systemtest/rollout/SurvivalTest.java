@@ -114,7 +114,7 @@ class SurvivalTest {
           assertEquals(
               step.getValue().longValue(),
               runs,
-              () -> where + "\n" + new UnfinishedWork(cluster.client()).describe());
+              () -> where + "\n" + new TimeoutDiagnostics(cluster.client()).describe());
         }
       }
     }

@@ -27,7 +27,7 @@ public sealed interface Admission {
       String remedy,
       Since since,
       Instant until,
-      Set<Option> options)
+      Set<HoldOption> options)
       implements Admission {
 
     public Held(
@@ -40,19 +40,19 @@ public sealed interface Admission {
       this(effect, reason, cause, remedy, new Since.Unknown(), Instant.MAX);
     }
 
-    public Held with(Option option) {
-      Set<Option> more = EnumSet.of(option);
+    public Held with(HoldOption option) {
+      Set<HoldOption> more = EnumSet.of(option);
       more.addAll(options);
       return new Held(effect, reason, cause, remedy, since, until, more);
     }
 
-    public boolean has(Option option) {
+    public boolean has(HoldOption option) {
       return options.contains(option);
     }
   }
 
   /// What a hold does besides keeping work from starting.
-  enum Option {
+  enum HoldOption {
     /// The node is queued behind other nodes. Its status is `waiting` even while it is in a batch,
     /// and it is removed from that batch if the batch continues without it.
     QUEUE,

@@ -15,11 +15,11 @@ public interface AdmissionCheck {
 
   /// Requests the slots or pod watches that this check waits for. Called once, after the batches
   /// have been decided.
-  default void request(Batches batches, Requests requests) {}
+  default void request(Batches batches, SlotAndPodWatchRequests requests) {}
 
   /// What the checks ask the controller for, by node name.
   ///
   /// @param slots MaintenancePolicy slots
   /// @param pods watches of the nodes' pods
-  record Requests(List<String> slots, SortedSet<String> pods) {}
+  record SlotAndPodWatchRequests(List<String> slots, SortedSet<String> pods) {}
 }

@@ -142,7 +142,7 @@ public final class Batches {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
       // Treat a queued member as not running, so that it can share a plan with identical nodes.
-      boolean queued = holds.has(Admission.Option.QUEUE) && !node.unfinishedJob();
+      boolean queued = holds.has(Admission.HoldOption.QUEUE) && !node.unfinishedJob();
       return new NodeAdmission(!queued, false, holds);
     }
     if (admitted.get(position)) {
@@ -210,7 +210,7 @@ public final class Batches {
   /// and with `resetBatchStateOnCompletion` also resets the batch state.
   private Membership storedMembership() {
     PublishedStatus status = context.view().status();
-    SortedMap<String, BatchState> batches = RolloutStopBackup.restored(context.view());
+    SortedMap<String, BatchState> batches = StoppedCompartmentsBackup.restored(context.view());
     status.compartments().forEach((name, compartment) -> batches.put(name, compartment.batch()));
     batches.values().removeIf(state -> state.equals(BatchState.NONE));
     Membership memory =

@@ -40,12 +40,12 @@ public record Holds(List<Held> all, Instant until) {
     return earlier ? new Holds(all, result.until()) : this;
   }
 
-  /// Adds the holds of the node's compartment, ahead of any [Admission.Option#QUEUE] hold: while
-  /// the compartment is held, even the first node in the queue cannot start.
+  /// Adds the holds of the node's compartment, ahead of any [Admission.HoldOption#QUEUE] hold:
+  /// while the compartment is held, even the first node in the queue cannot start.
   Holds withBatchHolds(Holds batch) {
     List<Held> merged = new ArrayList<>(all);
     merged.addAll(
-        (int) all.stream().takeWhile(held -> !held.has(Admission.Option.QUEUE)).count(),
+        (int) all.stream().takeWhile(held -> !held.has(Admission.HoldOption.QUEUE)).count(),
         batch.all());
     return new Holds(merged, batch.until().isBefore(until) ? batch.until() : until);
   }
@@ -62,13 +62,13 @@ public record Holds(List<Held> all, Instant until) {
     return any(held -> held.effect() == effect);
   }
 
-  public boolean has(Admission.Option option) {
+  public boolean has(Admission.HoldOption option) {
     return any(held -> held.has(option));
   }
 
   /// Whether the node is queued, and its batch continues without it.
   boolean skippedInQueue() {
-    return any(held -> held.has(Admission.Option.QUEUE) && held.effect() == Effect.SKIP);
+    return any(held -> held.has(Admission.HoldOption.QUEUE) && held.effect() == Effect.SKIP);
   }
 
   private boolean any(Predicate<Held> test) {

@@ -6,7 +6,7 @@ package io.nodewright.engine.internal.admission;
 /// @param admittedNow whether it joined a batch in this reconcile, which the status does not show
 ///   yet
 /// @param holds the reasons why it must wait, from its own checks and from its batch
-/// @param throttled whether its writes are postponed by the [StartLimit]
+/// @param throttled whether its writes are postponed by the [NodeStartThrottle]
 public record NodeAdmission(boolean running, boolean admittedNow, Holds holds, boolean throttled) {
 
   NodeAdmission(boolean running, boolean admittedNow, Holds holds) {

@@ -3,8 +3,8 @@ package io.nodewright.engine.internal.cache;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
 import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.admission.NodeStartThrottle;
 import io.nodewright.engine.internal.admission.RolloutNodes;
-import io.nodewright.engine.internal.admission.StartLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
@@ -96,7 +96,7 @@ public final class CachingPlanner {
 
   /// Plans every node and adds its wait reasons to `verdicts`.
   public NodePlans plan(
-      Batches batches, StartLimit limit, SharedPlanState shared, Verdicts.Builder verdicts) {
+      Batches batches, NodeStartThrottle limit, SharedPlanState shared, Verdicts.Builder verdicts) {
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();

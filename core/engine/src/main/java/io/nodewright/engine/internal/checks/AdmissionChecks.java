@@ -13,8 +13,8 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.maintenance.MaintenanceCheck;
-import io.nodewright.engine.internal.maintenance.NewNodePodsCheck;
-import io.nodewright.engine.internal.maintenance.OrderBypass;
+import io.nodewright.engine.internal.maintenance.NewNodePodsListedCheck;
+import io.nodewright.engine.internal.maintenance.OrderingDeadlockBreaker;
 import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -52,7 +52,7 @@ public final class AdmissionChecks {
       return checks;
     }
     List<AdmissionCheck> all = new ArrayList<>(checks);
-    all.add(new NewNodePodsCheck(scope));
+    all.add(new NewNodePodsListedCheck(scope));
     all.add(new UnhealthyNodeCheck(scope));
     all.add(new PostponedDrainCheck(scope, List.copyOf(all)));
     all.add(new MaintenanceCheck(scope, List.copyOf(all)));
@@ -155,7 +155,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission predecessorsComplete(NodeContext node) {
-    if (node.order().isEmpty() || OrderBypass.passes(node)) {
+    if (node.order().isEmpty() || OrderingDeadlockBreaker.passes(node)) {
       return Admission.OPEN;
     }
     Held held =
@@ -164,7 +164,9 @@ public final class AdmissionChecks {
             Reason.WAITS_FOR_ORDER,
             node.order().get().why(),
             "see NodeWright " + node.order().get().by());
-    return OrderBypass.releases(node) ? held.with(Admission.Option.RELEASE_CORDON) : held;
+    return OrderingDeadlockBreaker.releases(node)
+        ? held.with(Admission.HoldOption.RELEASE_CORDON)
+        : held;
   }
 
   private static Admission policyExists(ReconcileContext context) {

@@ -101,7 +101,7 @@ public final class DrainReadiness {
       return new QuietStep.Unseen();
     }
     if (OperatorPods.awaitFallback(node, pods)) {
-      return new QuietStep.AwaitsFallback();
+      return new QuietStep.AwaitsFallbackReplica();
     }
     DrainStep drain = drain(OperatorPods.withoutStaying(node, pods));
     return switch (drain) {
@@ -197,7 +197,7 @@ public final class DrainReadiness {
   /// no reason to drain.
   private boolean fits(PackageRecord record) {
     return node.entries().containsKey(record.ref())
-        || RecordSize.excess(node, node.entries(), record) <= 0;
+        || NodeAnnotationSizeLimit.excess(node, node.entries(), record) <= 0;
   }
 
   /// Whether the stage's Job has finished and its result is about to be recorded.

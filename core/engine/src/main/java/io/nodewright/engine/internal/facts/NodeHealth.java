@@ -1,7 +1,7 @@
 package io.nodewright.engine.internal.facts;
 
-import io.nodewright.engine.maintenance.Verification;
-import io.nodewright.engine.maintenance.Verification.State;
+import io.nodewright.engine.maintenance.HealthVerification;
+import io.nodewright.engine.maintenance.HealthVerification.State;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
@@ -25,12 +25,13 @@ public final class NodeHealth {
   private static final NodeHealth NONE = new NodeHealth(ByName.empty(), false, false);
 
   /// The checks that have yet to pass, by policy name.
-  private final SortedMap<String, Verification> awaited;
+  private final SortedMap<String, HealthVerification> awaited;
 
   private final boolean soaking;
   private final boolean deleting;
 
-  private NodeHealth(SortedMap<String, Verification> awaited, boolean soaking, boolean deleting) {
+  private NodeHealth(
+      SortedMap<String, HealthVerification> awaited, boolean soaking, boolean deleting) {
     this.awaited = awaited;
     this.soaking = soaking;
     this.deleting = deleting;
@@ -41,7 +42,7 @@ public final class NodeHealth {
     if (node.verifications().isEmpty() || (deleting && node.ignored())) {
       return NONE;
     }
-    SortedMap<String, Verification> awaited = new TreeMap<>(node.verifications());
+    SortedMap<String, HealthVerification> awaited = new TreeMap<>(node.verifications());
     awaited
         .values()
         .removeIf(
@@ -59,7 +60,7 @@ public final class NodeHealth {
   }
 
   /// When a NodeWright that is being deleted stops waiting for these checks.
-  private static Instant abandonedAt(Verification verification) {
+  private static Instant abandonedAt(HealthVerification verification) {
     return switch (verification.state()) {
       case PENDING -> verification.since().plus(PENDING_TIMEOUT);
       case FAILING -> verification.since().plus(FAILING_GRACE);
@@ -91,11 +92,11 @@ public final class NodeHealth {
     return pending() || soaking;
   }
 
-  private boolean any(Predicate<Verification> test) {
+  private boolean any(Predicate<HealthVerification> test) {
     return pending() && awaited.values().stream().anyMatch(test);
   }
 
-  public SortedMap<String, Verification> awaited() {
+  public SortedMap<String, HealthVerification> awaited() {
     return Collections.unmodifiableSortedMap(awaited);
   }
 

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.maintenance.ControlPlane;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
@@ -46,7 +46,7 @@ final class ControlPlaneLimit {
     if (!node.unschedulable() || node.ignored()) {
       return Optional.empty();
     }
-    if (node.verifications().values().stream().anyMatch(Verification::failing)) {
+    if (node.verifications().values().stream().anyMatch(HealthVerification::failing)) {
       return Optional.of(DisruptionLevel.RETURNED);
     }
     if (node.records().values().stream().anyMatch(each -> each.rollout().value().disrupting())) {
@@ -82,7 +82,8 @@ final class ControlPlaneLimit {
     }
     boolean cordoned =
         node.unschedulable() && node.records().values().stream().anyMatch(NodeRecord::cordons);
-    boolean unhealthy = node.verifications().values().stream().anyMatch(Verification::failing);
+    boolean unhealthy =
+        node.verifications().values().stream().anyMatch(HealthVerification::failing);
     return levels.entrySet().stream()
         .filter(other -> !other.getKey().equals(node.name()))
         .filter(

@@ -3,7 +3,7 @@ package io.nodewright.engine.internal.maintenance;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
-import io.nodewright.engine.internal.admission.Admission.Option;
+import io.nodewright.engine.internal.admission.Admission.HoldOption;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Holds;
@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 /// skip the held node only if another node of its compartment could start instead.
 public final class MaintenanceCheck implements AdmissionCheck {
 
-  private static final Set<Option> QUEUED = EnumSet.of(Option.QUEUE);
-  private static final Set<Option> WINDOW_CLOSED =
-      EnumSet.of(Option.QUEUE, Option.RELEASE_CORDON, Option.SUSPEND_DRAIN);
+  private static final Set<HoldOption> QUEUED = EnumSet.of(HoldOption.QUEUE);
+  private static final Set<HoldOption> WINDOW_CLOSED =
+      EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON, HoldOption.SUSPEND_DRAIN);
 
   private final Scope scope;
   private final List<PolicyLedger> ledgers;
@@ -112,7 +112,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   /// Requests slots for the batch members that are ready to be cordoned once they have a slot.
   @Override
-  public void request(Batches batches, Requests requests) {
+  public void request(Batches batches, SlotAndPodWatchRequests requests) {
     batches
         .running()
         .filter(i -> wantsSlot(scope.nodes().value(i), batches.holds(i)))

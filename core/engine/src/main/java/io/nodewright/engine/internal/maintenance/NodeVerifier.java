@@ -1,10 +1,10 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.HealthVerification;
+import io.nodewright.engine.maintenance.HealthVerification.State;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
-import io.nodewright.engine.maintenance.Verification;
-import io.nodewright.engine.maintenance.Verification.State;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,8 +16,8 @@ import java.util.Objects;
 record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant now) {
 
   /// The node's verification after the latest results.
-  Verification advance(NodeView node, MaintenanceSlot slot) {
-    Verification stored =
+  HealthVerification advance(NodeView node, MaintenanceSlot slot) {
+    HealthVerification stored =
         Objects.requireNonNullElse(node.verifications().get(policy.name()), fromSlot(slot));
     String failure = failure(node, stored);
     boolean same = failure.isEmpty() ? stored.state() == State.PASSED : stored.failing();
@@ -27,7 +27,7 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         timeout.isPositive() && !now.isBefore(since.plus(timeout))
             ? State.TIMED_OUT
             : State.FAILING;
-    return new Verification(
+    return new HealthVerification(
         stored.nodeWrights(),
         failure.isEmpty() ? State.PASSED : failing,
         since,
@@ -35,11 +35,11 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         stored.reboot(),
         // Keep the stored settings if the policy is invalid: some fields may not have parsed.
         policy.problems().isEmpty()
-            ? Verification.PolicySettings.of(policy.spec())
+            ? HealthVerification.PolicySettings.of(policy.spec())
             : stored.terms());
   }
 
-  boolean finished(Verification verification) {
+  boolean finished(HealthVerification verification) {
     return verification.state() == State.PASSED
         && !now.isBefore(verification.since().plus(policy.spec().soak()));
   }
@@ -47,30 +47,30 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
   /// Rebuilds the health-check state from the slot when the node has no `unverified` annotation.
   /// The annotation is removed before the slot is freed, and earlier operator versions never wrote
   /// it.
-  private Verification fromSlot(MaintenanceSlot slot) {
+  private HealthVerification fromSlot(MaintenanceSlot slot) {
     State state =
         switch (slot.phase()) {
           case SOAKING -> State.PASSED;
           case UNHEALTHY -> State.FAILING;
           case CLAIMED, WORKING, REVOKED, MISSING -> State.PENDING;
         };
-    return new Verification(
+    return new HealthVerification(
         List.of(slot.nodeWright()),
         state,
         slot.since(),
         "",
-        Verification.Reboot.NONE,
-        Verification.PolicySettings.of(policy.spec()));
+        HealthVerification.Reboot.NONE,
+        HealthVerification.PolicySettings.of(policy.spec()));
   }
 
-  private String failure(NodeView node, Verification stored) {
+  private String failure(NodeView node, HealthVerification stored) {
     if (!node.ready()) {
       return "NotReady";
     }
     if (!policy.problems().isEmpty()) {
       return "the policy is invalid, and may have lost a check";
     }
-    Verification.Reboot reboot = stored.reboot();
+    HealthVerification.Reboot reboot = stored.reboot();
     if (policy.spec().uncordonAfterHealthy()
         && reboot.completed()
         && !reboot.bootId().isEmpty()

@@ -1,11 +1,11 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
@@ -140,7 +140,7 @@ final class PolicyLedger {
   }
 
   private boolean failing(NodeView node) {
-    Verification verification = node.verifications().get(policy.name());
+    HealthVerification verification = node.verifications().get(policy.name());
     return verification != null && !verification.failure().isEmpty();
   }
 

@@ -70,7 +70,7 @@ public final class PostponedDrainCheck implements AdmissionCheck {
                     "",
                     new Since.At(suspended(node)),
                     Instant.MAX)
-                .with(Admission.Option.QUEUE));
+                .with(Admission.HoldOption.QUEUE));
       }
     }
   }

@@ -3,10 +3,10 @@ package io.nodewright.engine.internal.maintenance;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Instant;
@@ -36,7 +36,8 @@ public final class SlotAllocator {
   private final Instant now;
   private final List<PolicyState> policies = new ArrayList<>();
   private final SortedSet<String> granted = new TreeSet<>();
-  private final SortedMap<String, SortedMap<String, Verification>> unverified = new TreeMap<>();
+  private final SortedMap<String, SortedMap<String, HealthVerification>> unverified =
+      new TreeMap<>();
   private long lastTurn;
 
   private record PolicyState(
@@ -78,8 +79,8 @@ public final class SlotAllocator {
     }
   }
 
-  private void mark(String name, String policy, Optional<Verification> next) {
-    SortedMap<String, Verification> all =
+  private void mark(String name, String policy, Optional<HealthVerification> next) {
+    SortedMap<String, HealthVerification> all =
         unverified.computeIfAbsent(
             name,
             _ -> new TreeMap<>(Objects.requireNonNull(snapshot.nodes().get(name)).verifications()));

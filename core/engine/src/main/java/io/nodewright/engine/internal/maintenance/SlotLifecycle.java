@@ -5,11 +5,11 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
-import io.nodewright.engine.maintenance.Verification;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class SlotLifecycle {
   private final FleetSnapshot snapshot;
   private final SortedMap<String, ReconcileContext> nodeWrights;
   private final Instant now;
-  private final SortedMap<String, Optional<Verification>> changes = new TreeMap<>();
+  private final SortedMap<String, Optional<HealthVerification>> changes = new TreeMap<>();
 
   SlotLifecycle(
       MaintenancePolicyView policy,
@@ -68,7 +68,7 @@ final class SlotLifecycle {
   }
 
   /// The verifications that [#advance()] changed, by node name; an empty value means removal.
-  SortedMap<String, Optional<Verification>> changes() {
+  SortedMap<String, Optional<HealthVerification>> changes() {
     return changes;
   }
 
@@ -173,11 +173,11 @@ final class SlotLifecycle {
 
   /// Whether the NodeWright has ended its work here, and only waits for this policy's checks.
   private boolean awaitsChecks(NodeContext node) {
-    Verification verification = node.node().verifications().get(policy.name());
+    HealthVerification verification = node.node().verifications().get(policy.name());
     boolean selected = node.context().view().spec().nodeSelector().matches(node.node().labels());
     return verification != null
         && verification.nodeWrights().contains(node.context().name())
-        && (verification.state() != Verification.State.PASSED || node.health().keepsCordon())
+        && (verification.state() != HealthVerification.State.PASSED || node.health().keepsCordon())
         && (node.stagesEnded() || !selected)
         && !node.unfinishedJob();
   }
@@ -198,8 +198,8 @@ final class SlotLifecycle {
   }
 
   private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
-    Verification next = verifier.advance(node, slot);
-    Optional<Verification> kept =
+    HealthVerification next = verifier.advance(node, slot);
+    Optional<HealthVerification> kept =
         Optional.of(next).filter(each -> !verifier.finished(each) && !waived(node));
     if (!kept.equals(Optional.ofNullable(node.verifications().get(policy.name())))) {
       changes.put(node.name(), kept);

@@ -10,7 +10,7 @@ import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -30,7 +30,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
   /// For each policy, the hold that its first unhealthy node causes.
   private final SortedMap<String, Held> holds = new TreeMap<>();
 
-  private record Failure(NodeView node, String policy, Verification verification) {}
+  private record Failure(NodeView node, String policy, HealthVerification verification) {}
 
   public UnhealthyNodeCheck(Scope scope) {
     this.scope = scope;
@@ -47,7 +47,8 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
             .awaited()
             .forEach(
                 (policy, each) -> {
-                  if (!each.failure().isEmpty() && each.state() != Verification.State.TIMED_OUT) {
+                  if (!each.failure().isEmpty()
+                      && each.state() != HealthVerification.State.TIMED_OUT) {
                     failures.add(new Failure(node, policy, each));
                   }
                 });
@@ -68,7 +69,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
                 .formatted(failure.node().name()),
             new Since.At(failure.verification().since()),
             now.isBefore(graceEnds) ? graceEnds : Instant.MAX)
-        .with(Admission.Option.QUEUE);
+        .with(Admission.HoldOption.QUEUE);
   }
 
   @Override
@@ -83,7 +84,8 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
     return PolicyExemption.policies(node).stream()
         .flatMap(policy -> Stream.ofNullable(holds.get(policy)))
         .findFirst()
-        .<Admission>map(held -> releases(node) ? held.with(Admission.Option.RELEASE_CORDON) : held)
+        .<Admission>map(
+            held -> releases(node) ? held.with(Admission.HoldOption.RELEASE_CORDON) : held)
         .orElse(Admission.OPEN);
   }
 

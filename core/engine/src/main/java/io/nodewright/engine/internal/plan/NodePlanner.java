@@ -161,7 +161,7 @@ public final class NodePlanner {
     boolean over =
         settled
             || RolloutNodes.releasedByDeletion(node)
-            || admission.holds().has(Admission.Option.RELEASE_CORDON);
+            || admission.holds().has(Admission.HoldOption.RELEASE_CORDON);
     if (over && !node.health().keepsCordon() && mayUncordon()) {
       Uncordon.run(node, work);
     }

@@ -4,7 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.internal.admission.BudgetMessages;
-import io.nodewright.engine.internal.admission.RolloutStopBackup;
+import io.nodewright.engine.internal.admission.StoppedCompartmentsBackup;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.PlannedNode;
@@ -72,7 +72,7 @@ public final class StatusActions {
       own.addFirst(new Action.StampVersion(context.view(), version));
       return;
     }
-    Optional<Action> stops = RolloutStopBackup.update(context.view(), status);
+    Optional<Action> stops = StoppedCompartmentsBackup.update(context.view(), status);
     if (stops.isPresent()) {
       own.addFirst(stops.get()); // back up a stop before the status reports it
       return;
@@ -82,7 +82,7 @@ public final class StatusActions {
       own.addFirst(
           new Action.WriteStatus(
               context.view(), status, change.urgent(context.settings().reapplyOnReboot())));
-      own.addAll(new GenerationEvents(context, scope, configDelivery).events());
+      own.addAll(new OncePerGenerationEvents(context, scope, configDelivery).events());
       if (change.firstNodes()) {
         own.addAll(new OwnedConfigMaps(context, scope).firstNodeEvents());
       }

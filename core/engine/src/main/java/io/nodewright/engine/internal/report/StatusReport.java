@@ -63,7 +63,7 @@ public final class StatusReport {
   public PublishedStatus publish(List<Verdict> verdicts, List<Action> actions) {
     StatusActions writes = new StatusActions(scope, actions);
     PublishedStatus status = derive(writes.applied(planned.individual()), verdicts);
-    PublishedStatus stored = Truncation.apply(context, status);
+    PublishedStatus stored = StatusTruncation.apply(context, status);
     writes.publish(stored, new BatchReport(context, rollout), configDelivery);
     return status.withConditions(stored.conditions());
   }

@@ -54,7 +54,7 @@ public final class DrainPlanner {
     switch (node.drain().step()) {
       case QuietStep.Cordons(CordonStep cordon) -> cordon(cordon);
       case QuietStep.Unseen _ -> {}
-      case QuietStep.AwaitsFallback _ -> startFallback();
+      case QuietStep.AwaitsFallbackReplica _ -> startFallback();
       case QuietStep.Held(var by) -> {
         removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);
         emitHeld(by);

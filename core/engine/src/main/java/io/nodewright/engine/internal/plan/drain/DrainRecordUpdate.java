@@ -35,7 +35,7 @@ public final class DrainRecordUpdate {
     }
     Optional<Instant> started = DrainStart.read(node.record().drainStartText());
     boolean suspends =
-        admission.holds().has(Admission.Option.SUSPEND_DRAIN)
+        admission.holds().has(Admission.HoldOption.SUSPEND_DRAIN)
             && (work.releasesCordon() || started.isPresent());
     return suspends ? suspended(node, drain, started) : drain;
   }

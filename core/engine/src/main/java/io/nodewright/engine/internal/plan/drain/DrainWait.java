@@ -58,7 +58,7 @@ public final class DrainWait {
     return node.rollout().drain().wasSuspended()
         && !node.record().drainBlocked().isEmpty()
         && node.drain().needed()
-        && holds.has(Admission.Option.QUEUE);
+        && holds.has(Admission.HoldOption.QUEUE);
   }
 
   private Verdict why(QuietStep step) {
@@ -69,7 +69,7 @@ public final class DrainWait {
               "waiting until the node is cordoned",
               new Since.Unknown(),
               "");
-      case QuietStep.AwaitsFallback _ ->
+      case QuietStep.AwaitsFallbackReplica _ ->
           verdict(
               Reason.WAITS_FOR_WRITE,
               "labeling the node for a fallback replica of the operator",

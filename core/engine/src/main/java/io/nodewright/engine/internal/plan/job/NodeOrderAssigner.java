@@ -8,7 +8,7 @@ import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.ConfigMapView;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Since;
@@ -109,7 +109,7 @@ public final class NodeOrderAssigner {
     return lastAssigned;
   }
 
-  /// Once a node has stored order number 0, confirms its [FirstNode] claim on the package's
+  /// Once a node has stored order number 0, confirms its [FirstNodeClaim] claim on the package's
   /// ConfigMap. No other node then gets 0, even if the first node is deleted.
   public List<Action> confirmClaims(ConfigDelivery configDelivery) {
     List<Action> actions = new ArrayList<>();
@@ -119,11 +119,11 @@ public final class NodeOrderAssigner {
           .filter(map -> !configDelivery.aboutToChange(spec) && used(map.firstNode(), spec))
           .ifPresent(
               map -> {
-                FirstNode claim = map.firstNode();
+                FirstNodeClaim claim = map.firstNode();
                 actions.add(
                     new Action.ClaimFirstNode(
                         map,
-                        new FirstNode(
+                        new FirstNodeClaim(
                             claim.rollout(),
                             claim.node(),
                             claim.nodeUid(),
@@ -134,7 +134,7 @@ public final class NodeOrderAssigner {
     return actions;
   }
 
-  private boolean used(FirstNode claim, PackageSpec spec) {
+  private boolean used(FirstNodeClaim claim, PackageSpec spec) {
     NodeView node = context.snapshot().nodes().get(claim.node());
     return !claim.started()
         && node != null

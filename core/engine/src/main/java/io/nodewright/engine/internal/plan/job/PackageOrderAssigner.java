@@ -8,7 +8,7 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.ConfigMapView;
-import io.nodewright.engine.snapshot.FirstNode;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
@@ -48,7 +48,7 @@ final class PackageOrderAssigner {
   private final PackageSpec spec;
   private final ConfigMapView configMap;
   private final SortedSet<Integer> taken = new TreeSet<>();
-  private FirstNode claim;
+  private FirstNodeClaim claim;
   private boolean claimedNow;
 
   /// The highest [NodeOrder#rollout] on any node.
@@ -185,7 +185,7 @@ final class PackageOrderAssigner {
               .orElseGet(() -> new Action.ConfirmGone(new TreeSet<>(List.of(claim.node())))));
     }
     claim =
-        new FirstNode(
+        new FirstNodeClaim(
             Math.max(latest, claim.rollout()) + 1,
             node.name(),
             node.node().uid(),

@@ -5,9 +5,9 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.maintenance.HealthVerification;
+import io.nodewright.engine.maintenance.HealthVerification.State;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.maintenance.Verification;
-import io.nodewright.engine.maintenance.Verification.State;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class HealthCheckPlanner {
     if (!governed && (node.ignored() || node.node().verifications().isEmpty())) {
       return;
     }
-    SortedMap<String, Verification> next = carriedOver(node, work);
+    SortedMap<String, HealthVerification> next = carriedOver(node, work);
     for (String name : governed ? PolicyExemption.policies(node) : List.<String>of()) {
       next.put(
           name,
@@ -60,18 +60,19 @@ public final class HealthCheckPlanner {
   }
 
   private static void store(
-      NodeContext node, NodePlanBuilder work, SortedMap<String, Verification> next) {
+      NodeContext node, NodePlanBuilder work, SortedMap<String, HealthVerification> next) {
     next.replaceAll((_, each) -> each.withReboot(work.reboot(each.reboot())));
     if (!next.equals(node.node().verifications())) {
-      work.edit(new NodeEdit.PutUnverified(next));
+      work.edit(new NodeEdit.PutPendingHealthChecks(next));
     }
   }
 
-  /// The node's stored [Verification]s. Those of deleted policies are dropped here, as nothing else
-  /// removes them. If this reconcile uncordons a node that passed its checks, its soak restarts.
-  private static SortedMap<String, Verification> carriedOver(
+  /// The node's stored [HealthVerification]s. Those of deleted policies are dropped here, as
+  /// nothing else removes them. If this reconcile uncordons a node that passed its checks, its soak
+  /// restarts.
+  private static SortedMap<String, HealthVerification> carriedOver(
       NodeContext node, NodePlanBuilder work) {
-    SortedMap<String, Verification> all = new TreeMap<>(node.node().verifications());
+    SortedMap<String, HealthVerification> all = new TreeMap<>(node.node().verifications());
     all.keySet().retainAll(node.context().snapshot().maintenancePolicies().keySet());
     Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
     all.replaceAll(
@@ -80,31 +81,31 @@ public final class HealthCheckPlanner {
                     && each.state() == State.PASSED
                     && each.nodeWrights().contains(node.context().name())
                     && node.stagesEnded()
-                ? new Verification(
+                ? new HealthVerification(
                     each.nodeWrights(), State.PASSED, now, "", each.reboot(), each.terms())
                 : each);
     return all;
   }
 
-  private static Verification restarted(
+  private static HealthVerification restarted(
       NodeContext node, NodePlanBuilder work, MaintenancePolicyView policy) {
     String name = node.context().name();
     Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
-    Verification stored = node.node().verifications().get(policy.name());
+    HealthVerification stored = node.node().verifications().get(policy.name());
     if (stored == null || stored.state() == State.PASSED) {
-      return new Verification(
+      return new HealthVerification(
           List.of(name),
           State.PENDING,
           now,
           "",
-          Verification.Reboot.NONE,
-          Verification.PolicySettings.of(policy.spec()));
+          HealthVerification.Reboot.NONE,
+          HealthVerification.PolicySettings.of(policy.spec()));
     }
     // Reset the verification only for new work. The reset changes the annotation, so that an
     // in-flight patch with a health result from before that work fails its precondition.
     return stored.awaitedBy(name) && !work.disrupts()
         ? stored
-        : new Verification(
+        : new HealthVerification(
             Stream.concat(stored.nodeWrights().stream(), Stream.of(name)).toList(),
             State.PENDING,
             now,
@@ -121,7 +122,7 @@ public final class HealthCheckPlanner {
   }
 
   private static void report(
-      NodeContext node, NodePlanBuilder work, String policy, Verification verification) {
+      NodeContext node, NodePlanBuilder work, String policy, HealthVerification verification) {
     String cordon =
         work.holdsCordon() && node.node().unschedulable() ? "; the node stays cordoned" : "";
     if (!verification.failing()) {

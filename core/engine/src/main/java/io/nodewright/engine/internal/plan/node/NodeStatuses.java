@@ -50,7 +50,7 @@ public final class NodeStatuses {
                     && (node.unfinishedJob()
                         || (admission.running()
                             && (anyEntry || draining)
-                            && !holds.has(Admission.Option.QUEUE)))))
+                            && !holds.has(Admission.HoldOption.QUEUE)))))
         .build()
         .status();
   }

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.plan.stage;
 
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.RecordSize;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
@@ -136,7 +136,7 @@ final class StageHolds {
   /// A package does not start if its record would not fit in the node's annotations.
   private boolean heldBySize(PackageSpec spec, PackageRecord record) {
     boolean fresh = !work.entries().containsKey(record.ref());
-    int excess = fresh ? RecordSize.excess(node, work.entries(), record) : 0;
+    int excess = fresh ? NodeAnnotationSizeLimit.excess(node, work.entries(), record) : 0;
     return excess > 0
         && waits.report(
             spec,

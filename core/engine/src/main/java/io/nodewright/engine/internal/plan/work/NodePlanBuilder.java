@@ -10,7 +10,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.maintenance.Verification;
+import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Since;
@@ -38,7 +38,7 @@ public final class NodePlanBuilder {
   private Records records = Records.STORED;
   private boolean disrupts;
   private boolean held;
-  private UnaryOperator<Verification.Reboot> reboot = UnaryOperator.identity();
+  private UnaryOperator<HealthVerification.Reboot> reboot = UnaryOperator.identity();
   private Instant retryAt = Instant.MAX;
   private final SortedSet<String> resultApplied = new TreeSet<>();
   private final SortedSet<String> discarded = new TreeSet<>();
@@ -133,7 +133,7 @@ public final class NodePlanBuilder {
   public void startReboot() {
     reboot =
         _ ->
-            new Verification.Reboot(
+            new HealthVerification.Reboot(
                 node.node().bootId(), node.context().now().truncatedTo(ChronoUnit.SECONDS), false);
   }
 
@@ -141,13 +141,13 @@ public final class NodePlanBuilder {
   public void completeReboot() {
     reboot =
         last ->
-            last.equals(Verification.Reboot.NONE)
+            last.equals(HealthVerification.Reboot.NONE)
                 ? last
-                : new Verification.Reboot(last.bootId(), last.started(), true);
+                : new HealthVerification.Reboot(last.bootId(), last.started(), true);
   }
 
   /// Returns `stored` with any [#startReboot] or [#completeReboot] of this reconcile applied.
-  public Verification.Reboot reboot(Verification.Reboot stored) {
+  public HealthVerification.Reboot reboot(HealthVerification.Reboot stored) {
     return reboot.apply(stored);
   }
 
@@ -313,7 +313,7 @@ public final class NodePlanBuilder {
     }
     edits.addAll(otherEdits);
     if (!rollout.equals(node.rollout())) {
-      edits.add(new NodeEdit.PutRollout(rollout));
+      edits.add(new NodeEdit.PutRolloutRecord(rollout));
     }
     if (records != Records.UNTOUCHED) {
       boolean managing = !edits.isEmpty() || !node.record().statusText().equals(NodeRecord.ABSENT);

@@ -1,16 +1,16 @@
 package io.nodewright.engine.internal.plan.work;
 
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PackageRecordBackup;
-import io.nodewright.engine.internal.facts.RecordSize;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
-import io.nodewright.engine.snapshot.Parsed;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +92,7 @@ final class RecordEdits {
   /// @param create whether to write the annotation even if it is empty
   static Optional<NodeEdit> managed(
       NodeContext node, SortedMap<PackageRef, PackageRecord> current, boolean create) {
-    Parsed<NodeState> stored = node.record().managed();
+    ParsedAnnotation<NodeState> stored = node.record().managed();
     NodeState.Known wanted =
         node.unreadable().isPresent()
             ? new NodeState.Known(node.record().managedEntries())
@@ -101,9 +101,9 @@ final class RecordEdits {
       return Optional.empty();
     }
     NodeState.Known fitting =
-        RecordSize.fits(node, wanted) ? wanted : new NodeState.Known(new TreeMap<>());
+        NodeAnnotationSizeLimit.fits(node, wanted) ? wanted : new NodeState.Known(new TreeMap<>());
     return stored.present() && fitting.equals(stored.value())
         ? Optional.empty()
-        : Optional.of(new NodeEdit.PutManaged(fitting));
+        : Optional.of(new NodeEdit.PutPackageRecordBackup(fitting));
   }
 }

@@ -1,0 +1,56 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.migrate.ManifestObject;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The resource kinds that `plan` accepts. Policies come first, because NodeWrights refer to them.
+enum PlanInputKind {
+  DEPLOYMENT_POLICY("DeploymentPolicy", "deploymentpolicies"),
+  MAINTENANCE_POLICY("MaintenancePolicy", "maintenancepolicies"),
+  NODEWRIGHT("NodeWright", "nodewrights");
+
+  private final String kind;
+  private final String plural;
+
+  PlanInputKind(String kind, String plural) {
+    this.kind = kind;
+    this.plural = plural;
+  }
+
+  /// The kind of an object, or the kind that a legacy object migrates to.
+  static PlanInputKind of(ManifestObject object) {
+    String target =
+        switch (object.apiVersion()) {
+          case Keys.GROUP_VERSION -> object.kind();
+          case LegacyKind.API_VERSION ->
+              LegacyKind.named(object.kind()).map(LegacyKind::targetKind).orElse("");
+          default -> "";
+        };
+    for (PlanInputKind each : values()) {
+      if (each.kind.equals(target)) {
+        return each;
+      }
+    }
+    throw new Failure(
+        "%s: unknown kind \"%s\" in %s; expected %s"
+            .formatted(object.source(), object.kind(), object.apiVersion(), expected()));
+  }
+
+  static String expected() {
+    return Stream.of(values()).map(PlanInputKind::kind).collect(Collectors.joining(" or "))
+        + " in "
+        + Keys.GROUP_VERSION;
+  }
+
+  String kind() {
+    return kind;
+  }
+
+  String path() {
+    return "/apis/" + Keys.GROUP_VERSION + "/" + plural;
+  }
+}

@@ -1,0 +1,64 @@
+package io.nodewright.operator.connection;
+
+import io.fabric8.kubernetes.api.model.FieldsV1;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+
+/// Reads only the part of `managedFields` that shows who cordoned a node. The rest makes up about
+/// half of each object, and is skipped without being deserialized.
+final class CordonOwnerFieldsDeserializer extends ValueDeserializer<List<ManagedFieldsEntry>> {
+
+  /// Returns all entries, trimmed, if one owns `spec.unschedulable`; otherwise none. Only Nodes
+  /// have that field, so other kinds never hold trimmed entries that an update would write back.
+  @Override
+  public List<ManagedFieldsEntry> deserialize(JsonParser json, DeserializationContext context) {
+    List<ManagedFieldsEntry> entries = new ArrayList<>();
+    while (json.nextToken() == JsonToken.START_OBJECT) {
+      entries.add(entry(json));
+    }
+    return entries.stream().anyMatch(entry -> entry.getFieldsV1() != null)
+        ? entries
+        : new ArrayList<>();
+  }
+
+  private static ManagedFieldsEntry entry(JsonParser json) {
+    ManagedFieldsEntry entry = new ManagedFieldsEntry();
+    for (String name = json.nextName(); name != null; name = json.nextName()) {
+      JsonToken value = json.nextToken();
+      if (name.equals("manager")) {
+        entry.setManager(json.getString());
+      } else if (name.equals("fieldsV1") && value == JsonToken.START_OBJECT) {
+        Map<String, Object> fields = fields(json);
+        if (fields.get("f:spec") instanceof Map<?, ?> spec && spec.containsKey("f:unschedulable")) {
+          entry.setFieldsV1(new FieldsV1());
+          entry.getFieldsV1().setAdditionalProperties(fields);
+        }
+      } else {
+        json.skipChildren();
+      }
+    }
+    return entry;
+  }
+
+  private static Map<String, Object> fields(JsonParser json) {
+    Map<String, Object> fields = new HashMap<>();
+    for (String name = json.nextName(); name != null; name = json.nextName()) {
+      boolean wanted =
+          name.equals("f:spec") || name.equals("f:metadata") || name.equals("f:annotations");
+      if (json.nextToken() == JsonToken.START_OBJECT && wanted) {
+        fields.put(name, fields(json));
+      } else {
+        json.skipChildren();
+        fields.put(name, Map.of());
+      }
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,111 @@
+package io.nodewright.api.node;
+
+import io.nodewright.api.value.Times;
+import io.nodewright.engine.snapshot.DrainRecord;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Encodes and decodes a node's `rollout_<name>` annotation, which holds its rollout order, batch
+/// and drain progress.
+public final class RolloutAnnotation {
+
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private RolloutAnnotation() {}
+
+  /// Parses the annotation. Malformed parts count as absent, and are rewritten when needed.
+  public static RolloutRecord read(String text) {
+    JsonNode json;
+    try {
+      json = JSON.readTree(text);
+    } catch (JacksonException _) {
+      return RolloutRecord.NONE;
+    }
+    SortedMap<String, NodeOrder> orders = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> each : json.path("order").properties()) {
+      JsonNode order = each.getValue();
+      if (order.path("rollout").intValue(0) > 0) {
+        orders.put(
+            each.getKey().intern(),
+            new NodeOrder(
+                order.path("version").stringValue("").intern(),
+                order.path("rollout").intValue(0),
+                order.path("number").intValue(-1)));
+      }
+    }
+    return new RolloutRecord(
+        orders,
+        json.path("orderKept").booleanValue(false),
+        time(json.path("batch")),
+        json.path("disrupting").booleanValue(false),
+        json.path("bootID").stringValue(""),
+        readDrain(json.path("drain")));
+  }
+
+  private static DrainRecord readDrain(JsonNode json) {
+    return json.isObject()
+        ? new DrainRecord(
+            json.path("serving").booleanValue(false),
+            time(json.path("suspended")),
+            Duration.ofSeconds(Math.max(0, json.path("seconds").intValue(0))),
+            time(json.path("volumesSince")))
+        : DrainRecord.NONE;
+  }
+
+  private static Instant time(JsonNode json) {
+    return Times.parse(json.stringValue("")).orElse(Instant.EPOCH);
+  }
+
+  /// Serializes the annotation, omitting fields that have their default value.
+  public static String write(RolloutRecord record) {
+    ObjectNode json = JSON.createObjectNode();
+    record
+        .orders()
+        .forEach(
+            (name, order) -> {
+              ObjectNode member =
+                  json.withObjectProperty("order").putObject(name).put("rollout", order.rollout());
+              if (order.assigned()) {
+                member.put("version", order.version()).put("number", order.number());
+              }
+            });
+    if (record.orderKept()) {
+      json.put("orderKept", true);
+    }
+    if (!record.batch().equals(Instant.EPOCH)) {
+      json.put("batch", Times.text(record.batch()));
+    }
+    if (record.disrupting()) {
+      json.put("disrupting", true);
+    }
+    if (!record.bootId().isEmpty()) {
+      json.put("bootID", record.bootId());
+    }
+    if (!record.drain().equals(DrainRecord.NONE)) {
+      write(record.drain(), json.putObject("drain"));
+    }
+    return JSON.writeValueAsString(json);
+  }
+
+  private static void write(DrainRecord drain, ObjectNode json) {
+    if (drain.serving()) {
+      json.put("serving", true);
+    }
+    if (drain.wasSuspended()) {
+      json.put("suspended", Times.text(drain.suspended()))
+          .put("seconds", drain.elapsed().toSeconds());
+    }
+    if (!drain.volumesSince().equals(Instant.EPOCH)) {
+      json.put("volumesSince", Times.text(drain.volumesSince()));
+    }
+  }
+}

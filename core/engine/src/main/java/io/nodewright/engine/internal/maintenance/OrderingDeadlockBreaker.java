@@ -1,0 +1,58 @@
+package io.nodewright.engine.internal.maintenance;
+
+import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeWrightView;
+
+/// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. Suppose B holds a
+/// node's slot while it waits for the earlier NodeWright A. A has run all its stages on that node,
+/// but needs the slot to finish on other nodes or pass a health check. To free the slot, B finishes
+/// any work that it has begun, or else uncordons the node.
+public final class OrderingDeadlockBreaker {
+  private OrderingDeadlockBreaker() {}
+
+  /// Whether work on the node may continue without waiting for the earlier NodeWright. This applies
+  /// to work that has begun, and to work that may fix a failed health check.
+  public static boolean passes(NodeContext node) {
+    boolean begun = node.health().unhealthy() || (usesBudget(node) && MaintenanceCheck.begun(node));
+    return begun && earlierFinishedHere(node);
+  }
+
+  /// Whether to uncordon the node, freeing its slot, while it waits for the earlier NodeWright.
+  public static boolean releases(NodeContext node) {
+    return node.record().cordons()
+        && !MaintenanceCheck.begun(node)
+        && usesBudget(node)
+        && earlierFinishedHere(node);
+  }
+
+  /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
+  /// does so even without a slot.
+  private static boolean usesBudget(NodeContext node) {
+    return node.context().snapshot().maintenancePolicies().values().stream()
+        .anyMatch(
+            policy ->
+                policy.status().slots().containsKey(node.name())
+                    || policy.spec().nodeSelector().matches(node.node().labels()));
+  }
+
+  private static boolean earlierFinishedHere(NodeContext node) {
+    ReconcileContext context = node.context();
+    FleetSnapshot snapshot = context.snapshot();
+    return snapshot.nodeWrights().values().stream()
+        .filter(other -> other.place().compareTo(context.view().place()) < 0)
+        .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
+        .map(
+            other ->
+                new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()))
+        .allMatch(OrderingDeadlockBreaker::finishedHere);
+  }
+
+  private static boolean finishedHere(NodeContext earlier) {
+    NodeWrightView view = earlier.context().view();
+    return !view.paused()
+        && (view.disabled() || earlier.settled() || RolloutNodes.releasedByDeletion(earlier));
+  }
+}

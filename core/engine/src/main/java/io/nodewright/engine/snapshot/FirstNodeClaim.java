@@ -1,0 +1,20 @@
+package io.nodewright.engine.snapshot;
+
+import java.time.Instant;
+
+/// A node's claim to be first in a package's rollout (`SKYHOOK_NODE_ORDER` 0). All claims are
+/// written to the package's ConfigMap, so that the second of two competing writes gets a conflict.
+///
+/// @param rollout which of the package's rollouts the claim is for ([NodeOrder#rollout])
+/// @param started whether the node has stored the number 0 in its own annotation
+public record FirstNodeClaim(
+    int rollout, String node, String nodeUid, Instant claimed, boolean started) {
+
+  /// No node has made a claim.
+  public static final FirstNodeClaim NONE = new FirstNodeClaim(0, "", "", Instant.EPOCH, false);
+
+  /// Whether this node, by name and UID, made the claim.
+  public boolean isOf(NodeView view) {
+    return node.equals(view.name()) && nodeUid.equals(view.uid());
+  }
+}
