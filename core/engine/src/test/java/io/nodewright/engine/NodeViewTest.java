@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Comparing node views must detect real changes, so that a stale view cannot cause an eviction.
+/// Which Node changes the cache detects, and which the live read before an eviction detects.
 class NodeViewTest {
 
   private static final NodeView NODE = aNode("n1").build();

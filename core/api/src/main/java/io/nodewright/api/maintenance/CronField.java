@@ -14,7 +14,7 @@ enum CronField {
   MONTH("month", 1, 12, "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC"),
   DAY_OF_WEEK("day of week", 0, 6, "SUN MON TUE WED THU FRI SAT");
 
-  /// Sunday written as 7. Only an explicit value selects it, never `*` or `1/2`.
+  /// Cron accepts 7 as well as 0 for Sunday. Open-ended ranges stop at 6, so they never reach it.
   private static final int LAST_SUNDAY = 7;
 
   private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");

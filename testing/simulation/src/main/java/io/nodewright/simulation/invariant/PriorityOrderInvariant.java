@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Invariant `V-order`: a stage starts on a node only if each earlier NodeWright there is complete
-/// or disabled, and is not paused. With `sequencing: all`, the earlier one must be complete on all
-/// its nodes. A NodeWright that is being deleted blocks others only where it has something to
-/// uninstall, since it never completes elsewhere.
+/// Invariant `V-order`: a stage starts on a node only if every NodeWright ahead in priority order
+/// is complete there or disabled. A paused one always blocks. With `sequencing: all`, it must be
+/// complete on all its nodes. One that is being deleted never completes, so it blocks only the
+/// nodes where it has something to uninstall.
 final class PriorityOrderInvariant implements Invariant {
 
   @Override

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 /// One condition for starting work on a node. Checks run for every node in every reconcile and are
 /// never cached, so they may read anything in the snapshot.
 ///
-/// A hold also stops a cordoned node between stages. A check that should only prevent new
-/// disruptions must return [Admission#OPEN] for nodes whose work has begun.
+/// Returning [Admission.Held] also keeps a cordoned node from starting its next stage. To block
+/// only new disruptions, return [Admission#OPEN] for nodes whose work has begun.
 @FunctionalInterface
 public interface AdmissionCheck {
   Admission check(NodeContext node);
