@@ -115,7 +115,7 @@ final class DisruptionCases {
     Pod pod = job.pod(0);
     assertEquals(
         Response.DONE, cluster.delete(Pod.class, pod.getMetadata().getName(), DeleteRequest.PLAIN));
-    cluster.until("it is seen terminating", JobUnderTest.TIMEOUT, () -> job.terminating() == 1);
+    job.untilTerminating();
     cluster.pass(Duration.ofSeconds(3));
     assertEquals(1, job.pods().size());
     assertEquals(0, job.active());
@@ -133,7 +133,7 @@ final class DisruptionCases {
     Pod pod = job.untilPod(0, "is deleted", JobUnderTest::deleting);
     assertFalse(JobUnderTest.tracked(pod));
     cluster.until("the Job is suspended", JobUnderTest.TIMEOUT, () -> job.is("Suspended"));
-    assertEquals(1, job.terminating());
+job.untilTerminating();
     assertEquals(0, job.failed());
     JobCases.patch(cluster, job.name(), "{\"spec\":{\"suspend\":false}}");
     cluster.pass(Duration.ofSeconds(3));

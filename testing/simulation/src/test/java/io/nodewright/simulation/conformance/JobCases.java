@@ -165,7 +165,7 @@ final class JobCases {
     job.untilIs("FailureTarget");
     cluster.pass(Duration.ofSeconds(3).plus(cluster.lag()));
     assertFalse(job.is("Failed"));
-    assertEquals(1, job.terminating());
+    job.untilTerminating();
     Pod pod = job.pod(0);
     assertTrue(JobUnderTest.deleting(pod));
     assertFalse(JobUnderTest.tracked(pod));

@@ -108,6 +108,11 @@ final class JobUnderTest {
     cluster.until(name + " has no Pods", TIMEOUT, () -> pods().isEmpty());
   }
 
+  /// The Job controller may count a deleted Pod only in a later sync.
+  void untilTerminating() {
+    cluster.until(name + " has one terminating Pod", TIMEOUT, () -> terminating() == 1);
+  }
+
   /// Waits until the first Pod exists and the garbage collector knows it as a dependent.
   Pod untilOwnsPod() {
     untilPods(1);
