@@ -21,9 +21,9 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Supplies tokens for a kubeconfig's `oidc` auth provider, using fabric8 only to send the
-/// refresh request. fabric8's own provider misreads base64url claims, verifies the issuer's TLS
-/// certificate with the cluster's CA, and cannot save tokens to a kubeconfig that it cannot parse.
+/// Supplies tokens for a kubeconfig's `oidc` auth provider, using fabric8 only to send the refresh
+/// request. fabric8's own provider misreads base64url claims, verifies the issuer's TLS certificate
+/// with the cluster's CA, and cannot save tokens to a kubeconfig that it cannot parse.
 final class OidcTokens implements OAuthTokenProvider {
 
   private static final String ID_TOKEN = "id-token";

@@ -133,7 +133,7 @@ final class DisruptionCases {
     Pod pod = job.untilPod(0, "is deleted", JobUnderTest::deleting);
     assertFalse(JobUnderTest.tracked(pod));
     cluster.until("the Job is suspended", JobUnderTest.TIMEOUT, () -> job.is("Suspended"));
-job.untilTerminating();
+    job.untilTerminating();
     assertEquals(0, job.failed());
     JobCases.patch(cluster, job.name(), "{\"spec\":{\"suspend\":false}}");
     cluster.pass(Duration.ofSeconds(3));
