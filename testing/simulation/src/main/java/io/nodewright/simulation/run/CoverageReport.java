@@ -51,7 +51,6 @@ public final class CoverageReport {
           "V-disruption",
           "V-drained",
           "V-exclusive",
-          "V-health",
           "V-ready",
           "V-record-first",
           "V-result-first",
