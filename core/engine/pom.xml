@@ -37,8 +37,6 @@
               <parseSurefireArgLine>false</parseSurefireArgLine>
               <jvmArgs>-Xmx1g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Dmutation=true</jvmArgs>
               <threads>2</threads>
-              <!-- The default counts a slow JVM start as a detected mutation. -->
-              <timeoutConstant>20000</timeoutConstant>
               <outputFormats>HTML,CSV</outputFormats>
             </configuration>
             <executions>
