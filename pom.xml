@@ -58,6 +58,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <commonmark.version>0.27.1</commonmark.version>
     <cel.version>0.15.0</cel.version>
+    <diff-utils.version>4.18</diff-utils.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <record-builder.version>52</record-builder.version>
@@ -209,6 +210,11 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

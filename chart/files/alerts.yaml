@@ -17,6 +17,14 @@ groups:
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: the rollout of compartment {{ $labels.compartment_name }} has stopped and will not resume automatically.'
           runbook: docs/operations/alerts.md#nodewrightrolloutstopped
+      - alert: NodeWrightRolledBack
+        expr: max by (nodewright_name) (nodewright_rollout_condition{condition="RolledBack"}) == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'NodeWright {{ $labels.nodewright_name }} was rolled back after a failure. Its nodes do not have the spec.'
+          runbook: docs/operations/alerts.md#nodewrightrolledback
       - alert: NodeWrightBlocked
         expr: max by (nodewright_name) (nodewright_status{status="blocked"}) == 1
         for: 30m

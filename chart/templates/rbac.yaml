@@ -113,6 +113,10 @@ rules:
   - apiGroups: [""]
     resources: [configmaps]
     verbs: [get, list, watch, create, patch, delete]
+  # Keep the revisions of each NodeWright.
+  - apiGroups: [apps]
+    resources: [controllerrevisions]
+    verbs: [get, list, watch, create, patch, delete]
   # Read why a Job's pod was rejected.
   - apiGroups: [""]
     resources: [events]

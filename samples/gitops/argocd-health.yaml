@@ -18,6 +18,8 @@ data:
       return { status = "Degraded", message = stalled.message }
     elseif ready.reason == "Paused" or ready.reason == "Disabled" then
       return { status = "Suspended", message = ready.message }
+    elseif current.AwaitingApproval ~= nil then
+      return { status = "Suspended", message = current.AwaitingApproval.message }
     elseif budget ~= nil and budget.reason == "ZeroBudget" then
       return { status = "Suspended", message = budget.message }
     end

@@ -58,6 +58,15 @@ schema:
         - spec.drainConfig.gracePeriod
       add: {nullable: true}
 
+    - at: [spec.rollout.onFailure]
+      add: {enum: [Continue, Stop, Rollback]}
+
+    - at: [spec.rollout.pauseAt]
+      add:
+        maxItems: 20
+        x-kubernetes-list-type: atomic
+        items: {minimum: 1, maximum: 1000000, pattern: '^([1-9][0-9]{0,5}|[1-9][0-9]?%)$'}
+
     - at: [spec.sequencing]
       add: {enum: [all, node]}
 

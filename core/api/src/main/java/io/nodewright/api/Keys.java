@@ -48,6 +48,15 @@ public final class Keys {
   /// Annotation: JSON with each stopped compartment's count of consecutive failed batches.
   public static final String STOPPED_COMPARTMENTS = PREFIX + "stopped-compartments";
 
+  /// Annotation: declares that the spec is a rollback. Its value is the ID of the spec's revision.
+  public static final String ROLLBACK_TO = PREFIX + "rollback-to";
+
+  /// Annotation: JSON in which the operator records a rollback by `onFailure`.
+  public static final String ROLLED_BACK = PREFIX + "rolled-back";
+
+  /// Annotation: approves a `pauseAt` step. Its value comes from `status.rollout.pendingApproval`.
+  public static final String APPROVED = PREFIX + "approved";
+
   /// Annotation: name of the legacy object that this one mirrors.
   public static final String MIRRORED_FROM = PREFIX + "mirrored-from";
 
@@ -173,6 +182,9 @@ public final class Keys {
 
   /// Annotation of package ConfigMaps: the node that goes first (`SKYHOOK_NODE_ORDER` 0).
   public static final String FIRST_NODE = PREFIX + "first-node";
+
+  /// Annotation of ControllerRevisions: JSON with the start and result of the revision's rollout.
+  public static final String REVISION_STATE = PREFIX + "rollout";
 
   /// Annotation of package ConfigMaps, set only by earlier operator releases: its value
   /// [#CONFIG_GATE_OPEN] means that the data was about to be replaced.

@@ -61,6 +61,10 @@ public final class Names {
     return hashed(CONFIG_MAP_MAX, nodeWright, node, "metadata");
   }
 
+  public static String revision(String nodeWright, String revisionId) {
+    return nodeWright + "-" + revisionId;
+  }
+
   /// Name of the volume that mounts the node-metadata ConfigMap.
   public static String metadataVolume(String node) {
     return hashed(LABEL_MAX, "metadata", node);

@@ -86,19 +86,20 @@ public final class Engine {
       Map<String, List<String>> wanted,
       Map<String, HealthFacts> health,
       Instant now) {
-    return new SlotAllocator(snapshot, health, now).run(wanted);
+    return new SlotAllocator(snapshot.inEffect(), health, now).run(wanted);
   }
 
   private Decision reconcile(
       FleetSnapshot snapshot, String name, Instant now, DecisionCache cache, int maxStarts) {
-    NodeWrightView view = snapshot.nodeWrights().get(name);
+    FleetSnapshot inEffect = snapshot.inEffect();
+NodeWrightView view = inEffect.nodeWrights().get(name);
     if (view == null) {
       Instant resync = now.plus(snapshot.settings().idleInterval());
       return new Decision(
           name, List.of(), List.of(), List.of(), PublishedStatus.NONE, List.of(), resync);
     }
     Reconcile.Result result =
-        new Reconcile(new ReconcileContext(snapshot, view, now), cache.plans(), maxStarts)
+        new Reconcile(new ReconcileContext(inEffect, view, now), cache.plans(), maxStarts)
             .run(checkFactory);
     Decision decision =
         new Decision(
@@ -112,7 +113,7 @@ public final class Engine {
             result.podsWanted(),
             result.emitted(),
             result.slotsWanted());
-    cache.put(decision, result.validity());
+    cache.put(decision, result.validity().of(snapshot));
     return decision;
   }
 }

@@ -1,4 +1,7 @@
 package io.nodewright.engine;
+import io.nodewright.engine.revision.RolloutSettings;
+import java.util.stream.Stream;
+import io.nodewright.engine.revision.PauseStep;
 
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.EnvEntry;
@@ -209,6 +212,7 @@ public final class Fixtures {
     private boolean runtimeRequired;
     private boolean autoTaints;
     private boolean cordonAfter;
+private RolloutSettings rollout = RolloutSettings.DEFAULTS;
     private final List<Toleration> tolerations = new ArrayList<>();
     private final SortedMap<String, PackageSpec> packages = new TreeMap<>();
 
@@ -290,6 +294,21 @@ public final class Fixtures {
       return this;
     }
 
+    public NodeWrightBuilder pauseAt(String... steps) {
+      rollout = new RolloutSettings(Stream.of(steps).map(step -> PauseStep.parse(step).orElseThrow()).toList(), rollout.onFailure(), rollout.historyLimit());
+      return this;
+    }
+
+    public NodeWrightBuilder onFailure(RolloutSettings.OnFailure action) {
+      rollout = new RolloutSettings(rollout.pauseAt(), action, rollout.historyLimit());
+      return this;
+    }
+
+    public NodeWrightBuilder historyLimit(int limit) {
+      rollout = new RolloutSettings(rollout.pauseAt(), rollout.onFailure(), limit);
+      return this;
+    }
+
     public NodeWrightBuilder tolerating(Toleration toleration) {
       tolerations.add(toleration);
       return this;
@@ -316,8 +335,7 @@ public final class Fixtures {
               tolerations,
               runtimeRequired,
               autoTaints,
-              cordonAfter,
-              packages);
+              cordonAfter, packages, rollout);
       return new NodeWrightView(
           name,
           "uid-" + name,

@@ -1,4 +1,9 @@
 package io.nodewright.engine;
+import io.nodewright.engine.revision.Rollback;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.AutomaticRollback;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -81,9 +86,11 @@ public final class TestFleet {
   private final SortedMap<String, List<JobFacts>> jobsSeen = new TreeMap<>();
   private final SortedMap<String, ConfigMapView> configMaps = new TreeMap<>();
   private final SortedMap<String, MetadataView> metadata = new TreeMap<>();
-  private final Map<JobKey, Refusal> refusals = new HashMap<>();
+  private final SortedMap<String, RevisionView> revisions = new TreeMap<>();
+private final Map<JobKey, Refusal> refusals = new HashMap<>();
   private final List<Action> lastActions = new ArrayList<>();
-  private final TestPods pods = new TestPods();
+  private final List<Action> allActions = new ArrayList<>();
+private final TestPods pods = new TestPods();
   private final SortedMap<String, String> busy = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, String>> emittedEvents = new TreeMap<>();
   private final SortedMap<JobKey, InterruptJob> interrupts =
@@ -387,7 +394,7 @@ public final class TestFleet {
         new TreeMap<>(busy),
         pods.seenOn(nodes.keySet(), nodeWrights.values()),
         new TreeMap<>(emittedEvents),
-        new TreeMap<>(maintenance));
+        new TreeMap<>(maintenance), new TreeMap<>(revisions));
   }
 
   public Decision last() {
@@ -611,7 +618,7 @@ public final class TestFleet {
             edited.specProblems(),
             old.status(),
             old.stoppedCompartments(),
-            old.deletingDependents()));
+            old.deletingDependents(), old.annotations(), Rollback.NONE));
     return this;
   }
 
@@ -806,6 +813,11 @@ public final class TestFleet {
     return List.copyOf(lastActions);
   }
 
+  /// Every action so far, which the caller may clear.
+  List<Action> allActions() {
+    return allActions;
+  }
+
   public List<String> configMaps() {
     return configMaps.values().stream().map(map -> map.ref().key()).toList();
   }
@@ -830,6 +842,7 @@ public final class TestFleet {
 
   private void applyAction(Action action) {
     lastActions.add(action);
+    allActions.add(action);
     switch (action) {
       case Action.PatchNode patch -> patch(patch);
       case Action.ConfirmGone _, Action.ConfirmPods _, Action.ConfirmNode _ -> {}
@@ -891,6 +904,10 @@ public final class TestFleet {
       case Action.WriteStatus(NodeWrightView seen, PublishedStatus status, boolean _) ->
           change(seen, seen.finalizer(), seen.operatorVersion(), status);
       case Action.RecordEvent _ -> {}
+case Action.RecordRollback(NodeWrightView seen, AutomaticRollback rollback) -> annotate(seen.name(), old -> new RevisionAnnotations(old.rollbackTo(), old.approved(), rollback));
+case Action.CreateRevision(NodeWrightView owner, String id, long number, RevisionState state) -> revisions.put(owner.name() + id, new RevisionView(owner.name(), owner.name() + id, "uid", "1", owner.uid(), number, id, owner.spec().packages(), state));
+case Action.UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state) -> revisions.put(seen.name(), seen.toBuilder().ownerUid(owner.uid()).state(state).build());
+case Action.DeleteRevision(RevisionView seen) -> revisions.remove(seen.name());
       case Action.RecordStops(NodeWrightView seen, var stopped) ->
           metadata(seen, stopped, seen.deletingDependents());
       case Action.CheckEviction(var pod, var _, var nodeWright) ->
@@ -1126,6 +1143,17 @@ public final class TestFleet {
   public TestFleet deletingDependents(String name, boolean on) {
     metadata(nodeWright(name), nodeWright(name).stoppedCompartments(), on);
     return this;
+  }
+
+  TestFleet annotate(String name, UnaryOperator<RevisionAnnotations> edit) {
+    NodeWrightView view = nodeWright(name);
+    nodeWrights.put(name, view.toBuilder().resourceVersion(next()).annotations(edit.apply(view.annotations())).build());
+    return this;
+  }
+
+  /// The stored ControllerRevisions, which the caller may modify.
+  SortedMap<String, RevisionView> revisions() {
+    return revisions;
   }
 
   /// Simulates another field manager taking ownership of `spec.unschedulable`.

@@ -1,4 +1,8 @@
 package io.nodewright.cli.cluster;
+import java.util.function.Supplier;
+import java.util.Collection;
+import io.nodewright.engine.revision.RevisionView;
+import java.util.List;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
@@ -21,10 +25,63 @@ public final class NodeWrightClient {
   private static final String PATH = "/apis/" + Keys.GROUP_VERSION + "/nodewrights";
   private static final JsonMapper JSON = new JsonMapper();
 
-  private final ApiClient api;
+  private static final int MAX_TRIES = 10;
 
+private final ApiClient api;
+
+  private final Supplier<Collection<RevisionView>> revisions;
+
+  /// A client that returns NodeWrights as they are stored.
   public NodeWrightClient(ApiClient api) {
+    this(api, List::of);
+  }
+
+  /// A client that returns a rolled-back NodeWright with the packages in effect.
+  ///
+  /// @param revisions called only for such a NodeWright
+  public NodeWrightClient(ApiClient api, Supplier<Collection<RevisionView>> revisions) {
     this.api = api;
+    this.revisions = revisions;
+  }
+
+  private NodeWrightView view(NodeWright stored) {
+    NodeWrightView view = NodeWrightViews.of(stored);
+    return view.annotations().automatic().from().isEmpty() ? view : view.inEffect(revisions.get());
+  }
+
+  /// A NodeWright as JSON, and its view with the spec's own packages.
+  public record Manifest(ObjectNode json, NodeWrightView view) {}
+
+  /// @throws Failure if the NodeWright does not exist
+  public Manifest manifest(String name) {
+    try {
+      byte[] stored = api.get(PATH + "/" + ApiClient.encoded(name));
+      return new Manifest((ObjectNode) JSON.readTree(stored), NodeWrightViews.of(api.typed(stored, NodeWright.class)));
+    } catch (ApiFailure e) {
+      throw e.notFound() ? missing(name) : e;
+    }
+  }
+
+  /// Sends a merge patch, provided that the spec is still the one in `seen`. Status updates in the
+  /// meantime do not matter.
+  ///
+  /// @throws Failure if the spec has changed
+  public void mergeIfSameSpec(NodeWrightView seen, ObjectNode patch) {
+    for (int tries = 1; ; tries++) {
+      NodeWrightView now = manifest(seen.name()).view();
+      if (!now.uid().equals(seen.uid()) || now.generation() != seen.generation()) {
+        throw new Failure("nodewright \"%s\" has changed in the meantime; run the command again".formatted(seen.name()));
+      }
+      patch.withObjectProperty("metadata").put("resourceVersion", now.resourceVersion());
+      try {
+        merge(PATH + "/" + ApiClient.encoded(seen.name()), seen.name(), patch);
+        return;
+      } catch (ApiFailure e) {
+        if (!e.conflict() || tries == MAX_TRIES) {
+          throw e;
+        }
+      }
+    }
   }
 
   /// The result of looking up a NodeWright by name.
@@ -50,8 +107,7 @@ public final class NodeWrightClient {
 
   public Optional<NodeWrightView> find(String name) {
     try {
-      return Optional.of(
-          NodeWrightViews.of(api.object(PATH + "/" + ApiClient.encoded(name), NodeWright.class)));
+      return Optional.of(view(api.object(PATH + "/" + ApiClient.encoded(name), NodeWright.class)));
     } catch (ApiFailure e) {
       if (e.notFound()) {
         return Optional.empty();
@@ -103,10 +159,7 @@ public final class NodeWrightClient {
     api.items(
         PATH,
         item -> {
-          NodeWrightView view =
-              NodeWrightViews.of(
-                  api.typed(
-                      JSON.writeValueAsString(item).getBytes(StandardCharsets.UTF_8),
+          NodeWrightView view = view(api.typed(JSON.writeValueAsString(item).getBytes(StandardCharsets.UTF_8),
                       NodeWright.class));
           all.put(view.name(), view);
         });

@@ -112,7 +112,7 @@ final class Completion {
           "lifecycle enable",
           "reset",
           "wait",
-          "deployment-policy reset",
+          "rollout history", "rollout undo", "rollout approve", "deployment-policy reset",
           "dp reset" ->
           position == 0 ? nodeWrights() : List.of();
       case "explain", "events", "history" -> {

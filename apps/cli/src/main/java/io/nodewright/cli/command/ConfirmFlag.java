@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 final class ConfirmFlag {
 
   @Option(
-      names = {"-y", "--confirm"},
+      names = {"-y", "--confirm", "--yes"},
       description = "Skip the confirmation prompt.")
   private boolean confirmed;
 

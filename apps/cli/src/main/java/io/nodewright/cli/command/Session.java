@@ -1,4 +1,8 @@
 package io.nodewright.cli.command;
+import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.RevisionClient;
+import java.util.Collection;
+import io.nodewright.engine.revision.RevisionView;
 
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiGroupCheck;
@@ -118,7 +122,20 @@ public final class Session implements AutoCloseable {
   }
 
   NodeWrightClient nodeWrights() {
-    return new NodeWrightClient(api());
+    return new NodeWrightClient(api(), this::readableRevisions);
+  }
+
+  RevisionClient revisions() {
+    return new RevisionClient(api(), operators().namespace());
+  }
+
+  private Collection<RevisionView> readableRevisions() {
+    try {
+      return revisions().all().values();
+    } catch (ApiFailure e) {
+      console.detail(e.line()); // the spec's packages are the best that is known
+      return List.of();
+    }
   }
 
   OperatorDiscovery operators() {

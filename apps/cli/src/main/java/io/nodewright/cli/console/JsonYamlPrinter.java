@@ -43,12 +43,16 @@ public final class JsonYamlPrinter {
 
   /// YAML in block style.
   public static String yaml(JsonNode document) {
-    YAMLFactory factory =
-        YAMLFactory.builder()
-            .stringQuotingChecker(new Quoting())
-            .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
-            .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
-            .build();
+    return yaml(document, new Quoting(false));
+  }
+
+  /// Like [#yaml(JsonNode)], but keeps multi-line strings readable, as in a hand-written manifest.
+  public static String manifest(JsonNode document) {
+    return yaml(document, new Quoting(true));
+  }
+
+  private static String yaml(JsonNode document, Quoting quoting) {
+    YAMLFactory factory = YAMLFactory.builder().stringQuotingChecker(quoting).enable(YAMLWriteFeature.MINIMIZE_QUOTES).disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES).build();
     return new YAMLMapper(factory).writeValueAsString(document);
   }
 
@@ -58,14 +62,17 @@ public final class JsonYamlPrinter {
     private static final Pattern PLAIN =
         Pattern.compile("(?i)(?!(null|true|false|yes|no|on|off|y|n)$)[a-z][\\w./-]*");
 
-    @Override
-    public boolean needToQuoteName(String name) {
-      return needToQuoteValue(name);
+    private final boolean literalBlocks;
+
+    Quoting(boolean literalBlocks) {
+      this.literalBlocks = literalBlocks;
     }
+
+    @Override public boolean needToQuoteName(String name) { return !PLAIN.matcher(name).matches(); }
 
     @Override
     public boolean needToQuoteValue(String value) {
-      return !PLAIN.matcher(value).matches();
+      return !PLAIN.matcher(value).matches() && !(literalBlocks && value.contains("\n"));
     }
   }
 }

@@ -24,7 +24,7 @@ record DashboardSnapshot(
     Instant time) {
 
   static DashboardSnapshot of(Explanation explanation, WatchCache.CachedLister read, Instant now) {
-    FleetSnapshot snapshot = explanation.snapshot();
+    FleetSnapshot snapshot = explanation.snapshot().inEffect();
     List<Rollout> rollouts = new ArrayList<>();
     for (NodeWrightView view : snapshot.nodeWrights().values()) {
       List<Verdict> reasons =

@@ -1,4 +1,6 @@
 package io.nodewright.cli.dashboard;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.dashboard.ViewQuery.Link;
@@ -24,12 +26,12 @@ record Overview(
 
   record Banner(boolean forbidden, List<String> messages) {}
 
-  record Card(
+  /// @param phase a label for a rollback, a stop or a wait for approval; otherwise empty
+record Card(
       Link link,
       String priority,
       StatusStyle status,
-      boolean deleting,
-      String packages,
+      boolean deleting, String phase, long revision, String packages,
       int done,
       int total,
       int percent,
@@ -95,8 +97,7 @@ record Overview(
         query.with("reason", "").toggle("nodewright", view.name(), view.name()),
         Integer.toString(view.spec().priority()),
         StatusStyle.of(view.status().status()),
-        view.deleting(),
-        view.spec().packages().values().stream()
+        view.deleting(), phase(view), view.status().rollout().revision(), view.spec().packages().values().stream()
             .map(spec -> spec.ref().shown())
             .collect(Collectors.joining(", ")),
         done,
@@ -104,5 +105,18 @@ record Overview(
         done * 100 / Math.max(1, total),
         (int) rollout.members().values().stream().filter(Rollout.Member::stuck).count(),
         segments);
+  }
+
+  private static String phase(NodeWrightView view) {
+    if (view.rollback().automatic()) {
+      return "Rolled back";
+    }
+    if (view.status().trueCondition(RolloutStatus.STOPPED).isPresent()) {
+      return "Stopped";
+    }
+    if (!view.status().rollout().pendingApproval().isEmpty()) {
+      return "Needs approval";
+    }
+    return view.rollback().active() && view.status().status() != Status.COMPLETE ? "Rolling back" : "";
   }
 }

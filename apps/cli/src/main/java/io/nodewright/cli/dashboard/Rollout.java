@@ -1,4 +1,5 @@
 package io.nodewright.cli.dashboard;
+import java.util.stream.Stream;
 
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -80,7 +81,7 @@ record Rollout(
         view,
         members,
         reasons.getOrDefault("", List.of()),
-        Redaction.of(view.spec().packages().values()));
+        Redaction.of(Stream.concat(view.spec().packages().values().stream(), view.rollback().abandoned().stream()).toList()));
   }
 
   private static Map<String, String> compartments(

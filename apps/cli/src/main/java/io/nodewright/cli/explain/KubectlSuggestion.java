@@ -39,7 +39,8 @@ public final class KubectlSuggestion {
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
       case WAITS_FOR_TAINT -> node.isEmpty() ? resource : "kubectl describe node " + node;
-      case MIGRATION_HELD -> PLUGIN + "migrate --check";
+      case APPROVAL, ROLLED_BACK -> PLUGIN + "rollout history " + nodeWright;
+case MIGRATION_HELD -> PLUGIN + "migrate --check";
 
       case WAITS_FOR_VOLUMES -> "kubectl get volumeattachments";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";

@@ -1,4 +1,5 @@
 package io.nodewright.cli.explain;
+import io.nodewright.cli.cluster.RevisionClient;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
@@ -88,7 +89,7 @@ final class SnapshotReader {
         new TreeMap<>(),
         new PodsSeen(new TreeMap<>(), guarded(nodeWrights), new TreeMap<>()),
         new TreeMap<>(),
-        maintenancePolicies(nodeWrights.values()));
+        maintenancePolicies(nodeWrights.values()), nodeWrights.values().stream().anyMatch(RevisionClient::neededFor) ? new RevisionClient(api, namespace).all() : new TreeMap<>());
   }
 
   /// The agent image of the newest Job, as a guess when the operator's setting is unknown. A wrong

@@ -1,4 +1,5 @@
 package io.nodewright.cli.plan;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeList;
@@ -58,6 +59,9 @@ final class ClusterReader implements Lister {
     }
     if (path.startsWith("/api/v1/pods") || path.endsWith(ApiClient.encoded(Keys.NODE_METADATA))) {
       return List.of(); // workload pods are read on demand, and node metadata affects no rollout
+    }
+    if (kind == ControllerRevision.class) {
+      return List.of(); // whether they are needed depends on the input
     }
     for (PlanInputKind each : PlanInputKind.values()) {
       if (each.path().equals(path)) {

@@ -98,7 +98,7 @@ final class Forecast {
   }
 
   private Result run(Runnable afterRound) {
-    while (round() || roundWithIdle() || advanceClock()) {
+    while (round() || roundWithIdle() || approve() || advanceClock()) {
       afterRound.run();
       if (++roundsWithoutJob > MAX_ROUNDS_WITHOUT_JOB) {
         throw new IllegalStateException("the forecast makes no progress");
@@ -168,6 +168,21 @@ final class Forecast {
   private boolean roundWithIdle() {
     idle.clear();
     return round();
+  }
+
+  /// Lists each pending approval as a wait, and assumes that it is given.
+  private boolean approve() {
+    boolean approved = false;
+    for (NodeWrightView view : cluster.nodeWrights().all().values()) {
+      String pending = view.status().rollout().pendingApproval();
+      Decision decision = latest.get(view.name());
+      if (decision != null && !pending.isEmpty() && !pending.equals(view.annotations().approved())) {
+        decision.verdicts().stream().filter(wait -> wait.reason() == Reason.APPROVAL).forEach(wait -> waits.add(view.name(), wait));
+        cluster.nodeWrights().approve(view, pending);
+        approved = true;
+      }
+    }
+    return approved;
   }
 
   private boolean advanceClock() {

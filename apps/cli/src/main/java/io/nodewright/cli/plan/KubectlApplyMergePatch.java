@@ -9,7 +9,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The JSON merge patch that `kubectl apply` sends for a custom resource.
-final class KubectlApplyMergePatch {
+public final class KubectlApplyMergePatch {
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private KubectlApplyMergePatch() {}
@@ -65,7 +65,8 @@ final class KubectlApplyMergePatch {
     return copy;
   }
 
-  private static void addRemovals(ObjectNode patch, JsonNode previous) {
+  /// Adds a null to `patch` for each field that only `previous` has.
+public static void addRemovals(ObjectNode patch, JsonNode previous) {
     previous.forEachEntry(
         (key, value) -> {
           if (!patch.has(key)) {

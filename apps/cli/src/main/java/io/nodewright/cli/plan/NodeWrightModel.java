@@ -1,4 +1,6 @@
 package io.nodewright.cli.plan;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.AutomaticRollback;
 
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -18,7 +20,7 @@ final class NodeWrightModel {
     return views.all();
   }
 
-  /// Applies the spec and the pause and disable flags, and returns whether they changed. Ignores
+  /// Applies the spec and the annotations, and returns whether they changed. Ignores
   /// the status of `wanted`, because only the model's own status matches the model's nodes.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
@@ -28,7 +30,7 @@ final class NodeWrightModel {
             .paused(wanted.paused())
             .disabled(wanted.disabled())
             .spec(wanted.spec())
-            .specProblems(wanted.specProblems())
+            .specProblems(wanted.specProblems()).annotations(wanted.annotations())
             .build());
   }
 
@@ -55,6 +57,14 @@ final class NodeWrightModel {
 
   void recordStops(NodeWrightView view, SortedMap<String, Integer> stopped) {
     edit(view, builder -> builder.stoppedCompartments(stopped));
+  }
+
+  void recordRollback(NodeWrightView view, AutomaticRollback rollback) {
+    edit(view, builder -> builder.annotations(new RevisionAnnotations(builder.annotations().rollbackTo(), builder.annotations().approved(), rollback)));
+  }
+
+  void approve(NodeWrightView view, String approval) {
+    edit(view, builder -> builder.annotations(new RevisionAnnotations(builder.annotations().rollbackTo(), approval, builder.annotations().automatic())));
   }
 
   void writeStatus(NodeWrightView view, PublishedStatus status) {

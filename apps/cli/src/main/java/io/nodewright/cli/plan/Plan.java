@@ -7,7 +7,7 @@ import java.util.Map;
 /// The result of `plan`. Component names are the keys of its JSON output.
 ///
 /// @param blockers waits that need a user to act or a workload to finish
-/// @param waits delays that end by themselves
+/// @param waits delays that end by themselves, and approvals
 /// @param windows the MaintenancePolicies whose windows a rollout waits for
 /// @param unchecked anything that could not be read or predicted
 public record Plan(

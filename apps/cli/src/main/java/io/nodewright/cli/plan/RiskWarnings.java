@@ -1,4 +1,12 @@
 package io.nodewright.cli.plan;
+import io.nodewright.engine.revision.RolloutSettings;
+import java.util.SortedMap;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.RevisionState;
+import java.time.Instant;
+import io.nodewright.engine.lifecycle.Version;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.Revisions;
 
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.rollout.Budget;
@@ -53,5 +61,27 @@ final class RiskWarnings {
                 earlier.name(),
                 later.name(),
                 later.spec().runtimeRequired() ? " and keep new nodes tainted" : ""));
+  }
+
+  /// What a rollback cannot do, now or after a failure.
+  ///
+  /// @param view with the revision in effect
+  static List<String> ofRollback(NodeWrightView view, Revisions revisions) {
+    List<String> risks = new ArrayList<>();
+    SortedMap<String, PackageSpec> packages = view.spec().packages();
+    String id = RevisionId.of(packages);
+    if (revisions.rollout(id, Instant.EPOCH).result() == RevisionState.Result.COMPLETE) {
+      return risks;
+    }
+    for (PackageSpec undone : view.rollback().abandoned()) {
+      PackageSpec earlier = packages.get(undone.name());
+      if (!undone.uninstallEnabled() && (earlier == null || Version.lower(earlier.ref().version(), undone.ref().version()))) {
+        risks.add("%s does not have uninstall.enabled, so %s".formatted(undone.ref().shown(), earlier == null ? "its changes stay on the hosts" : "version " + earlier.ref().version() + " is applied on top of it"));
+      }
+    }
+    if (view.spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK && !view.rollback().active() && revisions.rollbackTarget(id).isEmpty()) {
+      risks.add("no earlier revision has completed, so onFailure: Rollback only stops this rollout");
+    }
+    return risks;
   }
 }

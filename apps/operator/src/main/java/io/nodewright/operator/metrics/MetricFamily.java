@@ -8,8 +8,11 @@ enum MetricFamily {
   NODE_STATUS("node_status_count", "Nodes by their status for the NodeWright.", "status"),
   NODE_TARGET("node_target_count", "Nodes that the NodeWright selects.", LabelNames.NODEWRIGHT),
   WAITING("waiting_nodes", "Nodes by their most severe wait reason.", "reason severity"),
-  PACKAGE_STATE(
-      "package_state_count",
+  REVISION("revision", "Number of the revision in effect.", LabelNames.NODEWRIGHT),
+
+  CONDITION("rollout_condition", "1 while the condition AwaitingApproval, RolloutStopped or RolledBack is true, otherwise 0.", "condition"),
+
+  PACKAGE_STATE("package_state_count",
       "Nodes by the state of the package's current stage.",
       LabelNames.PACKAGE + " state"),
   PACKAGE_STAGE(
@@ -75,6 +78,9 @@ enum MetricFamily {
   String legacyMetric() {
     return LEGACY_PREFIX + suffix;
   }
+
+/// Whether the gauge predates the rename from Skyhook.
+boolean hasLegacyAlias() { return this != WAITING && this != REVISION && this != CONDITION; }
 
   String help() {
     return help;

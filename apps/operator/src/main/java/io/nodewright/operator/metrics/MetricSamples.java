@@ -1,4 +1,5 @@
 package io.nodewright.operator.metrics;
+import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -91,6 +92,10 @@ final class MetricSamples {
                     count,
                     reason.word(),
                     reason.severity().name().toLowerCase(Locale.ROOT))));
+    samples.add(sample(MetricFamily.REVISION, (double) status.rollout().revision()));
+    for (String type : List.of(RolloutStatus.AWAITING_APPROVAL, RolloutStatus.STOPPED, RolloutStatus.ROLLED_BACK)) {
+      samples.add(sample(MetricFamily.CONDITION, status.trueCondition(type).isPresent() ? 1 : 0, type));
+    }
     packages().forEach((ref, package_) -> samples.addAll(package_.samples(ref)));
     status.compartments().forEach((name, each) -> samples.addAll(compartment(name, each)));
     return List.copyOf(samples);

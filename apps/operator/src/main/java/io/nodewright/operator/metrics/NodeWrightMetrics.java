@@ -38,7 +38,7 @@ final class NodeWrightMetrics implements MultiCollector {
 
   /// Records a reconcile's result. If nothing changed, the cached samples are kept.
   void decided(FleetSnapshot seen, Decision decision) {
-    NodeWrightView subject = seen.nodeWrights().get(decision.nodeWright());
+    NodeWrightView subject = seen.inEffect().nodeWrights().get(decision.nodeWright());
     if (subject == null) {
       return; // deleted in the meantime
     }
@@ -74,7 +74,7 @@ final class NodeWrightMetrics implements MultiCollector {
     byFamily.forEach(
         (family, samples) -> {
           all.add(gauge(family.metric(), family.help(), family.labels(), samples));
-          if (older && family != MetricFamily.WAITING) {
+          if (older && family.hasLegacyAlias()) {
             all.add(
                 gauge(family.legacyMetric(), family.legacyHelp(), family.legacyLabels(), samples));
           }

@@ -22,7 +22,7 @@ final class DowngradeRules implements NodeWrightRule {
       }
       List<String> nodes = write.context().recorded().nodesWith(old.name());
       if (!old.uninstallApply()) {
-        found.add(violation("V24", old, now, "set uninstall.apply=true first"));
+        found.add(violation("V24", old, now, "set uninstall.apply=true first; " + write.rollbackHint()));
       } else if (!nodes.isEmpty()) {
         found.add(
             violation(
@@ -30,7 +30,7 @@ final class DowngradeRules implements NodeWrightRule {
                 old,
                 now,
                 "uninstall has not yet completed on all nodes; still recorded on "
-                    + NodeNameSummary.of(nodes)));
+                    + NodeNameSummary.of(nodes) + "; " + write.rollbackHint()));
       }
     }
     return found;

@@ -37,7 +37,8 @@ public final class NodeWrightRules {
           NameRules::fitsIntoKeys,
           new ConfigSizeRule());
 
-  private static final List<NodeWrightRule> UPDATE_RULES =
+  /// The rules that a rollback is exempt from, because it runs the uninstalls itself.
+private static final List<NodeWrightRule> UPDATE_RULES =
       List.of(new RemovalRule(), new DowngradeRules());
 
   private NodeWrightRules() {}
@@ -65,7 +66,7 @@ public final class NodeWrightRules {
     List<Violation> violations =
         write.specUnchanged()
             ? List.of()
-            : Stream.concat(SPEC_RULES.stream(), UPDATE_RULES.stream())
+            : Stream.concat(SPEC_RULES.stream(), write.rollsBack() ? Stream.empty() : UPDATE_RULES.stream())
                 .flatMap(rule -> rule.violations(write).stream())
                 .toList();
     return new Review(

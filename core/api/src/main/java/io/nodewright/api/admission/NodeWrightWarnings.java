@@ -41,6 +41,7 @@ final class NodeWrightWarnings {
     warnings.eachPackage(warnings::lateInterrupt);
     warnings.zeroBudget();
     warnings.statusSelector();
+warnings.rollbackTo();
     return warnings.found;
   }
 
@@ -141,6 +142,12 @@ final class NodeWrightWarnings {
               "W11",
               "nodeSelectors: the label %s does not reflect a NodeWright that selects by it; use priority to run after other NodeWrights"
                   .formatted(Keys.NODE_STATUS)));
+    }
+  }
+
+  private void rollbackTo() {
+    if (!write.newRollbackTo().isEmpty() && !write.newRollbackTo().equals(write.revisionId())) {
+      found.add(new Warning("W12", "the annotation %s has no effect unless it is the ID of spec.packages, \"%s\"".formatted(Keys.ROLLBACK_TO, write.revisionId())));
     }
   }
 

@@ -1,4 +1,7 @@
 package io.nodewright.api.admission;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.api.resource.RollbackAnnotations;
+import io.nodewright.engine.revision.RevisionId;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
@@ -47,6 +50,32 @@ final class NodeWrightWrite {
   /// Whether the object was created as the mirror of a Skyhook.
   boolean mirrored() {
     return NullDefaults.map(after.getMetadata().getAnnotations()).containsKey(Keys.MIRRORED_FROM);
+  }
+
+  /// The ID of the new spec's revision.
+  String revisionId() {
+    return RevisionId.of(packagesAfter);
+  }
+
+  /// Whether the new spec is declared to be a rollback, or is the revision to which the operator has
+  /// already returned the nodes.
+  boolean rollsBack() {
+    return annotations(after).declaresRollbackTo(revisionId()) || (before != null && annotations(before).automatic().to().equals(revisionId()));
+  }
+
+  /// The value of [Keys#ROLLBACK_TO] if this write sets or changes it; otherwise empty.
+  String newRollbackTo() {
+    String now = annotations(after).rollbackTo();
+    return before != null && annotations(before).rollbackTo().equals(now) ? "" : now;
+  }
+
+  /// How to turn a rejected downgrade or removal into a rollback.
+  String rollbackHint() {
+    return "to roll back instead, run `kubectl nodewright rollout undo %s`, or set the annotation %s: \"%s\"".formatted(name(), Keys.ROLLBACK_TO, revisionId());
+  }
+
+  private static RevisionAnnotations annotations(NodeWright stored) {
+    return RollbackAnnotations.read(NullDefaults.map(stored.getMetadata().getAnnotations()));
   }
 
   String name() {

@@ -20,8 +20,8 @@ final class RemovalRule implements NodeWrightRule {
             new Violation(
                 "V23",
                 "spec.packages." + old.name(),
-                "package \"%s\": set uninstall.apply=true and wait for completion before removing from spec; still recorded on %s"
-                    .formatted(old.name(), NodeNameSummary.of(nodes))));
+                "package \"%s\": set uninstall.apply=true and wait for completion before removing from spec; still recorded on %s; %s"
+                    .formatted(old.name(), NodeNameSummary.of(nodes), write.rollbackHint())));
       }
     }
     return found;

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Encodes and decodes a node's `rollout_<name>` annotation, which holds its rollout order, batch
-/// and drain progress.
+/// Encodes and decodes a node's `rollout_<name>` annotation, which holds its rollout order, batch,
+/// drain progress and history.
 public final class RolloutAnnotation {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -48,7 +48,7 @@ public final class RolloutAnnotation {
         time(json.path("batch")),
         json.path("disrupting").booleanValue(false),
         json.path("bootID").stringValue(""),
-        readDrain(json.path("drain")));
+        readDrain(json.path("drain")), NodeHistories.read(json.path("history")));
   }
 
   private static DrainRecord readDrain(JsonNode json) {
@@ -93,7 +93,10 @@ public final class RolloutAnnotation {
     if (!record.drain().equals(DrainRecord.NONE)) {
       write(record.drain(), json.putObject("drain"));
     }
-    return JSON.writeValueAsString(json);
+    if (!record.history().runs().isEmpty()) {
+NodeHistories.write(record.history(), json.putArray("history"));
+}
+return JSON.writeValueAsString(json);
   }
 
   private static void write(DrainRecord drain, ObjectNode json) {

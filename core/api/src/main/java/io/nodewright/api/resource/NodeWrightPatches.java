@@ -55,6 +55,13 @@ public final class NodeWrightPatches {
     return metadata(action.seen(), Map.of("annotations", annotations));
   }
 
+  /// A merge patch that sets or removes [Keys#ROLLED_BACK].
+  public static String recordRollback(Action.RecordRollback action) {
+    Map<String, @Nullable String> annotations = new LinkedHashMap<>();
+    annotations.put(Keys.ROLLED_BACK, RollbackAnnotations.write(action.rollback()));
+    return metadata(action.seen(), Map.of("annotations", annotations));
+  }
+
   private static String metadata(NodeWrightView seen, Map<String, ?> changed) {
     Map<String, Object> members = new LinkedHashMap<>(changed);
     members.put("resourceVersion", seen.resourceVersion());

@@ -1,4 +1,5 @@
 package io.nodewright.api.resource;
+import io.nodewright.engine.revision.Rollback;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
@@ -76,7 +77,7 @@ public final class NodeWrightViews {
         Statuses.read(stored.getStatus()),
         StoppedCompartments.read(annotations.get(Keys.STOPPED_COMPARTMENTS)),
         meta.getDeletionTimestamp() != null
-            && NullDefaults.list(meta.getFinalizers()).contains("foregroundDeletion"));
+            && NullDefaults.list(meta.getFinalizers()).contains("foregroundDeletion"), RollbackAnnotations.read(annotations), Rollback.NONE);
   }
 
   private static io.nodewright.engine.snapshot.NodeWrightSpec read(
@@ -95,7 +96,7 @@ public final class NodeWrightViews {
         NullDefaults.flag(stored.runtimeRequired(), false),
         NullDefaults.flag(stored.autoTaintNewNodes(), false),
         NullDefaults.flag(stored.runtimeRequiredCordonAfter(), false),
-        new PackageSpecs(problems).read(NullDefaults.map(stored.packages())));
+        new PackageSpecs(problems).read(NullDefaults.map(stored.packages())), RolloutSpecs.read(stored.rollout(), problems));
   }
 
   private static Budget budget(@Nullable InterruptionBudget stored, SpecProblems problems) {

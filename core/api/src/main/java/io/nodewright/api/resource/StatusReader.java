@@ -1,4 +1,7 @@
 package io.nodewright.api.resource;
+import io.nodewright.engine.revision.RolloutStatus;
+import java.util.Objects;
+import io.nodewright.api.v1alpha1.RevisionStatus;
 
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
@@ -84,8 +87,11 @@ final class StatusReader {
         readable(stored.nodeOrder(), Optional::of),
         readable(stored.nodeBootIds(), Optional::of),
         readable(stored.configUpdates(), Optional::of),
-        readable(stored.compartmentStatuses(), StatusReader::compartment),
-        waits);
+        readable(stored.compartmentStatuses(), StatusReader::compartment), waits, rollout(stored.rollout()));
+  }
+
+  private static RolloutStatus rollout(@Nullable RevisionStatus stored) {
+    return stored == null ? RolloutStatus.NONE : new RolloutStatus(Objects.requireNonNullElse(stored.revision(), 0L), NullDefaults.text(stored.revisionID()), NullDefaults.text(stored.pendingApproval()));
   }
 
   private static Optional<NodeState.Known> nodeState(Map<String, PackageStatus> packages) {

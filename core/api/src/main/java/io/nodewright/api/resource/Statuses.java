@@ -1,4 +1,6 @@
 package io.nodewright.api.resource;
+import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.api.v1alpha1.RevisionStatus;
 
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
@@ -67,7 +69,11 @@ public final class Statuses {
         mapped(status.nodeBootIds(), id -> id),
         mapped(status.configUpdates(), keys -> keys),
         mapped(status.compartments(), Statuses::write),
-        status.waits().isEmpty() ? null : status.waits().stream().map(Statuses::write).toList());
+        status.waits().isEmpty() ? null : status.waits().stream().map(Statuses::write).toList(), write(status.rollout()));
+  }
+
+  private static @Nullable RevisionStatus write(RolloutStatus rollout) {
+    return rollout.equals(RolloutStatus.NONE) ? null : new RevisionStatus(rollout.revision(), rollout.revisionId(), rollout.pendingApproval().isEmpty() ? null : rollout.pendingApproval());
   }
 
   /// Whether two statuses are equal once stored. In-memory timestamps have fractional seconds,

@@ -42,9 +42,9 @@ public record NodeWrightStatus(
         @Nullable Map<String, CompartmentStatus> compartmentStatuses,
     @JsonPropertyDescription(
             "Why nodes are held: one entry for each reason that is not routine, most severe first.")
-        @Nullable List<WaitStatus> waits) {
+        @Nullable List<WaitStatus> waits, @JsonPropertyDescription("The revision in effect, and any approval that it waits for.") @Nullable RevisionStatus rollout) {
 
-  /// A status without `waits`.
+  /// A status without `waits` and `rollout`.
   public NodeWrightStatus(
       @Nullable String status,
       @Nullable Long observedGeneration,
@@ -74,8 +74,7 @@ public record NodeWrightStatus(
         nodeOrder,
         nodeBootIds,
         configUpdates,
-        compartmentStatuses,
-        null);
+        compartmentStatuses, null, null);
   }
 
   public NodeWrightStatusBuilder toBuilder() {

@@ -19,6 +19,7 @@ public final class ActionDispatcher implements ActionExecutor {
   private final NameConflicts names;
   private final ConfigMapWrites configMaps;
   private final NodeWrightWrites nodeWrights;
+private final RevisionWrites revisions;
   private final StatusWriter statuses;
   private final EventWriter events;
 
@@ -39,7 +40,8 @@ public final class ActionDispatcher implements ActionExecutor {
     this.names = new NameConflicts(api, refusals, settings.namespace());
     this.configMaps = new ConfigMapWrites(api, caches, refusals, settings);
     this.nodeWrights = new NodeWrightWrites(api, caches);
-    this.statuses = statuses;
+    this.revisions = new RevisionWrites(api, caches, refusals, settings.namespace());
+this.statuses = statuses;
     this.events = events;
   }
 
@@ -77,6 +79,10 @@ public final class ActionDispatcher implements ActionExecutor {
           case Action.RemoveFinalizer(var seen) -> nodeWrights.removeFinalizer(seen);
           case Action.StampVersion stamp -> nodeWrights.stampVersion(stamp);
           case Action.RecordStops stops -> nodeWrights.recordStops(stops);
+case Action.RecordRollback rollback -> nodeWrights.recordRollback(rollback);
+case Action.CreateRevision create -> revisions.create(create);
+case Action.UpdateRevision update -> revisions.update(update);
+case Action.DeleteRevision(var seen) -> revisions.delete(seen);
           case Action.WriteStatus write -> writeStatus(write);
           case Action.RecordEvent(var event) -> {
             events.record(event);
@@ -121,6 +127,10 @@ public final class ActionDispatcher implements ActionExecutor {
       case Action.RemoveFinalizer(var seen) -> nodeWrights.reread(seen);
       case Action.StampVersion stamp -> nodeWrights.reread(stamp.seen());
       case Action.RecordStops stops -> nodeWrights.reread(stops.seen());
+case Action.RecordRollback rollback -> nodeWrights.reread(rollback.seen());
+case Action.CreateRevision create -> revisions.reread(create);
+case Action.UpdateRevision update -> revisions.reread(update.seen());
+case Action.DeleteRevision(var seen) -> revisions.reread(seen);
       case Action.WriteStatus write -> nodeWrights.reread(write.seen());
       case Action.RecordEvent _ -> {}
     }
@@ -159,7 +169,7 @@ public final class ActionDispatcher implements ActionExecutor {
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,
-          Action.RecordStops _,
+          Action.RecordStops _, Action.RecordRollback _, Action.CreateRevision _, Action.UpdateRevision _, Action.DeleteRevision _,
           Action.StampVersion _ ->
           true;
     };

@@ -1,4 +1,7 @@
 package io.nodewright.controller.cache;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.api.resource.ControllerRevisions;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -50,6 +53,7 @@ public final class Caches {
   private final TrimmedCache<Pod, OwnedAttempt> attempts;
   private final TrimmedCache<ConfigMap, ConfigMapView> configMaps;
   private final TrimmedCache<ConfigMap, MetadataView> metadata;
+private final TrimmedCache<ControllerRevision, RevisionView> revisions;
 
   /// @param queue receives the NodeWrights that a watch event concerns
   /// @param missingObjects verifies that objects which left a watch are deleted
@@ -88,6 +92,7 @@ public final class Caches {
     metadata =
         new TrimmedCache<>(
             mapper(ConfigMap::new, ConfigMapViews::ofNode, Caches::compareViews), (_, _) -> {});
+revisions = new TrimmedCache<>(mapper(ControllerRevision::new, ControllerRevisions::view, Caches::compareViews), (_, origin) -> enqueueRules.anything(origin));
   }
 
   /// Starts the watch of each cache. The reconcile loop starts the NodeWright watch itself.
@@ -100,7 +105,7 @@ public final class Caches {
         watch(api, Query.in(namespace, Job.class).withLabel(Keys.NAME), jobs),
         watch(api, Query.in(namespace, Pod.class).withLabel(Keys.NAME), attempts),
         watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NAME), configMaps),
-        watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NODE_METADATA), metadata));
+        watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NODE_METADATA), metadata), watch(api, Query.in(namespace, ControllerRevision.class).withLabel(Keys.NAME), revisions));
   }
 
   private static <T extends HasMetadata> CompletableFuture<Void> watch(
@@ -138,6 +143,8 @@ public final class Caches {
   public TrimmedCache<ConfigMap, MetadataView> metadata() {
     return metadata;
   }
+
+public TrimmedCache<ControllerRevision, RevisionView> revisions() { return revisions; }
 
   /// Whether the key's NodeWright exists and, if the key names a node, that node exists too.
   public boolean ownersExist(JobKey key) {

@@ -61,6 +61,6 @@ public final class SnapshotReader {
         busyNodes,
         podsSeen,
         new TreeMap<>(emittedEvents),
-        policies.views());
+        policies.views(), caches.revisions().views());
   }
 }

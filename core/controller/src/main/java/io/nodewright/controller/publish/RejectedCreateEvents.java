@@ -1,4 +1,5 @@
 package io.nodewright.controller.publish;
+import io.nodewright.engine.revision.RevisionView;
 
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.engine.action.Action.Subject;
@@ -44,8 +45,7 @@ public final class RejectedCreateEvents implements Consumer<Refusal> {
     EventType type =
         switch (refusal.kind()) {
           case NAME_TAKEN -> EventType.NAME_CONFLICT;
-          case REJECTED ->
-              refusal.object().startsWith("ConfigMap")
+          case REJECTED -> refusal.key().equals(RevisionView.refusalKey(refusal.key().nodeWright())) ? EventType.REVISION_REJECTED : refusal.object().startsWith("ConfigMap")
                   ? EventType.CONFIG_MAP_REJECTED
                   : EventType.JOB_REJECTED;
         };

@@ -1,4 +1,7 @@
 package io.nodewright.engine.action;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.AutomaticRollback;
 
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -213,6 +216,21 @@ public sealed interface Action {
       stopped = ByName.copyOf(stopped);
     }
   }
+
+  /// Sets a NodeWright's `rolled-back` annotation. Precondition: its UID and resourceVersion.
+  ///
+  /// @param rollback [AutomaticRollback#NONE] removes the annotation
+  record RecordRollback(NodeWrightView seen, AutomaticRollback rollback) implements Action {}
+
+  /// Stores a NodeWright's `spec.packages` as a ControllerRevision. Precondition: its UID, and the
+  /// packages still have this `id`.
+  record CreateRevision(NodeWrightView owner, String id, long number, RevisionState state) implements Action {}
+
+  /// Sets a ControllerRevision's state and its owner. Precondition: its UID and resourceVersion.
+  record UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state) implements Action {}
+
+  /// Deletes a ControllerRevision. Precondition: its UID.
+  record DeleteRevision(RevisionView seen) implements Action {}
 
   /// Writes a NodeWright's status, unless it equals the stored one. Precondition: its UID and
   /// resourceVersion.

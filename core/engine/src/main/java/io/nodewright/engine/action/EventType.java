@@ -41,8 +41,20 @@ public enum EventType {
   BATCH_COMPLETED(Type.NORMAL, On.NODEWRIGHT, "Batch", "BatchCompleted"),
   /// A batch has missed its `batchThreshold`.
   BATCH_FAILED(Type.WARNING, On.NODEWRIGHT, "Batch", "BatchFailed"),
-  /// A compartment has reached its `failureThreshold`.
+  /// A compartment has reached its `failureThreshold`, or `onFailure` stops the rollout.
   ROLLOUT_STOPPED(Type.WARNING, On.NODEWRIGHT, "Batch", "RolloutStopped"),
+  /// A `pauseAt` step was approved.
+  ROLLOUT_APPROVED(Type.NORMAL, On.NODEWRIGHT, "Revision", "Approved"),
+  /// A rollback that an annotation declares begins.
+  ROLLBACK_STARTED(Type.NORMAL, On.NODEWRIGHT, "Revision", "RollbackStarted"),
+  /// `onFailure` returns the nodes to an earlier revision.
+  ROLLED_BACK(Type.WARNING, On.NODEWRIGHT, "Revision", "RolledBack"),
+  /// A rollback skips the uninstall of a version whose image the node could not pull.
+  UNINSTALL_SKIPPED(Type.WARNING, On.BOTH, "Revision", "UninstallSkipped"),
+  /// A rollback leaves a package on the hosts, because it has no uninstall.
+  PACKAGE_NOT_REMOVED(Type.WARNING, On.NODEWRIGHT, "Revision", "PackageNotRemoved"),
+  /// The API server rejects a ControllerRevision.
+  REVISION_REJECTED(Type.WARNING, On.NODEWRIGHT, "Revision", "RevisionRejected"),
   /// A compartment was removed from the DeploymentPolicy, and its batch state is discarded.
   COMPARTMENT_REMOVED(Type.WARNING, On.NODEWRIGHT, "Batch", "CompartmentRemoved"),
   /// A `configMap` edit has to wait.

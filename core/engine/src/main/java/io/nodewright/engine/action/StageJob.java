@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /// @param backoffLimit retries after the first attempt
 /// @param configKeys keys of the package's ConfigMap, each mounted as one file
 /// @param heldConfig whether `spec` has an earlier generation's config, because a `configMap` edit
-///   is held back
+///   is held back or the operator has rolled back
 /// @param ignoreMarkers whether the agent must rerun steps that it has marked as done
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)

@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal;
+import io.nodewright.engine.internal.report.RolloutReport;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -101,6 +102,7 @@ public final class Reconcile {
         planner.plan(batches, startLimit, new SharedPlanState(configDelivery, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
+RolloutReport.rolledBack(context).ifPresent(verdicts::add);
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
     nodeActions.addAll(RuntimeTaintPlanner.newNodes(context, verdicts));
     nodeActions.addAll(cleanup.outOfScope(scope.outside()));
@@ -116,15 +118,14 @@ public final class Reconcile {
 
   /// Whether the status is missing while a write that may cordon a node is in flight. If so, no
   /// node may join a batch yet: without the status's list of batch members, the node being cordoned
-  /// would not count against the budget.
+  /// would not count against the budget. With `pauseAt`, any write may be starting a canary.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
             .anyMatch(
                 node ->
                     context.name().equals(context.snapshot().busyNodes().get(node.name()))
-                        && node.record().touched()
-                        && node.drain().needed());
+                        && ((node.record().touched() && node.drain().needed()) || !context.view().spec().rollout().pauseAt().isEmpty()));
   }
 
   /// Releases every node, then removes the finalizer.

@@ -86,10 +86,7 @@ public final class InterruptMembers {
   private Optional<Member> memberAtStage(
       PackageSpec spec, PackageRecord record, Stage interruptStage, boolean uninstall) {
     return switch (record.stage()) {
-      case UNINSTALL ->
-          waitsForDependents(spec)
-              ? Optional.empty()
-              : memberIfPending(spec, record, interruptStage, Standing.BUSY);
+      case UNINSTALL -> waitsForDependents(spec) ? Optional.empty() : memberIfPending(spec, record, interruptStage, Standing.BUSY);
       case UNINSTALL_INTERRUPT ->
           covered(spec.ref(), record.stage())
               ? Optional.empty()
@@ -109,8 +106,8 @@ public final class InterruptMembers {
   private Optional<Member> memberIfPending(
       PackageSpec spec, PackageRecord record, Stage interruptStage, Standing standing) {
     boolean uninstalls = record.stage().isUninstall();
-    if (uninstalls != (interruptStage == Stage.UNINSTALL_INTERRUPT)
-        || (!uninstalls && waits(spec, record))) {
+    boolean removed = uninstalls && spec.undo() != PackageSpec.Undo.REPLACE;
+    if (removed != (interruptStage == Stage.UNINSTALL_INTERRUPT) || (!uninstalls && waits(spec, record))) {
       return Optional.empty();
     }
     return switch (OwedInterrupt.of(

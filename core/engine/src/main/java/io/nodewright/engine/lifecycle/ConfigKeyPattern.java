@@ -4,11 +4,24 @@ package io.nodewright.engine.lifecycle;
 /// matches any sequence of characters.
 public final class ConfigKeyPattern {
 
+  /// No ConfigMap key can start with this, because of the colon.
+  private static final String VERSION_PREFIX = "version:";
+
   private ConfigKeyPattern() {}
+
+  /// The key that counts as changed when a rollback takes this version off a host. The version's
+  /// interrupt is then owed like a config interrupt. No wildcard matches the key.
+  public static String ofVersion(String version) {
+    return VERSION_PREFIX + version;
+  }
+
+  public static boolean isOfVersion(String key) {
+    return key.startsWith(VERSION_PREFIX);
+  }
 
   public static boolean matches(String pattern, String key) {
     String[] parts = pattern.split("\\*", -1);
-    if (parts.length == 1) {
+    if (parts.length == 1 || isOfVersion(key)) {
       return pattern.equals(key);
     }
     String first = parts[0];

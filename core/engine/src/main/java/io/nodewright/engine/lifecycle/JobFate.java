@@ -60,8 +60,10 @@ public sealed interface JobFate {
           ? new Keep()
           : new Delete("the spec has no package " + job.key().ref().shown() + " any more");
     }
-    return matches(job, wanted.apply(job, spec.get()))
-        ? new Keep()
+    if (spec.get().undo() != PackageSpec.Undo.NONE && !stage.isUninstall()) {
+      return new Delete("its package is being rolled back");
+    }
+    return matches(job, wanted.apply(job, spec.get())) ? new Keep()
         : new Delete("the spec of the package has changed");
   }
 

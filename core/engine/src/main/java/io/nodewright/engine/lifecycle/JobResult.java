@@ -98,7 +98,7 @@ public record JobResult(
   /// The result of a successful uninstall. If this version's install never succeeded and an earlier
   /// version is still on the host, the earlier version is uninstalled next, and both uninstalls
   /// share one interrupt.
-  private static JobResult uninstalled(
+  public static JobResult uninstalled(
       PackageRecord entry, Map<PackageRef, PackageRecord> entries, boolean interruptFollows) {
     InstalledVersion before = entry.installed();
     boolean another = before.present() && !before.version().equals(entry.ref().version());
@@ -165,7 +165,7 @@ public record JobResult(
     return before.equals(after) ? NOTHING : put(after);
   }
 
-  private static JobResult put(PackageRecord record) {
+  public static JobResult put(PackageRecord record) {
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
     put.put(record.ref(), record);
     return new JobResult(put, Collections.emptySortedSet(), false);

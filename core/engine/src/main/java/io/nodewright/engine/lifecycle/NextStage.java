@@ -94,7 +94,7 @@ public sealed interface NextStage {
     if (entry.inUninstallCycle()) {
       return open(entry, failedPermanently);
     }
-    boolean leaves = entry.state() == StageState.COMPLETE || failedPermanently;
+    boolean leaves = entry.state() == StageState.COMPLETE || failedPermanently || spec.undo() != PackageSpec.Undo.NONE;
     return leaves
         ? new Begin(entry.movedTo(Stage.UNINSTALL, spec))
         : new Continue(entry); // the running stage finishes before the uninstall
@@ -112,7 +112,7 @@ public sealed interface NextStage {
             spec, upgrades(previous, spec) ? Stage.UPGRADE : Stage.APPLY, declaresInterrupt(spec))
         .inSequence(previous.sequence() + 1)
         .withConfigDigest(previous.configDigest())
-        .withPending(new PendingWork(previous.pending().changedKeys(), "", previous.installed()));
+        .withPending(new PendingWork(previous.keysOwedBy(spec), "", previous.installed()));
   }
 
   /// Whether to run `upgrade` rather than `apply`. That needs a lower version that is fully

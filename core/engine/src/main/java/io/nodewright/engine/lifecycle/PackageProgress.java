@@ -101,7 +101,7 @@ public final class PackageProgress {
           uninstallRequested(spec, nodeWrightDeleting)
               ? !active(spec, entries, nodeWrightDeleting)
               : done(spec, entries, changedKeys.getOrDefault(spec.name(), List.of()));
-      if (!complete) {
+      if (!complete || spec.undo() == PackageSpec.Undo.REPLACE) {
         return false;
       }
     }

@@ -179,6 +179,14 @@ public record PackageRecord(
     return spec.interrupting(keys);
   }
 
+  /// The changed keys that `next` inherits when it replaces this record. In a rollback, they
+  /// include the versions that leave the host.
+  public SortedSet<String> keysOwedBy(PackageSpec next) {
+    SortedSet<String> keys = next.interrupting(List.of(ConfigKeyPattern.ofVersion(ref.version()), ConfigKeyPattern.ofVersion(installed().version())));
+    keys.addAll(pending.changedKeys());
+    return keys;
+  }
+
   /// Whether the `config` stage has run, or is running, with data that differs from the spec's.
   public boolean configOutdated(PackageSpec spec) {
     return !stage.before(Stage.CONFIG) && spec.checksum().differsFrom(configDigest);

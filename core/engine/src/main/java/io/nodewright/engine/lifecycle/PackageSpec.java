@@ -1,4 +1,5 @@
 package io.nodewright.engine.lifecycle;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -19,6 +20,8 @@ import java.util.TreeSet;
 /// @param gracefulShutdown the termination grace period of the package's pods
 /// @param stageTimeout the timeout of one attempt of a stage; zero for none
 /// @param checksum the checksum of `configMap`, computed once because every node compares it
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record PackageSpec(
     PackageRef ref,
     String image,
@@ -34,7 +37,22 @@ public record PackageSpec(
     Limit stageTimeout,
     boolean uninstallEnabled,
     boolean uninstallApply,
-    ConfigChecksum checksum) {
+    ConfigChecksum checksum, Undo undo) {
+  /// How a rollback treats this version of the package. A rollback's uninstall does not wait for
+  /// the stage in progress.
+  public enum Undo {
+    NONE,
+    /// It is uninstalled, because the earlier revision does not have the package.
+    REMOVE,
+    /// It is uninstalled, and the earlier version is installed before the interrupt runs.
+    REPLACE
+  }
+
+  /// A package that no rollback undoes.
+  public PackageSpec(PackageRef ref, String image, String containerSha, String agentImageOverride, Interrupt interrupt, SortedMap<String, String> dependsOn, SortedMap<String, String> configMap, SortedMap<String, Interrupt.Of> configInterrupts, List<EnvEntry> env, Resources resources, Limit gracefulShutdown, Limit stageTimeout, boolean uninstallEnabled, boolean uninstallApply, ConfigChecksum checksum) {
+    this(ref, image, containerSha, agentImageOverride, interrupt, dependsOn, configMap, configInterrupts, env, resources, gracefulShutdown, stageTimeout, uninstallEnabled, uninstallApply, checksum, Undo.NONE);
+  }
+
 
   /// The limit on changed keys in a record. Above it, the record lists their patterns instead.
   private static final int MAX_CHANGED_KEYS = 16;
@@ -97,41 +115,16 @@ public record PackageSpec(
   }
 
   public PackageSpec withConfigMap(SortedMap<String, String> data) {
-    return new PackageSpec(
-        ref,
-        image,
-        containerSha,
-        agentImageOverride,
-        interrupt,
-        dependsOn,
-        data,
-        configInterrupts,
-        env,
-        resources,
-        gracefulShutdown,
-        stageTimeout,
-        uninstallEnabled,
-        uninstallApply);
+    return toBuilder().configMap(data).checksum(ConfigChecksum.of(data, configInterrupts.keySet())).build();
+  }
+
+  public PackageSpec withConfigInterrupts(SortedMap<String, Interrupt.Of> interrupts) {
+    return toBuilder().configInterrupts(interrupts).checksum(ConfigChecksum.of(configMap, interrupts.keySet())).build();
   }
 
   /// A copy with the version and image that a node has installed.
   public PackageSpec at(InstalledVersion other) {
-    return new PackageSpec(
-        new PackageRef(name(), other.version()),
-        other.image().isEmpty() ? image : other.image(),
-        other.containerSha(),
-        agentImageOverride,
-        interrupt,
-        dependsOn,
-        configMap,
-        configInterrupts,
-        env,
-        resources,
-        gracefulShutdown,
-        stageTimeout,
-        uninstallEnabled,
-        uninstallApply,
-        checksum);
+    return toBuilder().ref(new PackageRef(name(), other.version())).image(other.image().isEmpty() ? image : other.image()).containerSha(other.containerSha()).build();
   }
 
   /// The keys among `keys` that have a config interrupt. If there are too many, returns the
@@ -148,5 +141,9 @@ public record PackageSpec(
       }
     }
     return matched.size() > MAX_CHANGED_KEYS ? patterns : matched;
+  }
+
+  public PackageSpecBuilder toBuilder() {
+    return PackageSpecBuilder.builder(this);
   }
 }

@@ -1,4 +1,5 @@
 package io.nodewright.engine.rollout;
+import java.util.stream.IntStream;
 
 import io.nodewright.engine.names.ByName;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class CompartmentBatcher {
 
   /// @param allAtOnce whether nodes may join without waiting for the running batch to end
   /// @param admits tests whether more nodes may join the rollout
-  Result run(BatchState stored, boolean allAtOnce, Predicate<BatchState> admits) {
+  Result run(BatchState stored, boolean allAtOnce, Predicate<BatchState> admits, int maxJoining) {
     BitSet current = currentBatch(stored);
     boolean unchanged =
         members.adopted().isEmpty() && current.cardinality() == stored.currentBatchNodes().size();
@@ -62,7 +63,7 @@ final class CompartmentBatcher {
       state = evaluate(current, state);
     }
     if ((ended || allAtOnce) && admits.test(state)) {
-      state = admit(state);
+      state = admit(state, maxJoining);
     }
     boolean held = waiting && !progressing && picked.isEmpty();
     return new Result(
@@ -132,7 +133,7 @@ final class CompartmentBatcher {
   private Comparator<Integer> resumeOrder(BitSet current) {
     return Comparator.comparing((Integer node) -> !disruption(node).holdsSlot())
         .thenComparing(node -> disruption(node).cordon() != Disruption.Cordon.PENDING)
-        .thenComparing(node -> !current.get(node))
+        .thenComparing(node -> !scope.value(node).urgent()).thenComparing(node -> !current.get(node))
         .thenComparing(members::pickedAt);
   }
 
@@ -160,13 +161,11 @@ final class CompartmentBatcher {
     return evaluation.state();
   }
 
-  /// Fills the free slots with waiting nodes, in name order. Members that cannot proceed and hold
-  /// no slot leave the batch.
-  private BatchState admit(BatchState state) {
+  /// Fills the free slots with waiting nodes, the urgent ones first and otherwise in name order.
+/// Members that cannot proceed and hold no slot leave the batch.
+  private BatchState admit(BatchState state, int maxJoining) {
     waiting |= population.stream().anyMatch(this::candidate);
-    population.stream()
-        .filter(this::candidate)
-        .limit(slots.free(size(state)))
+    IntStream.concat(population.stream().filter(node -> scope.value(node).urgent()), population.stream().filter(node -> !scope.value(node).urgent())).filter(this::candidate).limit(Math.min(maxJoining, slots.free(size(state))))
         .takeWhile(members::reserve)
         .forEach(node -> picked.add(scope.name(node)));
     if (picked.isEmpty()) {

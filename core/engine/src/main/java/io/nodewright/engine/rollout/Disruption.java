@@ -26,7 +26,7 @@ public record Disruption(Cordon cordon, boolean job) {
     return cordon == Cordon.WANTED || cordon == Cordon.PENDING;
   }
 
-  boolean holdsSlot() {
+  public boolean holdsSlot() {
     return job || cordoned();
   }
 }

@@ -1,4 +1,5 @@
 package io.nodewright.engine.rollout;
+import java.util.Comparator;
 
 import io.nodewright.engine.names.ByName;
 import java.time.Instant;
@@ -107,14 +108,14 @@ public final class Rollout {
         departed,
         maxMemberBytes,
         ignoreStops,
-        (_, batch) -> ignoreStops || !batch.shouldStop(),
-        now);
+        (_, batch) -> ignoreStops || !batch.shouldStop(), Integer.MAX_VALUE, now);
   }
 
   /// Runs the algorithm once, letting the caller decide whether more nodes may join a compartment's
   /// batch.
   ///
   /// @param admits tests a compartment's name and its state after the last batch was evaluated
+/// @param maxJoining how many nodes may join in all compartments together
   public static RolloutStep step(
       Membership membership,
       Compartments compartments,
@@ -123,9 +124,7 @@ public final class Rollout {
       List<String> departed,
       long maxMemberBytes,
       boolean ignoreStops,
-      BiPredicate<String, BatchState> admits,
-      Instant now) {
-    return new Rollout(
+      BiPredicate<String, BatchState> admits, int maxJoining, Instant now) { return new Rollout(
             membership,
             compartments,
             scope,
@@ -135,20 +134,23 @@ public final class Rollout {
             ignoreStops,
             admits,
             now)
-        .run(membership);
+        .run(membership, maxJoining);
   }
 
-  private RolloutStep run(Membership membership) {
+  private RolloutStep run(Membership membership, int maxJoining) {
     members.drop();
     ByName<String> compartmentOf =
         compartments.assign(scope, selection, currentCompartments(membership));
     members.adoptWorking();
     SortedMap<String, BitSet> populations = populations(compartmentOf);
-    compartments
-        .byName()
-        .forEach(
-            (name, spec) ->
-                runCompartment(spec, populations.getOrDefault(name, new BitSet()), membership));
+    List<CompartmentSpec> specs = new ArrayList<>(compartments.byName().values());
+    if (maxJoining < Integer.MAX_VALUE) {
+      // Named compartments get the few places first, because one of them may hold the canaries.
+      specs.sort(Comparator.comparing(spec -> spec.name().equals(CompartmentSpec.DEFAULT)));
+    }
+    for (CompartmentSpec spec : specs) {
+      runCompartment(spec, populations.getOrDefault(spec.name(), new BitSet()), membership, maxJoining - admitted.size());
+    }
     membership.batches().keySet().stream()
         .filter(name -> !compartments.byName().containsKey(name))
         .forEach(name -> events.add(new BatchNews.Removed(name)));
@@ -157,7 +159,7 @@ public final class Rollout {
         members.toMembership(batches), running, admitted, compartmentOf, events, holds);
   }
 
-  private void runCompartment(CompartmentSpec spec, BitSet population, Membership membership) {
+  private void runCompartment(CompartmentSpec spec, BitSet population, Membership membership, int maxJoining) {
     // A compartment without a strategy ignores any batch state left by an earlier policy.
     BatchState stored =
         spec.hasBatches()
@@ -168,7 +170,7 @@ public final class Rollout {
     CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
     CompartmentBatcher.Result result =
         new CompartmentBatcher(spec, scope, population, members, slots)
-            .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch));
+            .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch), maxJoining);
     running.addAll(result.running());
     admitted.addAll(result.picked());
     events.addAll(result.events());

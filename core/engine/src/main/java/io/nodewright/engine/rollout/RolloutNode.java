@@ -7,12 +7,17 @@ import java.util.SortedMap;
 /// @param eligible whether it may run stages once it joins a batch
 /// @param work what the NodeWright is running on it
 /// @param disruption how it counts against the budget
+/// @param urgent whether it goes before the other nodes
 public record RolloutNode(
     SortedMap<String, String> labels,
     Outcome outcome,
     boolean eligible,
-    Work work,
-    Disruption disruption) {
+    Work work, Disruption disruption, boolean urgent) {
+  /// A node that takes its turn in name order.
+  public RolloutNode(SortedMap<String, String> labels, Outcome outcome, boolean eligible, Work work, Disruption disruption) {
+    this(labels, outcome, eligible, work, disruption, false);
+  }
+
 
   /// A node that needs no cordon.
   public RolloutNode(

@@ -1,4 +1,6 @@
 package io.nodewright.engine.snapshot;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
 
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
@@ -36,7 +38,12 @@ public record FleetSnapshot(
     SortedMap<String, String> busyNodes,
     PodsSeen pods,
     SortedMap<String, SortedMap<String, String>> emittedEvents,
-    SortedMap<String, MaintenancePolicyView> maintenancePolicies) {
+    SortedMap<String, MaintenancePolicyView> maintenancePolicies, SortedMap<String, RevisionView> revisions) {
+  /// A cluster without ControllerRevisions.
+  public FleetSnapshot(EngineSettings settings, SortedMap<String, NodeView> nodes, SortedMap<String, NodeWrightView> nodeWrights, SortedMap<String, PolicyView> policies, SortedMap<String, List<JobFacts>> jobs, SortedMap<String, ConfigMapView> configMaps, SortedMap<String, MetadataView> metadata, Map<JobKey, Refusal> refusals, SortedMap<String, String> busyNodes, PodsSeen pods, SortedMap<String, SortedMap<String, String>> emittedEvents, SortedMap<String, MaintenancePolicyView> maintenancePolicies) {
+    this(settings, nodes, nodeWrights, policies, jobs, configMaps, metadata, refusals, busyNodes, pods, emittedEvents, maintenancePolicies, Collections.emptySortedMap());
+  }
+
 
   /// A cluster without MaintenancePolicies.
   public FleetSnapshot(
@@ -79,6 +86,7 @@ public record FleetSnapshot(
     busyNodes = Collections.unmodifiableSortedMap(busyNodes);
     emittedEvents = Collections.unmodifiableSortedMap(emittedEvents);
     maintenancePolicies = Collections.unmodifiableSortedMap(maintenancePolicies);
+revisions = Collections.unmodifiableSortedMap(revisions);
   }
 
   /// A cluster without watched pods, emitted events or MaintenancePolicies.
@@ -123,6 +131,20 @@ public record FleetSnapshot(
   /// The Jobs of all NodeWrights on this node.
   public List<JobFacts> jobsOn(String node) {
     return jobs.getOrDefault(node, List.of());
+  }
+
+  public Revisions revisionsOf(NodeWrightView nodeWright) {
+    return Revisions.of(revisions.values(), nodeWright.name(), nodeWright.uid());
+  }
+
+  /// This snapshot with [NodeWrightView#inEffect] applied to each NodeWright.
+  public FleetSnapshot inEffect() {
+    if (nodeWrights.values().stream().noneMatch(NodeWrightView::mayRollBack)) {
+      return this;
+    }
+    SortedMap<String, NodeWrightView> views = new TreeMap<>(nodeWrights);
+    views.replaceAll((_, view) -> view.inEffect(revisions.values()));
+    return toBuilder().nodeWrights(views).build();
   }
 
   /// @deprecated use [#emittedEvents]

@@ -1,4 +1,5 @@
 package io.nodewright.engine.snapshot;
+import io.nodewright.engine.revision.RolloutSettings;
 
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -42,7 +43,12 @@ public record NodeWrightSpec(
     boolean runtimeRequired,
     boolean autoTaintNewNodes,
     boolean cordonAfter,
-    SortedMap<String, PackageSpec> packages) {
+    SortedMap<String, PackageSpec> packages, RolloutSettings rollout) {
+  /// A spec without `rollout`.
+  public NodeWrightSpec(LabelSelector nodeSelector, Budget budget, String deploymentPolicy, ResetOnCompletion resetOnCompletion, int priority, Sequencing sequencing, boolean serial, LabelSelector protectedPods, DrainSettings drain, List<Toleration> additionalTolerations, boolean runtimeRequired, boolean autoTaintNewNodes, boolean cordonAfter, SortedMap<String, PackageSpec> packages) {
+    this(nodeSelector, budget, deploymentPolicy, resetOnCompletion, priority, sequencing, serial, protectedPods, drain, additionalTolerations, runtimeRequired, autoTaintNewNodes, cordonAfter, packages, RolloutSettings.DEFAULTS);
+  }
+
 
   public NodeWrightSpec {
     additionalTolerations = List.copyOf(additionalTolerations);

@@ -1,4 +1,14 @@
 package io.nodewright.engine.snapshot;
+import java.util.Optional;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.Rollback;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.revision.RevisionId;
+import java.util.ArrayList;
+import io.nodewright.engine.revision.RevisionView;
+import java.util.Collection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.RevisionAnnotations;
 
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.Place;
@@ -18,6 +28,7 @@ import java.util.SortedMap;
 /// @param stoppedCompartments the annotation `stopped-compartments`: the number of consecutive
 ///   failed batches of each stopped compartment
 /// @param deletingDependents whether a foreground deletion is still removing the objects it owns
+/// @param rollback [Rollback#NONE], except in a view that [#inEffect] returned
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeWrightView(
@@ -35,7 +46,12 @@ public record NodeWrightView(
     List<String> specProblems,
     PublishedStatus status,
     SortedMap<String, Integer> stoppedCompartments,
-    boolean deletingDependents) {
+    boolean deletingDependents, RevisionAnnotations annotations, Rollback rollback) {
+  /// A NodeWright without annotations that concern its revisions.
+  public NodeWrightView(String name, String uid, String resourceVersion, long generation, Instant created, boolean paused, boolean disabled, boolean deleting, boolean finalizer, String operatorVersion, NodeWrightSpec spec, List<String> specProblems, PublishedStatus status, SortedMap<String, Integer> stoppedCompartments, boolean deletingDependents) {
+    this(name, uid, resourceVersion, generation, created, paused, disabled, deleting, finalizer, operatorVersion, spec, specProblems, status, stoppedCompartments, deletingDependents, RevisionAnnotations.NONE, Rollback.NONE);
+  }
+
 
   /// A NodeWright without stopped compartments or a foreground deletion.
   public NodeWrightView(
@@ -78,6 +94,51 @@ public record NodeWrightView(
   /// The sort key for the order in which NodeWrights run.
   public Place place() {
     return new Place(spec.priority(), name);
+  }
+
+  /// Whether an annotation may declare a rollback. If not, [#inEffect] changes nothing.
+  public boolean mayRollBack() {
+    return !annotations.rollbackTo().isEmpty() || !annotations.automatic().to().isEmpty();
+  }
+
+  /// This NodeWright with the revision that its nodes should have. After a rollback by
+  /// `onFailure`, the result has an earlier revision's packages in place of the spec's.
+  public NodeWrightView inEffect(Collection<RevisionView> stored) {
+    if (!mayRollBack() || rollback.active()) {
+      return this;
+    }
+    Revisions revisions = Revisions.of(stored, name, uid);
+    String id = RevisionId.of(spec.packages());
+    if (annotations.automatic().from().equals(id)) {
+      return revisions.find(annotations.automatic().to()).map(target -> returningTo(target, revisions)).orElseGet(this::withoutRollbackTarget);
+    }
+    return annotations.declaresRollbackTo(id) ? toBuilder().rollback(new Rollback(Rollback.Kind.REQUESTED, revisions.abandonedFor(id))).build() : this;
+  }
+
+  /// The revision that `rollout undo` returns to by default. It is the spec's own revision if that
+  /// has completed before, and the nodes are still returning to it.
+  public Optional<RevisionView> undoTarget(Revisions revisions) {
+    String id = RevisionId.of(spec.packages());
+    return revisions.find(annotations.automatic().to()).filter(_ -> annotations.automatic().from().equals(id))
+        .or(() -> revisions.rollbackTarget(id))
+        .or(() -> revisions.find(id).filter(each -> each.state().completed() > 0 && each.state().result() != RevisionState.Result.COMPLETE));
+  }
+
+  private NodeWrightView returningTo(RevisionView target, Revisions revisions) {
+    List<PackageSpec> abandoned = new ArrayList<>(spec.packages().values());
+    abandoned.addAll(revisions.abandonedFor(target.id()));
+    return toBuilder().spec(spec.toBuilder().packages(target.packages()).build()).rollback(new Rollback(Rollback.Kind.AUTOMATIC, abandoned)).build();
+  }
+
+  /// Holds all work, so that the failed revision does not resume. A deletion continues with the
+  /// spec's packages, because a foreground deletion removes the revisions first.
+  private NodeWrightView withoutRollbackTarget() {
+    if (deleting) {
+      return this;
+    }
+    List<String> problems = new ArrayList<>(specProblems);
+    problems.add("spec.packages was rolled back, but the ControllerRevision to return to no longer exists");
+    return toBuilder().specProblems(problems).rollback(new Rollback(Rollback.Kind.AUTOMATIC, List.of())).build();
   }
 
   public NodeWrightView withResourceVersion(String version) {

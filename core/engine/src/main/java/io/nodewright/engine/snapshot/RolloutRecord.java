@@ -1,4 +1,5 @@
 package io.nodewright.engine.snapshot;
+import io.nodewright.engine.revision.NodeHistory;
 
 import io.nodewright.engine.names.ByName;
 import java.time.Instant;
@@ -19,10 +20,10 @@ public record RolloutRecord(
     Instant batch,
     boolean disrupting,
     String bootId,
-    DrainRecord drain) {
+    DrainRecord drain, NodeHistory history) {
 
   public static final RolloutRecord NONE =
-      new RolloutRecord(ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE);
+      new RolloutRecord(ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE, NodeHistory.NONE);
 
   public RolloutRecord {
     orders = ByName.copyOf(orders);
@@ -32,27 +33,31 @@ public record RolloutRecord(
   public RolloutRecord withOrder(String packageName, NodeOrder order) {
     SortedMap<String, NodeOrder> all = new TreeMap<>(orders);
     all.put(packageName, order);
-    return new RolloutRecord(all, false, batch, disrupting, bootId, drain);
+    return new RolloutRecord(all, false, batch, disrupting, bootId, drain, history);
   }
 
   /// A copy with another [#orderKept], which stays false if there are no order numbers.
   public RolloutRecord withOrderKept(boolean kept) {
-    return new RolloutRecord(orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain);
+    return new RolloutRecord(orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain, history);
   }
 
   public RolloutRecord withBatch(Instant admitted) {
-    return new RolloutRecord(orders, orderKept, admitted, disrupting, bootId, drain);
+    return new RolloutRecord(orders, orderKept, admitted, disrupting, bootId, drain, history);
   }
 
   public RolloutRecord withDisrupting(boolean begun) {
-    return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain);
+    return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain, history);
   }
 
   public RolloutRecord withBootId(String id) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain);
+    return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain, history);
   }
 
   public RolloutRecord withDrain(DrainRecord changed) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, changed);
+    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, changed, history);
+  }
+
+  public RolloutRecord withHistory(NodeHistory changed) {
+    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, drain, changed);
   }
 }

@@ -1,4 +1,6 @@
 package io.nodewright.engine.status;
+import io.nodewright.engine.revision.RolloutStatus;
+import java.util.Optional;
 
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.names.ByName;
@@ -47,7 +49,7 @@ public record PublishedStatus(
     SortedMap<String, String> nodeBootIds,
     SortedMap<String, List<String>> configUpdates,
     SortedMap<String, CompartmentStatus> compartments,
-    List<WaitSummary> waits) {
+    List<WaitSummary> waits, RolloutStatus rollout) {
 
   /// The value for a NodeWright without a stored status.
   public static final PublishedStatus NONE =
@@ -113,11 +115,16 @@ public record PublishedStatus(
         nodeBootIds,
         configUpdates,
         compartments,
-        HeldMessageParser.parse(conditions));
+        HeldMessageParser.parse(conditions), RolloutStatus.NONE);
   }
 
   public PublishedStatus withConditions(List<Condition> others) {
     return toBuilder().conditions(others).build();
+  }
+
+  /// The condition of this type, if it is true.
+  public Optional<Condition> trueCondition(String type) {
+    return conditions.stream().filter(each -> each.type().equals(type) && each.holds()).findFirst();
   }
 
   PublishedStatus withNodeDetails(

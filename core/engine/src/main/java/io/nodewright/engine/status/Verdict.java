@@ -142,7 +142,9 @@ public record Verdict(
     HEALTH_CHECK_TIMED_OUT("HealthCheckTimeout", Severity.FAILED, Category.HEALTH),
     OTHER_NODE_UNHEALTHY("OtherNodeUnhealthy", Severity.HELD, Category.MAINTENANCE),
     DRAIN_POSTPONED("DrainPostponed", Severity.HELD, Category.MAINTENANCE),
-    WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD, Category.DRAIN);
+    WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD, Category.DRAIN),
+APPROVAL("Approval", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT);
 
     private final String word;
     private final Severity severity;

@@ -1,4 +1,9 @@
 package io.nodewright.simulation.invariant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import io.nodewright.api.Keys;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.v1alpha1.NodeWright;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -45,6 +50,21 @@ record CheckContext(
 
   static boolean byOperator(Change<?> change) {
     return ClientNames.isOperator(change.who());
+  }
+
+  /// Whether the change can alter what the hosts should have: a user made it, or it is the
+  /// operator's record of a rollback.
+  static boolean setsGoal(Change<?> change) {
+    return !byOperator(change) || (change.before() instanceof NodeWright before && change.after() instanceof NodeWright after && !Objects.equals(rolledBack(before), rolledBack(after)));
+  }
+
+  private static @Nullable String rolledBack(NodeWright stored) {
+    return NullDefaults.map(stored.getMetadata().getAnnotations()).get(Keys.ROLLED_BACK);
+  }
+
+  /// Whether the NodeWright is rolling back, or was so recently that the operator may think it is.
+  boolean mayRollBack(String nodeWright) {
+    return possible(TrackedFlag.rollingBack(nodeWright));
   }
 
   /// The operator's Job that the change creates; empty for any other change.

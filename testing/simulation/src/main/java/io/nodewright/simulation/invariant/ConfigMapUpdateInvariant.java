@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /// Invariant `V-configmap`: a package's ConfigMap is not updated while its NodeWright is paused or
 /// disabled, while the package is being uninstalled, or while the ConfigMap's current data is still
-/// rolling out and no node has failed.
+/// rolling out and no node has failed. That last wait does not apply to a rollback, or to a rollout
+/// that `spec.rollout` can halt.
 final class ConfigMapUpdateInvariant implements Invariant {
 
   private Instant selectorChanged = Instant.MIN;
@@ -75,8 +76,8 @@ final class ConfigMapUpdateInvariant implements Invariant {
         records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING)
             || context.state().selected(view).stream()
                 .anyMatch(node -> context.state().begun().failedAfter(view.name(), node));
-    return records.stream()
-        .filter(entry -> entry.inUninstallCycle() || (!failing && entry.state().open()))
+    boolean urgent = failing || context.mayRollBack(view.name()) || view.spec().rollout().mayHalt();
+return records.stream().filter(entry -> entry.inUninstallCycle() || (!urgent && entry.state().open()))
         .findFirst()
         .map(
             entry -> "a node is at (%s, %s)".formatted(entry.stage().word(), entry.state().word()));

@@ -1,4 +1,5 @@
 package io.nodewright.simulation.invariant;
+import io.nodewright.engine.revision.RolloutStatus;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
@@ -116,8 +117,8 @@ public final class ConvergenceCheck {
         return host;
       }
     }
-    if (nodeWright.status().status() != Status.COMPLETE
-        || nodeWright.status().observedGeneration() != nodeWright.generation()) {
+    boolean reported = nodeWright.rollback().automatic() ? nodeWright.status().trueCondition(RolloutStatus.ROLLED_BACK).isPresent() && nodeWright.status().trueCondition("Ready").isEmpty() : nodeWright.status().status() == Status.COMPLETE && nodeWright.status().observedGeneration() == nodeWright.generation();
+    if (!reported) {
       return Optional.of(
           "status of %s is %s at generation %d of %d"
               .formatted(
@@ -135,10 +136,10 @@ public final class ConvergenceCheck {
       return Optional.of(
           name + " is still rolling out config: " + nodeWright.status().configUpdates());
     }
-    return missingConfig(nodeWright);
+    return missingConfig(state, nodeWright);
   }
 
-  private Optional<String> missingConfig(NodeWrightView nodeWright) {
+  static Optional<String> missingConfig(ClusterState state, NodeWrightView nodeWright) {
     for (PackageSpec spec : nodeWright.spec().packages().values()) {
       Optional<ConfigMap> map =
           state

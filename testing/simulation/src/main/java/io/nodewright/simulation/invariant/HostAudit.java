@@ -36,7 +36,7 @@ final class HostAudit {
 
   /// Call this once the change is part of the cluster state.
   void applied(Change<?> change) {
-    if (change.object() instanceof NodeWright && !CheckContext.byOperator(change)) {
+    if (change.object() instanceof NodeWright && CheckContext.setsGoal(change)) {
       Optional.ofNullable(state.nodeWrights().get(change.name()))
           .ifPresent(view -> declared.specStored(view, change.at()));
     }
@@ -46,7 +46,7 @@ final class HostAudit {
       forgotten.rebootedForReapply(change.name());
     }
     if ((change.object() instanceof NodeWright || change.object() instanceof Node)
-        && (!CheckContext.byOperator(change) || change.after() == null)) {
+        && (CheckContext.setsGoal(change) || change.after() == null)) {
       forgotten.review(state);
     }
   }
@@ -64,6 +64,7 @@ final class HostAudit {
       } else if (!view.deleting()) {
         found.addAll(versionDifferences(each));
         found.addAll(configDifferences(each));
+found.addAll(stillLoaded(each));
       }
     }
     return found;
@@ -126,6 +127,17 @@ final class HostAudit {
 
   private static boolean has(InstalledFiles installed, String version) {
     return installed.version().equals(version) && installed.configured().equals(version);
+  }
+
+  /// A version that was rolled back must not be running, even if only it declared an interrupt.
+  private List<String> stillLoaded(PackageOnHost of) {
+    List<String> found = new ArrayList<>();
+    for (PackageSpec undone : of.view().rollback().abandoned()) {
+      if (undone.name().equals(of.spec().name()) && !undone.ref().equals(of.spec().ref()) && undone.interrupt() instanceof Interrupt.Of interrupt && knownSince(of).equals(Instant.MIN)) {
+        of.host().inEffect(of.installation(), interrupt).stream().filter(running -> running.version().equals(undone.ref().version())).forEach(running -> found.add("%s was rolled back, but the host runs %s".formatted(of, running)));
+      }
+    }
+    return found;
   }
 
   private List<String> configDifferences(PackageOnHost of) {

@@ -1,4 +1,6 @@
 package io.nodewright.simulation.invariant;
+import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.engine.status.Status;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -6,7 +8,7 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
-/// Invariant `V-running`: when a NodeWright becomes Ready, and when a run has converged, every
+/// Invariant `V-running`: when a NodeWright becomes Ready or has rolled back, and when a run has converged, every
 /// selected host has the spec's files and has had the interrupts that they require. Invariant
 /// `V-delete`: deleting a NodeWright removes its packages from the hosts, if they allow uninstall.
 final class HostStateInvariant implements Invariant {
@@ -32,6 +34,8 @@ final class HostStateInvariant implements Invariant {
       NodeWrightView view = context.state().views().nodeWright(after);
       if (ReadyConditionInvariant.ready(view) && !ReadyConditionInvariant.ready(old)) {
         check(id(), "is Ready", context, view, findings);
+      } else if (rolledBack(view) && !rolledBack(old)) {
+        check(id(), "has rolled back", context, view, findings);
       }
     } else {
       check("V-delete", "is deleted", context, old, findings);
@@ -43,6 +47,11 @@ final class HostStateInvariant implements Invariant {
     for (NodeWrightView view : context.state().nodeWrights().values()) {
       check(id(), "has settled", context, view, findings);
     }
+  }
+
+  /// Whether the status says that every node has returned to the earlier revision.
+  private static boolean rolledBack(NodeWrightView view) {
+    return view.rollback().automatic() && view.status().trueCondition(RolloutStatus.ROLLED_BACK).filter(each -> each.observedGeneration() == view.generation()).isPresent() && view.status().status() == Status.ERRORING && view.status().nodeStatus().values().stream().allMatch(Status.COMPLETE::equals);
   }
 
   private void check(

@@ -60,7 +60,7 @@ public final class Invariants {
             new NoRetaintAsNewNodeInvariant(scenario.settings().reapplyOnReboot()),
             new ReadyConditionInvariant(hosts),
             new NodeOrderInvariant(),
-            new StoppedRolloutInvariant(),
+            new StoppedRolloutInvariant(), new ApprovalInvariant(), new UntouchedNodesInvariant(),
             new RuntimeRequiredTaintInvariant(scenario.settings().reapplyOnReboot()),
             new UntoleratedTaintInvariant(),
             new SpecUnchangedInvariant(),

@@ -45,7 +45,7 @@ final class RevertedConfigInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
-    if (change.after() instanceof NodeWright stored && !CheckContext.byOperator(change)) {
+    if (change.after() instanceof NodeWright stored && CheckContext.setsGoal(change)) {
       for (PackageSpec spec :
           context.state().views().nodeWright(stored).spec().packages().values()) {
         edited(context, new PackageInstallKey(change.name(), spec.name()), spec.configMap());

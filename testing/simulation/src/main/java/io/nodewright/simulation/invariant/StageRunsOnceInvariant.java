@@ -49,7 +49,7 @@ final class StageRunsOnceInvariant implements Invariant {
   public void changed(CheckContext context, Change<?> change, Findings findings) {
     if (change.kind() == Kind.JOB) {
       job(context, change);
-    } else if (change.kind() == Kind.NODEWRIGHT && !CheckContext.byOperator(change)) {
+    } else if (change.kind() == Kind.NODEWRIGHT && CheckContext.setsGoal(change)) {
       nodeWright(context, change);
     } else if (change.kind() == Kind.NODE && !CheckContext.byOperator(change)) {
       node(context, change);

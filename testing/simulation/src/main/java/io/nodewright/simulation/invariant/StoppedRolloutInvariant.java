@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Invariant `V-stop`: a compartment stops only at its policy's failure threshold, and then no node
-/// joins a batch in it. It stays stopped until a user resets it or changes the policy. With
+/// joins a batch in it. It stays stopped until a rollback, or until a user resets it or changes the policy. With
 /// `resetBatchStateOnCompletion`, a new package version or a completed rollout also ends the stop.
 /// The `RolloutStopped` condition names each stopped compartment and the command to resume it.
 final class StoppedRolloutInvariant implements Invariant {
@@ -107,7 +107,7 @@ final class StoppedRolloutInvariant implements Invariant {
         }
       }
     }
-    checkCondition(context, name, Objects.requireNonNull(after.getStatus()), now, findings);
+    checkCondition(context, name, Objects.requireNonNull(after.getStatus()), deleted ? new TreeSet<>() : now, findings);
   }
 
   private void checkCondition(
@@ -118,7 +118,7 @@ final class StoppedRolloutInvariant implements Invariant {
       Findings findings) {
     List<String> messages =
         NullDefaults.list(status.conditions()).stream()
-            .filter(each -> CONDITION.equals(each.getType()) && "True".equals(each.getStatus()))
+            .filter(each -> CONDITION.equals(each.getType()) && "True".equals(each.getStatus()) && "FailureThreshold".equals(each.getReason()))
             .map(Condition::getMessage)
             .toList();
     boolean right =
@@ -149,7 +149,10 @@ final class StoppedRolloutInvariant implements Invariant {
         || compartments.withoutStrategy(compartment)) {
       return true;
     }
-    boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());
+    if (context.state().views().nodeWright(after).rollback().active()) {
+return true;
+}
+boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());
     return resets(context, after) && (over || stop.versions.changedIn(PackageVersions.of(after)));
   }
 

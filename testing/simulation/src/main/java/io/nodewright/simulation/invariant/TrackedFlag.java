@@ -9,7 +9,10 @@ record TrackedFlag(Type what, String nodeWright, String name, String node) {
     PAUSED,
     /// The NodeWright has the `disable` annotation.
     DISABLED,
-    /// The node has the ignore label.
+    /// The NodeWright is rolling back, or has rolled back.
+ROLLING_BACK,
+
+/// The node has the ignore label.
     IGNORED,
     /// The node has a taint that the operator does not tolerate by default.
     TAINTED,
@@ -36,6 +39,8 @@ record TrackedFlag(Type what, String nodeWright, String name, String node) {
   static TrackedFlag disabled(String nodeWright) {
     return new TrackedFlag(Type.DISABLED, nodeWright, "", "");
   }
+
+static TrackedFlag rollingBack(String nodeWright) { return new TrackedFlag(Type.ROLLING_BACK, nodeWright, "", ""); }
 
   static TrackedFlag ignored(String node) {
     return new TrackedFlag(Type.IGNORED, "", "", node);

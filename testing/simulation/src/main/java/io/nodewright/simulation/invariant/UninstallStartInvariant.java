@@ -5,7 +5,7 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
 
 /// Invariant `V-uninstall-start`: `uninstall` never starts while another stage of the package is in
-/// progress.
+/// progress. A rollback abandons that stage instead, and `V-one-job` checks that its Job is gone.
 final class UninstallStartInvariant implements Invariant {
 
   @Override
@@ -23,7 +23,8 @@ final class UninstallStartInvariant implements Invariant {
         continue;
       }
       findings.checked(id());
-      if (entry.before().getFirst().state() == StageState.IN_PROGRESS) {
+      boolean abandoned = context.mayRollBack(entry.nodeWright());
+      if (entry.before().getFirst().state() == StageState.IN_PROGRESS && !abandoned) {
         findings.violated(id(), context.at(), entry + ": its stage was in progress");
       }
     }

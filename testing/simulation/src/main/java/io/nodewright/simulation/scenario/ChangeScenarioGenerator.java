@@ -28,11 +28,15 @@ final class ChangeScenarioGenerator {
 
   static Scenario of(long seed, ScenarioSize size) {
     SeededRandom random = new SeededRandom(seed).part("changes");
-    Scenario cluster =
-        new ChangeScenarioGenerator(random, ScenarioGenerator.interrupting(seed, size)).cluster();
+    Scenario cluster = cluster(random, seed, size);
     Scenario changed =
         new ChangeSequence(random.part("sequence"), cluster).with(2 + random.roll(5, "length"));
     return random.roll(2, "slow drains") == 0 ? withSlowDrains(changed) : changed;
+  }
+
+  /// The cluster without any changes.
+  static Scenario cluster(SeededRandom random, long seed, ScenarioSize size) {
+    return new ChangeScenarioGenerator(random, ScenarioGenerator.interrupting(seed, size)).cluster();
   }
 
   private static Scenario withSlowDrains(Scenario of) {

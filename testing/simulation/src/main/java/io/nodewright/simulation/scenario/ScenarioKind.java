@@ -15,8 +15,11 @@ public enum ScenarioKind {
   BUDGETS("budgets"),
   /// Interrupts under MaintenancePolicies, with an operator crash and two overlapping leaders.
   MAINTENANCE("maintenance"),
-  /// A sequence of edits, rollbacks, uninstalls and resets in a small cluster.
+  /// A sequence of edits, downgrades, uninstalls and resets in a small cluster.
   CHANGES("changes"),
+
+/// Changes that fail, with `pauseAt`, `onFailure` and `rollout undo`, in a small cluster.
+ROLLBACKS("rollbacks"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -58,14 +61,15 @@ public enum ScenarioKind {
       case MAINTENANCE ->
           MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
       case CHANGES -> ChangeScenarioGenerator.of(seed, size(seed));
-      case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
+      case ROLLBACKS -> RollbackGenerator.of(seed, size(seed));
+case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
 
   /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
   public ScenarioSize size(long seed) {
     ScenarioSize size = ScenarioSize.of(new SeededRandom(seed));
-    if (this == CHANGES && size != ScenarioSize.TINY) {
+    if ((this == CHANGES || this == ROLLBACKS) && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }
     return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE)

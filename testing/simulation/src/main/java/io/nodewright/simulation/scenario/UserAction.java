@@ -14,6 +14,14 @@ public sealed interface UserAction {
   /// Sets a package's version, also in the `dependsOn` of other packages.
   record ChangeVersion(String nodeWright, String name, String version) implements UserAction {}
 
+  /// Sets a package's version, and adds an interrupt in the same edit.
+  record UpgradeWithInterrupt(String nodeWright, String name, String version, String interrupt) implements UserAction {}
+
+  /// Adds a package that can be uninstalled.
+  ///
+  /// @param interrupt empty for none
+  record AddNewPackage(String nodeWright, String name, String interrupt) implements UserAction {}
+
   /// Sets a config key. An empty text removes the key, and also any `configInterrupts` entry that
   /// then matches no key.
   record ChangeConfig(String nodeWright, String name, String key, String text)
@@ -95,6 +103,12 @@ public sealed interface UserAction {
 
   /// The plugin's `deployment-policy reset` command.
   record ResetBatches(String nodeWright) implements UserAction {}
+
+  /// The plugin's `rollout undo` command.
+  record Undo(String nodeWright) implements UserAction {}
+
+  /// The plugin's `rollout approve` command.
+  record Approve(String nodeWright) implements UserAction {}
 
   // Actions on nodes and machines.
 

@@ -1,4 +1,5 @@
 package io.nodewright.simulation.server;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -137,7 +138,9 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           GenerationTracking.NONE);
 
-  public static final Kind<Lease> LEASE =
+  public static final Kind<ControllerRevision> CONTROLLER_REVISION = new Kind<>("ControllerRevision", "controllerrevisions.apps", ControllerRevision.class, (meta, old) -> new ControllerRevision(old.getApiVersion(), old.getData(), "ControllerRevision", meta, old.getRevision()), ControllerRevision::getData, _ -> null, (into, _) -> into, GenerationTracking.NONE);
+
+public static final Kind<Lease> LEASE =
       new Kind<>(
           "Lease",
           "leases.coordination.k8s.io",
@@ -149,7 +152,7 @@ public final class Kind<T extends HasMetadata> {
           GenerationTracking.NONE);
 
   public static final List<Kind<?>> ALL =
-      List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, MAINTENANCE_POLICY, JOB, POD, CONFIG_MAP, LEASE);
+      List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, MAINTENANCE_POLICY, JOB, POD, CONFIG_MAP, CONTROLLER_REVISION, LEASE);
 
   private final String name;
   private final String plural;

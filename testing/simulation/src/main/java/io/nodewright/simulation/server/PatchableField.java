@@ -1,4 +1,5 @@
 package io.nodewright.simulation.server;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -136,8 +137,7 @@ record PatchableField<T>(
           all(MAINTENANCE),
           Kind.LEASE,
           all(LEASE),
-          Kind.POD,
-          all(List.<PatchableField<Pod>>of()));
+          Kind.POD, all(List.<PatchableField<Pod>>of()), Kind.CONTROLLER_REVISION, all(List.<PatchableField<ControllerRevision>>of()));
 
   @SuppressWarnings("unchecked") // each list matches its kind
   static <T extends HasMetadata> List<PatchableField<T>> of(Kind<T> kind) {

@@ -37,24 +37,27 @@ final class SpecEdits {
   }
 
   void changeVersion(UserAction.ChangeVersion edit) {
-    packages(
-        edit.nodeWright(),
-        packages -> {
-          packages.computeIfPresent(
-              edit.name(), (_, of) -> PackageDraft.of(of).version(edit.version()).definition());
-          packages.replaceAll(
-              (_, of) ->
-                  NullDefaults.map(of.dependsOn()).containsKey(edit.name())
-                      ? PackageDraft.of(of)
-                          .dependsOn(
-                              edges -> {
-                                edges.put(edit.name(), edit.version());
-                                return edges;
-                              })
-                          .definition()
-                      : of);
-          return packages;
-        });
+    changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> draft);
+  }
+
+  void upgradeWithInterrupt(UserAction.UpgradeWithInterrupt edit) {
+    changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> draft.interrupt(edit.interrupt()));
+  }
+
+  private void changeVersion(String nodeWright, String name, String version, UnaryOperator<PackageDraft> also) {
+    packages(nodeWright, packages -> {
+      packages.computeIfPresent(name, (_, of) -> also.apply(PackageDraft.of(of).version(version)).definition());
+      packages.replaceAll((_, of) -> PackageDraft.of(of).dependsOn(edges -> { edges.replace(name, version); return edges; }).definition());
+      return packages;
+    });
+  }
+
+  void addNew(UserAction.AddNewPackage edit) {
+    PackageDraft draft = PackageDraft.of("1.0.0", "example.com/" + edit.name()).uninstall(true, false);
+    packages(edit.nodeWright(), packages -> {
+      packages.putIfAbsent(edit.name(), (edit.interrupt().isEmpty() ? draft : draft.interrupt(edit.interrupt())).definition());
+      return packages;
+    });
   }
 
   void changeEnv(UserAction.ChangeEnv edit) {

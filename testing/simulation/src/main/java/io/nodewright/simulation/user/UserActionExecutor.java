@@ -21,7 +21,8 @@ public final class UserActionExecutor {
   private final MaintenanceEdits maintenance;
   private final NodeStateCommands records;
   private final NodeWrightCommands commands;
-  private final NodeUserActions nodes;
+  private final RolloutCommands rollouts;
+private final NodeUserActions nodes;
   private final OwnedObjectUserActions objects;
   private final OperatorProcesses operators;
   private final FaultCounts counts;
@@ -38,7 +39,8 @@ public final class UserActionExecutor {
     this.maintenance = new MaintenanceEdits(cluster.server().as(PERSON));
     this.records = new NodeStateCommands(cluster.server().as(PERSON));
     this.commands = new NodeWrightCommands(cluster.server().as(PERSON), records);
-    this.nodes = new NodeUserActions(cluster, machines, queue);
+    this.rollouts = new RolloutCommands(cluster.server().as(PERSON));
+this.nodes = new NodeUserActions(cluster, machines, queue);
     this.objects = new OwnedObjectUserActions(cluster.server(), queue);
     this.operators = operators;
     this.counts = counts;
@@ -81,16 +83,21 @@ public final class UserActionExecutor {
     nodes.uncordon();
   }
 
-  /// Resets rollouts that have stopped since [#recover].
-  public void recoverAgain() {
-    commands.recover();
+  /// Resets rollouts that have stopped since [#recover], and approves those that wait.
+  public void recoverAgain() { commands.recover();
+rollouts.approveAll();
+specs.recover();
   }
 
   /// Returns false if the plugin refuses the command.
   private boolean carryOut(UserAction action) {
     switch (action) {
       case UserAction.ChangeVersion edit -> specs.changeVersion(edit);
-      case UserAction.ChangeConfig edit -> config.change(edit);
+      case UserAction.UpgradeWithInterrupt edit -> specs.upgradeWithInterrupt(edit);
+case UserAction.AddNewPackage edit -> specs.addNew(edit);
+case UserAction.Undo(String name) -> { return rollouts.undo(name); }
+case UserAction.Approve(String name) -> { return rollouts.approve(name); }
+case UserAction.ChangeConfig edit -> config.change(edit);
       case UserAction.AddConfigKey edit -> config.add(edit);
       case UserAction.RevertConfig edit -> config.revert(edit);
       case UserAction.ChangeEnv edit -> specs.changeEnv(edit);

@@ -13,6 +13,11 @@ import java.util.SortedSet;
 public interface AdmissionCheck {
   Admission check(NodeContext node);
 
+  /// How many nodes may join a batch in this reconcile, in all compartments together.
+  default int maxJoining() {
+    return Integer.MAX_VALUE;
+  }
+
   /// Requests the slots or pod watches that this check waits for. Called once, after the batches
   /// have been decided.
   default void request(Batches batches, SlotAndPodWatchRequests requests) {}

@@ -76,7 +76,7 @@ public final class Batches {
                 departed,
                 StatusLimit.MAX_MEMBER_BYTES,
                 context.view().deleting(),
-                (compartment, batch) -> check(compartment, batch).isOpen(),
+                (compartment, batch) -> check(compartment, batch).isOpen(), checks.nodes().stream().mapToInt(AdmissionCheck::maxJoining).min().orElse(Integer.MAX_VALUE),
                 context.now());
     this.running = nodes.placesOfNames(step.running());
     this.admitted = nodes.placesOfNames(step.admitted());
@@ -184,7 +184,7 @@ public final class Batches {
     return all.assign(scope.nodes(), scope.selection(), inBatches);
   }
 
-  private static Compartments compartments(ReconcileContext context, int population) {
+  static Compartments compartments(ReconcileContext context, int population) {
     if (context.view().spec().deploymentPolicy().isEmpty()) {
       return Compartments.flat(context.view().spec().budget(), population);
     }
@@ -216,11 +216,8 @@ public final class Batches {
     Membership memory =
         new Membership(
             status.nodePriority(), status.nodeOrderOffset(), status.nodeOrder(), batches);
-    if (!context.anyVersionChanged()) {
-      return memory;
-    }
-    Membership restarted = memory.withOrderRestarted();
-    return resets(context) ? restarted.withBatchesReset() : restarted;
+    Membership ordered = context.anyVersionChanged() ? memory.withOrderRestarted() : memory;
+    return (context.anyVersionChanged() && resets(context)) || rollbackBegins(context) ? ordered.withBatchesReset() : ordered;
   }
 
   static boolean resets(ReconcileContext context) {
@@ -229,6 +226,12 @@ public final class Batches {
       case NO -> false;
       case BY_POLICY -> context.policy().map(PolicyView::resetOnCompletion).orElse(true);
     };
+  }
+
+  /// Whether the stored batch state is that of the revision being rolled back. It must not stop the
+  /// rollback.
+  private static boolean rollbackBegins(ReconcileContext context) {
+    return context.view().rollback().active() && !context.view().status().rollout().revisionId().equals(context.revision().id());
   }
 
   /// The batch membership to store. With `resetBatchStateOnCompletion`, batch state is reset once

@@ -100,7 +100,6 @@ public record Holds(List<Held> all, Instant until) {
         node.labels(),
         blocked ? RolloutNode.Outcome.BLOCKED : node.outcome(),
         false,
-        node.work(),
-        node.disruption());
+        node.work(), node.disruption(), node.urgent());
   }
 }

@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.admission;
+import io.nodewright.engine.revision.NodeRun;
 
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -20,7 +21,9 @@ public final class RolloutNodes {
 
   /// Converts the node, ignoring its holds. [Holds#restrict] applies them afterwards.
   public static RolloutNode of(NodeContext node) {
-    return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node));
+    NodeRun last = node.rollout().history().last();
+    boolean failedBeforeRollback = node.context().view().rollback().active() && last.running() && last.failed();
+    return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node), failedBeforeRollback);
   }
 
   /// Whether the node has no cordon or Job from this NodeWright, and is neither done nor failed.

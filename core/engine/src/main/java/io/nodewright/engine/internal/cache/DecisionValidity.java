@@ -29,14 +29,14 @@ public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant dea
                 var busyNodes,
                 var pods,
                 var emittedEvents,
-                var maintenancePolicies)
+                var maintenancePolicies, var revisions)
         && same(snapshot.nodeWrights(), nodeWrights)
         && same(snapshot.nodes(), nodes)
         && same(snapshot.jobs(), jobs)
         && same(snapshot.policies(), policies)
         && same(snapshot.maintenancePolicies(), maintenancePolicies)
         && same(snapshot.configMaps(), configMaps)
-        && same(snapshot.metadata(), metadata)
+        && same(snapshot.metadata(), metadata) && same(snapshot.revisions(), revisions)
         && snapshot.settings().equals(settings)
         && snapshot.refusals().equals(refusals)
         && snapshot.busyNodes().equals(busyNodes)
@@ -48,6 +48,11 @@ public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant dea
   public Instant requeueAt(Instant now) {
     Instant resync = now.plus(snapshot.settings().idleInterval());
     return deadline.isBefore(resync) ? deadline : resync;
+  }
+
+  /// A copy for the snapshot from which the reconciled one was derived.
+  public DecisionValidity of(FleetSnapshot original) {
+    return new DecisionValidity(original, from, deadline);
   }
 
   /// Whether both maps have the same keys and identical value instances.

@@ -1,4 +1,7 @@
 package io.nodewright.engine.internal.checks;
+import io.nodewright.engine.internal.admission.OnFailureCheck;
+import io.nodewright.engine.internal.admission.CanaryProgress;
+import io.nodewright.engine.internal.admission.ApprovalCheck;
 
 import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.internal.admission.Admission;
@@ -48,10 +51,14 @@ public final class AdmissionChecks {
             AdmissionChecks::namesAvailable,
             AdmissionChecks::predecessorsComplete,
             everyNode(policyExists(context)));
-    if (!MaintenanceCheck.applies(context)) {
-      return checks;
-    }
     List<AdmissionCheck> all = new ArrayList<>(checks);
+    if (OnFailureCheck.applies(context)) {
+      all.add(new OnFailureCheck(scope, context.view().status().compartments()));
+    }
+    CanaryProgress.of(scope).ifPresent(progress -> all.add(new ApprovalCheck(scope, progress, List.copyOf(all))));
+    if (!MaintenanceCheck.applies(context)) {
+      return all;
+    }
     all.add(new NewNodePodsListedCheck(scope));
     all.add(new UnhealthyNodeCheck(scope));
     all.add(new PostponedDrainCheck(scope, List.copyOf(all)));

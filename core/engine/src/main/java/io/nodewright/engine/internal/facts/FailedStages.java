@@ -46,17 +46,18 @@ public final class FailedStages {
     if (node.ownJobs().isEmpty()) {
       return false; // a permanent failure always has a failed Job
     }
-    ReconcileContext context = node.context();
     for (PackageSpec spec : node.packages().values()) {
       PackageRecord entry = entries.get(spec.ref());
-      if (entry != null
-          && failedJobKept(node, entry)
-          && !entry.configOutdated(spec)
-          && (!context.uninstalls(spec) || entry.inUninstallCycle())) {
+      if (entry != null && counts(node, spec, entry)) {
         return true;
       }
     }
     return false;
+  }
+
+  /// Whether this package makes [#anyFailed] true.
+  static boolean counts(NodeContext node, PackageSpec spec, PackageRecord entry) {
+    return failedJobKept(node, entry) && !entry.configOutdated(spec) && (!node.context().uninstalls(spec) || entry.inUninstallCycle());
   }
 
   /// Whether the stage has a failed Job that will be kept. Deleting the Job would retry the stage.

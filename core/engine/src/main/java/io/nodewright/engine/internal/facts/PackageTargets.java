@@ -1,4 +1,6 @@
 package io.nodewright.engine.internal.facts;
+import io.nodewright.engine.revision.Rollback;
+import java.util.Optional;
 
 import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -13,7 +15,7 @@ import java.util.TreeMap;
 
 /// The desired state of a NodeWright's packages: the spec, and its ConfigMaps' current data.
 ///
-/// @param wanted the spec's packages, by name
+/// @param wanted the spec's packages by name, with what a rollback adds to them
 /// @param delivered those packages with their ConfigMaps' data; the same instance as `wanted`
 ///   unless an edit is held back
 /// @param configData the data of each package version that has a ConfigMap
@@ -24,7 +26,7 @@ public record PackageTargets(
     SortedMap<String, PackageSpec> delivered,
     SortedMap<PackageRef, SortedMap<String, String>> configData,
     SortedMap<String, List<String>> inheritedKeys,
-    boolean deleting) {
+    boolean deleting, Rollback rollback) {
 
   public static PackageTargets of(FleetSnapshot snapshot, NodeWrightView view) {
     SortedMap<PackageRef, SortedMap<String, String>> data = new TreeMap<>();
@@ -33,7 +35,7 @@ public record PackageTargets(
         data.put(map.ref(), map.data());
       }
     }
-    SortedMap<String, PackageSpec> wanted = view.spec().packages();
+    SortedMap<String, PackageSpec> wanted = RollbackTargets.packages(view.spec().packages(), view.rollback());
     SortedMap<String, PackageSpec> delivered = wanted;
     for (PackageSpec spec : wanted.values()) {
       SortedMap<String, String> stored = data.get(spec.ref());
@@ -41,7 +43,7 @@ public record PackageTargets(
         delivered = with(delivered, spec.withConfigMap(stored));
       }
     }
-    return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting());
+    return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting(), view.rollback());
   }
 
   /// Whether Jobs may mount the ConfigMap. The ConfigMap of an earlier package version may lack an
@@ -59,9 +61,17 @@ public record PackageTargets(
 
   /// The package with the version, image and config that were installed, for an uninstall.
   PackageSpec asInstalled(PackageSpec spec, InstalledVersion version) {
-    PackageSpec earlier = spec.at(version);
-    SortedMap<String, String> data = configData.get(earlier.ref());
-    return data == null ? earlier : earlier.withConfigMap(data);
+    return withStoredConfig(spec.at(version));
+  }
+
+  /// The uninstall with which a rollback to `spec` begins on a host that has `version`, if any.
+  public Optional<PackageSpec> undo(PackageSpec spec, InstalledVersion version) {
+    return deleting || uninstalls(spec) ? Optional.empty() : RollbackTargets.uninstall(spec, version, rollback).map(this::withStoredConfig);
+  }
+
+  private PackageSpec withStoredConfig(PackageSpec spec) {
+    SortedMap<String, String> data = configData.get(spec.ref());
+    return data == null ? spec : spec.withConfigMap(data);
   }
 
   static SortedMap<String, PackageSpec> with(

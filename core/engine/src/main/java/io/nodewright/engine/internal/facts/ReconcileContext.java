@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.facts;
+import io.nodewright.engine.revision.RevisionView;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
@@ -44,6 +45,7 @@ public final class ReconcileContext {
   private final boolean anyVersionChanged;
 
   private final String packagesFingerprint;
+private final CurrentRevision revision;
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
 
@@ -60,6 +62,7 @@ public final class ReconcileContext {
     this.taintRules = new RuntimeTaintRules(snapshot);
     this.anyVersionChanged = anyVersionChanged(view);
     this.targets = PackageTargets.of(snapshot, view);
+this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, now);
     this.packagesFingerprint =
         PackagesFingerprint.of(view.spec().packages().values(), snapshot.settings().agentImage());
     for (MetadataView map : snapshot.metadata().values()) {
@@ -68,11 +71,11 @@ public final class ReconcileContext {
       }
     }
     for (Refusal refusal : snapshot.refusals().values()) {
-      if (refusal.key().nodeWright().equals(view.name())) {
+      if (refusal.key().nodeWright().equals(view.name()) && !refusal.key().equals(RevisionView.refusalKey(view.name()))) {
         refusedOn.add(refusal.key().node());
       }
     }
-    this.mayInterrupt = mayInterrupt(view);
+    this.mayInterrupt = mayInterrupt(targets);
     for (ConfigMapView map : snapshot.configMaps().values()) {
       if (map.nodeWright().equals(view.name())) {
         configMaps.put(map.ref(), map);
@@ -80,8 +83,7 @@ public final class ReconcileContext {
     }
   }
 
-  private static boolean mayInterrupt(NodeWrightView view) {
-    for (PackageSpec spec : view.spec().packages().values()) {
+  private static boolean mayInterrupt(PackageTargets targets) { for (PackageSpec spec : targets.wanted().values()) {
       if (spec.interrupt() instanceof Interrupt.Of || !spec.configInterrupts().isEmpty()) {
         return true;
       }
@@ -121,14 +123,16 @@ public final class ReconcileContext {
     return taintRules;
   }
 
-  /// The spec's packages. To plan one node, use [NodeContext#packages] instead.
+  /// The packages that the nodes should have. To plan one node, use [NodeContext#packages] instead.
   public SortedMap<String, PackageSpec> packages() {
-    return view.spec().packages();
+    return targets.wanted();
   }
 
   public PackageTargets targets() {
     return targets;
   }
+
+public CurrentRevision revision() { return revision; }
 
   /// Whether any package's version has changed since the status was last written.
   public boolean anyVersionChanged() {

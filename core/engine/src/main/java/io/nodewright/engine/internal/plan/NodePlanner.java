@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.plan;
+import io.nodewright.engine.internal.plan.node.HistoryUpdate;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -78,6 +79,7 @@ public final class NodePlanner {
       NodeStatuses.conditions(node, work, progress.complete(), work.entries(), admission);
     }
     HealthCheckPlanner.run(node, work);
+    HistoryUpdate.run(node, work, admission.holds().isOpen(), progress.settled() && !HealthCheckPlanner.pending(node, work));
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
     // Don't write the status if the node just joined a batch: the next reconcile will patch it.
     if (!admission.admittedNow() && !reset) {

@@ -50,19 +50,19 @@ final class ConditionReport {
   /// @param status the NodeWright's overall status
   /// @param complete the nodes on which every package is complete
   /// @param applied the message for the latest stage start; empty if none started in this reconcile
-  /// @param rolloutStopped the message of `RolloutStopped`; empty if no compartment is stopped
+  
   Conditions all(
       Status status,
       ByName<Status> statuses,
       List<String> complete,
       Optional<String> applied,
-      String rolloutStopped,
+      
       Optional<DeletionHold> deletionBlocked) {
     Conditions conditions =
         new Conditions(
             context.view().status().conditions(), context.view().generation(), context.now());
     String ready = Texts.ready(complete, statuses);
-    conditions.set("Ready", status == Status.COMPLETE, readyReason(status), ready);
+    RolloutReport.rolledBack(context).ifPresentOrElse(wait -> conditions.set("Ready", false, wait.reason().word(), wait.message() + ". " + ready), () -> conditions.set("Ready", status == Status.COMPLETE, readyReason(status), ready));
     transition(conditions, status, ready);
     blocked(conditions);
     drainBlocked(conditions);
@@ -77,9 +77,7 @@ final class ConditionReport {
           "DeploymentPolicyNotFound",
           "DeploymentPolicy \"" + context.view().spec().deploymentPolicy() + "\" not found");
     }
-    if (!rolloutStopped.isEmpty()) {
-      conditions.set("RolloutStopped", true, "FailureThreshold", rolloutStopped);
-    }
+    
     uninstall(conditions);
     malformed(conditions);
     deletionBlocked.ifPresent(

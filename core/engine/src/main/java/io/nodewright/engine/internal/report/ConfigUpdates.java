@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.report;
+import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Scope;
@@ -34,6 +35,7 @@ final class ConfigUpdates {
               keys.computeIfAbsent(
                   spec.name(), name -> new TreeSet<>(before.getOrDefault(name, List.of())));
           changed.addAll(entry.pending().changedKeys());
+changed.removeIf(ConfigKeyPattern::isOfVersion);
           if (digests.add(spec.name() + " " + entry.configDigest())) {
             changed.addAll(spec.checksum().changedSince(entry.configDigest()));
           }

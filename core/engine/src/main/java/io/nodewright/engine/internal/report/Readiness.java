@@ -36,6 +36,9 @@ final class Readiness {
     if (rollUp != Status.COMPLETE) {
       return rollUp;
     }
+    if (context.view().rollback().automatic()) {
+      return Status.ERRORING; // the nodes have an earlier revision, not the spec's
+    }
     boolean invalid = specProblem().isPresent();
     if (!invalid && configDelivery.upToDate() && !scope.anyAwaitsTaint() && !anyRebooted()) {
       return Status.COMPLETE;
@@ -77,8 +80,11 @@ final class Readiness {
           Verdict.onAllNodes("", Reason.SPEC_UNUSABLE, problem.get(), "correct the spec");
       return Optional.of(new Stall(wait.reason().word(), HeldNodes.describe(wait)));
     }
-    if (status == Status.IN_PROGRESS
-        || held.isEmpty()
+    Optional<Verdict> rolledBack = RolloutReport.rolledBack(context);
+    if (rolledBack.isPresent()) {
+      return rolledBack.map(wait -> new Stall(wait.reason().word(), HeldNodes.describe(wait)));
+    }
+    if (status == Status.IN_PROGRESS || held.isEmpty()
         || configDelivery.delivering()
         || !step.admitted().isEmpty()
         || step.running().stream().anyMatch(node -> nodes.get(node) != Status.ERRORING)) {

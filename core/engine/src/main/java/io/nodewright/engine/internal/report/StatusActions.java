@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.report;
+import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
@@ -144,7 +145,8 @@ public final class StatusActions {
           switch (condition.type()) {
             case BudgetMessages.CONDITION ->
                 context.event(EventType.BUDGET_EXHAUSTED, condition.reason(), condition.message());
-            case UnsupportedNodes.CONDITION ->
+            case RolloutStatus.STOPPED -> context.event(EventType.ROLLOUT_STOPPED, condition.message());
+case UnsupportedNodes.CONDITION ->
                 context.event(EventType.UNSUPPORTED_NODES, condition.message());
             default -> context.event(EventType.DELETION_BLOCKED, condition.message());
           });

@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.report;
+import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Batches;
@@ -62,13 +63,25 @@ public final class StatusReport {
   /// Derives the status and adds the writes and events that publish it to `actions`.
   public PublishedStatus publish(List<Verdict> verdicts, List<Action> actions) {
     StatusActions writes = new StatusActions(scope, actions);
-    PublishedStatus status = derive(writes.applied(planned.individual()), verdicts);
+    NodeTotals nodes = totals();
+    Membership membership = rollout.membership(nodes.settled() && !context.view().paused() && !context.policyMissing());
+    BatchReport batches = new BatchReport(context, rollout);
+    SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
+    List<WaitSummary> waits = HeldNodes.of(context.view().status()).summarize(verdicts, context.now());
+    Derived derived = new Derived(nodes, membership, compartments, waits, new RolloutReport(scope, compartments, waits));
+    PublishedStatus status = assemble(derived, batches.stopped(compartments, plans), writes.applied(planned.individual()));
     PublishedStatus stored = StatusTruncation.apply(context, status);
-    writes.publish(stored, new BatchReport(context, rollout), configDelivery);
+    List<Action> rollback = new RollbackTrigger(scope).actions(derived.revision().failures());
+    if (rollback.isEmpty()) {
+      writes.publish(stored, batches, configDelivery);
+    } else {
+      actions.addAll(0, rollback); // this changes the resourceVersion, so the status must wait
+    }
+    actions.addAll(0, RevisionActions.of(scope, planned));
     return status.withConditions(stored.conditions());
   }
 
-  private PublishedStatus derive(Optional<String> applied, List<Verdict> verdicts) {
+  private NodeTotals totals() {
     ByName.Builder<Status> statusOf = new ByName.Builder<>(plans);
     ByName.Builder<NodeState.Known> stateOf = new ByName.Builder<>(plans);
     List<String> complete = new ArrayList<>(plans.size());
@@ -92,10 +105,7 @@ public final class StatusReport {
     }
 
     Status rollUp = status(found, complete.size() == plans.size());
-    return assemble(
-        new NodeTotals(rollUp, statusOf.build(), stateOf.build(), complete, inProgress, settled),
-        applied,
-        verdicts);
+    return new NodeTotals(rollUp, statusOf.build(), stateOf.build(), complete, inProgress, settled);
   }
 
   private record NodeTotals(
@@ -106,49 +116,26 @@ public final class StatusReport {
       int inProgress,
       boolean settled) {}
 
-  private PublishedStatus assemble(
-      NodeTotals nodes, Optional<String> applied, List<Verdict> verdicts) {
+  private record Derived(NodeTotals nodes, Membership membership, SortedMap<String, CompartmentStatus> compartments, List<WaitSummary> waits, RolloutReport revision) {}
+
+  /// @param threshold why a `failureThreshold` has stopped the rollout; empty if none has
+  private PublishedStatus assemble(Derived derived, String threshold, Optional<String> applied) {
+    NodeTotals nodes = derived.nodes();
+    Membership membership = derived.membership();
     Readiness readiness = new Readiness(context, scope, configDelivery);
     Status status = readiness.status(nodes.rollUp());
-    BatchReport batches = new BatchReport(context, rollout);
-    Membership membership =
-        rollout.membership(nodes.settled() && !context.view().paused() && !context.policyMissing());
-    SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
-    PublishedStatus before = context.view().status();
-    String stopped = batches.stopped(compartments, plans);
-    Conditions conditions =
-        new ConditionReport(context, scope, planned.individual())
-            .all(
-                status,
-                nodes.statuses(),
-                nodes.complete(),
-                applied,
-                stopped,
-                new DeletionReadiness(scope).hold());
+    Conditions conditions = new ConditionReport(context, scope, planned.individual()).all(status, nodes.statuses(), nodes.complete(), applied, new DeletionReadiness(scope).hold());
+    String stopped = threshold.isEmpty() ? derived.revision().stopped() : threshold;
+    if (!stopped.isEmpty() && !context.view().deleting()) {
+      conditions.set(RolloutStatus.STOPPED, true, threshold.isEmpty() ? "NodeFailed" : "FailureThreshold", stopped);
+    }
+    derived.revision().addTo(conditions);
     PackageConditions.addTo(conditions, context, planned.individual());
     BudgetMessages.addTo(conditions, rollout.step().holds());
-    List<WaitSummary> waits = HeldNodes.of(before).summarize(verdicts, context.now());
-    String held = HeldNodes.setCondition(conditions, waits);
-    Optional<Readiness.Stall> stall =
-        readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
+    String held = HeldNodes.setCondition(conditions, derived.waits());
+    Optional<Readiness.Stall> stall = readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
     readiness.addTo(conditions, stall);
-    return new PublishedStatus(
-        status,
-        true,
-        readiness.observedGeneration(status, stall.isPresent()),
-        nodes.statuses(),
-        nodes.states(),
-        nodes.inProgress(),
-        nodes.complete().size() + "/" + plans.size(),
-        packageList(),
-        conditions.all(),
-        membership.pickedAt(),
-        membership.orderOffset(),
-        nodeOrder(membership),
-        bootIds(),
-        ConfigUpdates.of(scope),
-        compartments,
-        waits);
+    return new PublishedStatus(status, true, readiness.observedGeneration(status, stall.isPresent()), nodes.statuses(), nodes.states(), nodes.inProgress(), nodes.complete().size() + "/" + plans.size(), packageList(), conditions.all(), membership.pickedAt(), membership.orderOffset(), nodeOrder(membership), bootIds(), ConfigUpdates.of(scope), derived.compartments(), derived.waits(), derived.revision().status());
   }
 
   private Status status(EnumSet<Status> ofNodes, boolean everyNodeComplete) {
@@ -193,8 +180,7 @@ public final class StatusReport {
 
   private String packageList() {
     List<String> items = new ArrayList<>();
-    for (PackageSpec spec : context.packages().values()) {
-      items.add(spec.ref().shown());
+    for (PackageSpec spec : context.view().spec().packages().values()) { items.add(spec.ref().shown());
     }
     items.sort(Comparator.naturalOrder());
     return String.join(",", items);

@@ -1,4 +1,5 @@
 package io.nodewright.engine.internal.plan.cleanup;
+import io.nodewright.engine.internal.plan.node.HistoryUpdate;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -185,7 +186,7 @@ public final class NodeCleanup {
       work.edit(new NodeEdit.Remove(keys));
     }
     if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
-      work.put(work.rollout().withDisrupting(false).withDrain(DrainRecord.NONE));
+      work.put(HistoryUpdate.released(work.rollout(), node).withDisrupting(false).withDrain(DrainRecord.NONE));
     }
     HealthCheckPlanner.leave(node, work);
     if (node.node().conditionsOf(context.name()).present()) {

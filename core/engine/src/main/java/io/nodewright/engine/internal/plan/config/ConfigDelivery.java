@@ -37,7 +37,7 @@ public final class ConfigDelivery {
       if (marked || !delivered.checksum().equals(spec.checksum())) {
         steps.put(
             spec.name(),
-            hold(spec).orElseGet(() -> ConfigStep.of(delivered, scope.representatives(), marked)));
+            hold(spec).orElseGet(() -> ConfigStep.of(delivered, scope.representatives(), marked || immediate())));
       }
     }
   }
@@ -58,6 +58,12 @@ public final class ConfigDelivery {
         .specProblem()
         .or(() -> ConfigBounds.problem(spec.configMap()))
         .map(problem -> new ConfigStep.Held(problem, "correct the spec"));
+  }
+
+  /// Whether an edit must not wait for the previous one to reach every node: that one is being
+  /// rolled back, or may be halted for a reason that the edit addresses.
+  private boolean immediate() {
+    return context.view().rollback().active() || context.view().spec().rollout().mayHalt();
   }
 
   /// Whether the package's ConfigMap is about to change, so that none of its stages may start.

@@ -34,7 +34,7 @@ sealed interface ConfigStep {
   /// the previous edit is failing or no node has begun it.
   ///
   /// @param delivered the package with the ConfigMap's data
-  /// @param due whether an earlier operator release had already begun to deliver this edit
+  /// @param due whether to deliver the edit although the previous one is unfinished
   static ConfigStep of(PackageSpec delivered, ByName<NodeContext> nodes, boolean due) {
 
     List<String> uninstalling =
@@ -42,7 +42,7 @@ sealed interface ConfigStep {
             nodes,
             node ->
                 CurrentRecords.named(node.entries(), delivered.name())
-                    .filter(PackageRecord::inUninstallCycle)
+                    .filter(entry -> uninstalls(delivered, entry, node))
                     .isPresent());
     if (!uninstalling.isEmpty()) {
       return new Held("the package is being uninstalled on " + Texts.some(uninstalling), "");
@@ -76,6 +76,12 @@ sealed interface ConfigStep {
     return entry == null
         || (node.record().entry(delivered.ref()).equals(Optional.of(entry))
             && !ConfigReset.due(delivered, node));
+  }
+
+  /// A rollback's uninstall of another version does not count: it has its own ConfigMap, and the
+  /// install that follows it needs the new data.
+  private static boolean uninstalls(PackageSpec delivered, PackageRecord entry, NodeContext node) {
+    return entry.inUninstallCycle() && node.context().targets().undo(delivered, entry.version()).isEmpty();
   }
 
   private static boolean writing(NodeContext node) {

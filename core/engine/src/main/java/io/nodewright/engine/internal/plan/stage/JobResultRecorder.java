@@ -65,6 +65,7 @@ public final class JobResultRecorder {
 
   private void record(JobFacts job) {
     Evidence evidence = Evidence.of(job, node.context().now());
+    RollbackResults.of(job, node, work).ifPresent(result -> apply(job, result, evidence));
     if (job.key().stage().isInterrupt() && !job.processed()) {
       recordInterrupt(job, evidence);
     } else if (job.unfinished()) {

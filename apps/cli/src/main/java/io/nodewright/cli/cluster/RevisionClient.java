@@ -1,0 +1,57 @@
+package io.nodewright.cli.cluster;
+import java.util.ArrayList;
+import io.nodewright.engine.revision.Revisions;
+import java.util.SortedMap;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Objects;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.revision.RevisionView;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import java.util.List;
+import io.nodewright.api.resource.ControllerRevisions;
+import io.nodewright.api.Keys;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+
+/// Reads the ControllerRevisions in the operator's namespace.
+public record RevisionClient(Lister api, String namespace) {
+  /// Whether the engine's decisions about the NodeWright depend on its revisions. They are read
+  /// only then, so that other commands need no RBAC permission for them.
+  public static boolean neededFor(NodeWrightView nodeWright) {
+    return nodeWright.mayRollBack() || nodeWright.spec().rollout().mayHalt();
+  }
+
+  /// The revisions of all NodeWrights, by name.
+  public SortedMap<String, RevisionView> all() {
+    SortedMap<String, RevisionView> byName = new TreeMap<>();
+    api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view).forEach(each -> byName.put(each.name(), each));
+    return byName;
+  }
+
+  /// A NodeWright's revisions.
+  ///
+  /// @param packages each revision's `spec.packages` as it was written, by revision ID
+  public record Stored(Revisions revisions, Map<String, JsonNode> packages) {
+    public JsonNode packagesOf(RevisionView revision) {
+      return Objects.requireNonNull(packages.get(revision.id()));
+    }
+  }
+
+  public Stored of(NodeWrightView nodeWright) {
+    List<RevisionView> views = new ArrayList<>();
+    Map<String, JsonNode> packages = new HashMap<>();
+    for (ControllerRevision each : api.list(path(Keys.NAME + "=" + nodeWright.name()), ControllerRevision.class, Optional::of)) {
+      ControllerRevisions.view(each).ifPresent(view -> {
+        views.add(view);
+        packages.put(view.id(), ControllerRevisions.packages(each).orElseThrow());
+      });
+    }
+    return new Stored(Revisions.of(views, nodeWright.name(), nodeWright.uid()), packages);
+  }
+
+  private String path(String selector) {
+    return "/apis/apps/v1/namespaces/" + namespace + "/controllerrevisions?labelSelector=" + ApiClient.encoded(selector);
+  }
+}

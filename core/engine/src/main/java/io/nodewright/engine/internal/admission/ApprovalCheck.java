@@ -1,0 +1,74 @@
+package io.nodewright.engine.internal.admission;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import java.util.Comparator;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import java.util.List;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.internal.admission.Admission.HoldOption;
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+
+/// Lets only as many nodes begin a revision as its next `spec.rollout.pauseAt` step allows.
+public final class ApprovalCheck implements AdmissionCheck {
+  /// Limits the pod watches for nodes that may be new: each is a connection.
+  private static final int MAX_POD_WATCHES = 64;
+
+  private final Scope scope;
+  private final SortedSet<String> nextCanaries = new TreeSet<>();
+  private final int free;
+  private final Held hold;
+
+  /// @param earlier the checks that take precedence; a node that they skip is not made a canary
+  public ApprovalCheck(Scope scope, CanaryProgress progress, List<AdmissionCheck> earlier) {
+    this.scope = scope;
+    int places = Math.max(0, progress.limit() - progress.canaries());
+    // Batch members outnumber the places if they were admitted for an earlier revision.
+    scope.nodes().values().stream().filter(node -> node.member() && !passes(node) && mayStart(node, earlier))
+        .sorted(Comparator.comparing((NodeContext node) -> !node.busy()).thenComparing(node -> !RolloutNodes.of(node).disruption().holdsSlot()))
+        .limit(places).forEach(node -> nextCanaries.add(node.name()));
+    this.free = places - nextCanaries.size();
+    this.hold = hold(scope.context(), progress).with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
+  }
+
+  private static Held hold(ReconcileContext context, CanaryProgress progress) {
+    if (!progress.reached() || !context.revision().delivered()) {
+      return new Held(Effect.SKIP, Reason.WAITS_FOR_BATCH, "waiting for the first %d node(s), and then for approval".formatted(progress.limit()), "");
+    }
+    return new Held(Effect.SKIP, Reason.APPROVAL, "revision %d has reached %d node(s) and waits for approval".formatted(context.revision().number(), progress.canaries()), "run `kubectl nodewright rollout approve %s`".formatted(context.name()));
+  }
+
+  private static boolean mayStart(NodeContext node, List<AdmissionCheck> earlier) {
+    return Holds.of(node, earlier).restrict(RolloutNodes.of(node)).eligible() && !FailedStages.anyFailed(node, node.entries());
+  }
+
+  /// Whether the node needs no place. A node that an earlier revision left out of service does not
+  /// wait either, because it would stay cordoned.
+  private static boolean passes(NodeContext node) {
+    return node.stagesEnded() || CanaryProgress.isCanary(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
+  }
+
+  @Override
+  public Admission check(NodeContext node) {
+    boolean placed = node.member() ? nextCanaries.contains(node.name()) : free > 0;
+    return placed || passes(node) ? Admission.OPEN : hold;
+  }
+
+  @Override
+  public int maxJoining() {
+    return free > 0 ? free : Integer.MAX_VALUE; // without places, only exempt nodes are eligible
+  }
+
+  /// Requests the pods of the nodes that would be exempt if they ran no workloads.
+  @Override
+  public void request(Batches batches, SlotAndPodWatchRequests requests) {
+    scope.nodes().values().stream().filter(node -> PolicyExemption.candidate(node) && !node.stagesEnded() && !CanaryProgress.isCanary(node) && !node.ignored())
+        .sorted(Comparator.comparing((NodeContext node) -> !node.member()).thenComparing(node -> !node.entries().isEmpty()))
+        .limit(MAX_POD_WATCHES).map(NodeContext::name).forEach(requests.pods()::add);
+  }
+}

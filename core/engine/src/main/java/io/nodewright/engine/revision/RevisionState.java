@@ -1,0 +1,44 @@
+package io.nodewright.engine.revision;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+
+/// The latest rollout of a revision. A revision is rolled out again when a NodeWright returns to it.
+///
+/// @param sequence orders the rollouts of all revisions of a NodeWright, from 1
+/// @param ended [Instant#EPOCH] while it is in progress
+/// @param nodes once it has ended, how many nodes it reached
+/// @param failedNodes how many of those failed
+/// @param completed the `sequence` with which the revision last completed; 0 if it never did, or
+///   was rolled back since
+/// @param baseline as a rollback, this rollout undoes the revisions with a higher `sequence`
+/// @param approved the last `pauseAt` step that was approved; empty for none
+/// @param cause why the operator rolled it back; otherwise empty
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
+public record RevisionState(int sequence, Instant started, Instant ended, Result result, int nodes, int failedNodes, int completed, int baseline, String approved, String cause) {
+  /// The state of a revision that has not been rolled out.
+  public static final RevisionState NONE = new RevisionState(0, Instant.EPOCH, Instant.EPOCH, Result.SUPERSEDED, 0, 0, 0, 0, "", "");
+
+  /// How a rollout ended.
+  public enum Result {
+    PROGRESSING("Progressing"),
+    COMPLETE("Complete"),
+    /// The spec changed before the rollout completed.
+    SUPERSEDED("Superseded"),
+    ROLLED_BACK("RolledBack");
+
+    private final String word;
+
+    Result(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+  }
+
+  public RevisionStateBuilder toBuilder() {
+    return RevisionStateBuilder.builder(this);
+  }
+}

@@ -1,0 +1,37 @@
+package io.nodewright.engine.revision;
+import java.util.List;
+import java.util.Optional;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.PackageRef;
+
+/// Whether a NodeWright's nodes are returning to an earlier revision, and what they must undo.
+///
+/// @param abandoned the packages of the revisions to undo, latest first
+public record Rollback(Kind kind, List<PackageSpec> abandoned) {
+  public static final Rollback NONE = new Rollback(Kind.NONE, List.of());
+
+  public Rollback {
+    abandoned = List.copyOf(abandoned);
+  }
+
+  public enum Kind {
+    NONE,
+    /// The spec has the earlier revision, and an annotation declares the rollback.
+    REQUESTED,
+    /// The spec still has the revision that failed.
+    AUTOMATIC
+  }
+
+  public boolean active() {
+    return kind != Kind.NONE;
+  }
+
+  public boolean automatic() {
+    return kind == Kind.AUTOMATIC;
+  }
+
+  /// The latest abandoned definition of this package version.
+  public Optional<PackageSpec> definition(PackageRef ref) {
+    return abandoned.stream().filter(each -> each.ref().equals(ref)).findFirst();
+  }
+}

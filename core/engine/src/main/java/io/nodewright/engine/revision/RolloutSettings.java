@@ -1,0 +1,39 @@
+package io.nodewright.engine.revision;
+import java.util.List;
+
+/// The decoded `spec.rollout` of a NodeWright, with its defaults applied.
+///
+/// @param historyLimit how many revisions to keep, not counting any beyond it that are still in use
+public record RolloutSettings(List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit) {
+  public static final RolloutSettings DEFAULTS = new RolloutSettings(List.of(), OnFailure.CONTINUE, 10);
+
+  public RolloutSettings {
+    pauseAt = List.copyOf(pauseAt);
+  }
+
+  /// Whether the rollout can halt partway, for an approval or after a failure.
+  public boolean mayHalt() {
+    return !pauseAt.isEmpty() || onFailure != OnFailure.CONTINUE;
+  }
+
+  /// What happens once a node has failed.
+  public enum OnFailure {
+    /// The budget and the DeploymentPolicy decide.
+    CONTINUE("Continue"),
+    /// No further node starts.
+    STOP("Stop"),
+    /// The nodes return to the last revision that completed.
+    ROLLBACK("Rollback");
+
+    private final String word;
+
+    OnFailure(String word) {
+      this.word = word;
+    }
+
+    /// The value in the spec.
+    public String word() {
+      return word;
+    }
+  }
+}

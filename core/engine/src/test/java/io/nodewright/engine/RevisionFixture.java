@@ -1,0 +1,86 @@
+package io.nodewright.engine;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.util.List;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.revision.RevisionView;
+import java.util.Comparator;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.action.EventType;
+import java.util.stream.Stream;
+import java.time.Duration;
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+
+/// A test superclass with four nodes and the NodeWright `nw`, whose package is `app`.
+abstract class RevisionFixture {
+  final TestFleet fleet = new TestFleet().nodes("n1", "n2", "n3", "n4");
+
+  /// A package that reboots the node, and can be uninstalled.
+  static Fixtures.PackageBuilder app(String version) {
+    return aPackage("app", version).interrupt(Interrupt.Type.REBOOT).uninstall(true, false);
+  }
+
+  /// A NodeWright that works on one node at a time.
+  static Fixtures.NodeWrightBuilder spec(Fixtures.PackageBuilder app) {
+    return aNodeWright("nw").budget(new Budget.Count(1)).with(app);
+  }
+
+  void install(Fixtures.NodeWrightBuilder spec) {
+    fleet.nodeWright(spec).runToCompletion().wait(Duration.ofMinutes(1)).allActions().clear();
+  }
+
+  TestFleet edit(Fixtures.NodeWrightBuilder spec) {
+    return fleet.edit("nw", spec).settle();
+  }
+
+  /// Makes the edit that `rollout undo` makes, and forgets the actions before it.
+  TestFleet undo(Fixtures.NodeWrightBuilder spec) {
+    String id = RevisionId.of(spec.build().spec().packages());
+    fleet.allActions().clear();
+    return fleet.edit("nw", spec).annotate("nw", old -> new RevisionAnnotations(id, old.approved(), old.automatic())).settle();
+  }
+
+  TestFleet approve() {
+    String pending = fleet.published("nw").rollout().pendingApproval();
+    assertFalse(pending.isEmpty(), "nothing waits for approval");
+    return fleet.annotate("nw", old -> new RevisionAnnotations(old.rollbackTo(), pending, old.automatic())).settle();
+  }
+
+  /// Fails the running stage of `app` permanently, and forgets the actions before that.
+  TestFleet fail(String node) {
+    fleet.allActions().clear();
+    return fleet.failAttempt(node, "app").failJob(node, "app", "BackoffLimitExceeded").settle();
+  }
+
+  /// The Jobs created on the node, such as `uninstall app:2.0.0` or `reboot`.
+  List<String> ran(String node) {
+    return fleet.allActions().stream().flatMap(action -> switch (action) {
+      case Action.CreateStageJob(var job) when job.key().node().equals(node) -> Stream.of(job.key().stage().word() + " " + job.key().ref().shown());
+      case Action.CreateInterruptJob(var job) when job.key().node().equals(node) -> Stream.of(job.interrupt().type().word());
+      default -> Stream.<String>empty();
+    }).toList();
+  }
+
+  /// The nodes on which a Job was created, in the order of their first Job.
+  List<String> reached() {
+    return fleet.allActions().stream().flatMap(action -> action instanceof Action.CreateStageJob(var job) ? Stream.of(job.key().node()) : Stream.empty()).distinct().toList();
+  }
+
+  List<String> events(EventType type) {
+    return fleet.allActions().stream().flatMap(action -> action instanceof Action.RecordEvent(var event) && event.action().equals(type.action()) && event.regarding() instanceof Action.Subject.OfNodeWright ? Stream.of(event.note()) : Stream.empty()).toList();
+  }
+
+  /// Each revision's number and result, such as `1 Complete`.
+  List<String> revisions() {
+    return fleet.revisions().values().stream().sorted(Comparator.comparing(RevisionView::number)).map(each -> each.number() + " " + each.state().result().word()).toList();
+  }
+
+  /// The message of the condition; empty if it is not true.
+  String message(String type) {
+    return fleet.published("nw").trueCondition(type).map(Condition::message).orElse("");
+  }
+}
