@@ -39,12 +39,12 @@ matrix() {
 
 # kills [--short] [MAVEN-ARGUMENT...]
 kills() {
-  local method=endsTheSame
+  local tests='KillDrillTest#endsTheSame,RollbackKillTest'
   if [ "${1:-}" = --short ]; then
-    method=aRerunEndsTheSameAfterOneRound
+    tests='KillDrillTest#aRerunEndsTheSameAfterOneRound'
     shift
   fi
   rm -f "$ROOT/testing/system-tests/target/kill-drill.txt"
-  selected_tests -pl system-tests -am "-Dtest=KillDrillTest#$method" "$@"
+  selected_tests -pl system-tests -am "-Dtest=$tests" "$@"
   [ -s "$ROOT/testing/system-tests/target/kill-drill.txt" ] || die 'the kill test did not run'
 }

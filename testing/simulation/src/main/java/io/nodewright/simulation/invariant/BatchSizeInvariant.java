@@ -132,7 +132,7 @@ final class BatchSizeInvariant implements Invariant {
     return context.mayBeUnknown(context.state().lastTouched("Node"));
   }
 
-  /// Whether the NodeWright already has a cordon, unfinished Job or stage, or pending health check
+  /// Whether the NodeWright already has a cordon, drain, unfinished Job or stage, or pending health check
   /// on the node. Such a node is resuming work, so it does not count against the batch size.
   private static boolean inProgress(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
@@ -142,8 +142,7 @@ final class BatchSizeInvariant implements Invariant {
             .of(node).verifications().values().stream()
                 .anyMatch(each -> each.awaitedBy(view.name()))
         || NullDefaults.map(node.getMetadata().getAnnotations())
-            .containsKey(Keys.cordon(view.name()))
-        || state.jobs().stream()
+            .containsKey(Keys.cordon(view.name())) || NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.drainStart(view.name())) || state.jobs().stream()
             .anyMatch(
                 job ->
                     job.unfinished()

@@ -1,4 +1,7 @@
 package io.nodewright.simulation.run;
+import io.nodewright.api.v1alpha1.RolloutOptions;
+import java.util.stream.Stream;
+import io.fabric8.kubernetes.api.model.IntOrString;
 
 import io.nodewright.api.v1alpha1.DefaultCompartment;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
@@ -58,6 +61,10 @@ final class ScenarioBuilder {
   ScenarioBuilder budget(int count) {
     return alpha(
         spec -> NodeWrightSpecs.withRollout(spec, new InterruptionBudget(null, count), "", null));
+  }
+
+  ScenarioBuilder rollout(String onFailure, Integer... pauseAt) {
+    return alpha(spec -> spec.toBuilder().rollout(new RolloutOptions(Stream.of(pauseAt).map(IntOrString::new).toList(), onFailure, null)).build());
   }
 
   /// Adds a DeploymentPolicy that starts one node at a time and stops at the first failure.

@@ -63,6 +63,8 @@ class SeedsTest {
     assertEquals(List.of(), failing(ScenarioKind.CHANGES, FIRST, 15));
   }
 
+@Test void rollbacksSlice() { assertEquals(List.of(), failing(ScenarioKind.ROLLBACKS, FIRST, 15)); }
+
   @Test
   void mostSeedsHaveSeveralNodesAndNodeWrights() {
     long usual =

@@ -156,7 +156,7 @@ final class EndState {
             if (key.startsWith(PREFIX)) {
               ours.put(
                   key.substring(PREFIX.length()),
-                  key.equals(Keys.BOOTSTRAPPED_AT) ? "TIME" : value);
+                  WriteRequest.maskVolatileValues(value));
             }
           });
     }

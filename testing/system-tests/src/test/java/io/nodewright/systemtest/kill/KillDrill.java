@@ -1,4 +1,5 @@
 package io.nodewright.systemtest.kill;
+import java.util.function.BooleanSupplier;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -49,7 +50,8 @@ final class KillDrill implements AutoCloseable {
   /// this long. Must exceed the operator's delays for updating statuses and correcting node labels.
   private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  /// How long a step may take without another kill.
+private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /// A log of each kill and the writes that were in flight.
   private static final Path KILL_LOG = Path.of("target/kill-drill.txt");
@@ -62,23 +64,28 @@ final class KillDrill implements AutoCloseable {
   private boolean working;
 
   KillDrill() throws IOException {
-    sandbox =
-        TestSandboxes.startForOperator(
-            SandboxOptions.in(folder.path()).withNodes(NODES.size()).withBackOffScale(0.05));
+    this(NODES.size(), Map.of());
+  }
+
+  /// @param settings additional environment variables for the operator
+  KillDrill(int nodes, Map<String, String> settings) throws IOException {
+    sandbox = TestSandboxes.startForOperator(SandboxOptions.in(folder.path()).withNodes(nodes).withBackOffScale(0.05));
     sandbox.images().addAgent(AGENT);
     proxy = new WriteProxy(sandbox.clientConfig(), kills);
     Path kubeconfig = folder.resolve("proxied-kubeconfig");
     Files.writeString(kubeconfig, proxy.kubeconfig());
-    operator = OperatorProcess.start(sandbox, AGENT, Map.of("KUBECONFIG", kubeconfig.toString()));
-
-    NODES.forEach(
-        node ->
-            ConflictRetryingEdits.edit(
-                client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
+    Map<String, String> environment = new TreeMap<>(settings);
+    environment.put("KUBECONFIG", kubeconfig.toString());
+    operator = OperatorProcess.start(sandbox, AGENT, environment);
+    NODES.forEach(node -> ConflictRetryingEdits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
     TracingPackages packages = new TracingPackages(sandbox, folder);
     for (String version : List.of("1.0.0", "2.0.0")) {
       packages.add("base", version).add("tool", version).add("slow", version);
     }
+  }
+
+  Sandbox sandbox() {
+    return sandbox;
   }
 
   /// Runs a scenario on clean nodes without killing the operator.
@@ -134,26 +141,27 @@ final class KillDrill implements AutoCloseable {
       case Scenario.UserAction.Rerun(String name) ->
           NODES.forEach(node -> removePackageState(node, name));
     }
+    boolean gone = step.action() instanceof Scenario.UserAction.Delete;
+    for (String node : gone ? NODES : List.<String>of()) {
+      await("the operator is idle", () -> true);
+      unblockUninstall(node);
+    }
+    await(step.records().toString(), () -> gone ? resource().get() == null : records().equals(step.records()));
+  }
+
+  /// Restarts the operator after each kill, until the condition holds and the operator is idle.
+  void await(String what, BooleanSupplier reached) throws IOException, InterruptedException {
     kills.resetIdleTimer(); // give the operator time to see the change
     Instant end = Instant.now().plus(TIMEOUT);
-    boolean gone = step.action() instanceof Scenario.UserAction.Delete;
-    Deque<String> turns = new ArrayDeque<>(gone ? NODES : List.of());
-    while (!(gone ? resource().get() == null : records().equals(step.records()))
-        || !leaderReady()
-        || kills.idleTime().compareTo(IDLE_TIME) < 0) {
-      if (!turns.isEmpty() && leaderReady() && kills.idleTime().compareTo(IDLE_TIME) >= 0) {
-        unblockUninstall(turns.removeFirst());
-        kills.resetIdleTimer();
-      }
+    while (!leaderReady() || kills.idleTime().compareTo(IDLE_TIME) < 0 || !reached.getAsBoolean()) {
       if (kills.died(POLL_INTERVAL)) {
         restartOperator();
+        end = Instant.now().plus(TIMEOUT);
       } else if (!operator.alive() && !kills.operatorDown()) {
         throw new AssertionError("the operator exited unexpectedly; its log:\n" + logTail());
       }
       if (Instant.now().isAfter(end)) {
-        throw new AssertionError(
-            "stuck before %s\n%s\n%s\noperator:\n%s"
-                .formatted(step.records(), kills.report(), EndState.of(sandbox), logTail()));
+        throw new AssertionError("stuck before %s\n%s\n%s\noperator:\n%s".formatted(what, kills.report(), EndState.of(sandbox), logTail()));
       }
     }
   }
