@@ -484,6 +484,36 @@ spec:
                   minimum: 1.0
                   type: integer
                   maximum: 2147483647
+                rollout:
+                  description: "Approvals, rollback and revision history."
+                  properties:
+                    onFailure:
+                      description: "What happens once a node has failed: the budget and policy decide (Continue, the default), no further node starts (Stop), or the nodes return to the last revision that completed (Rollback)."
+                      type: string
+                      enum:
+                        - Continue
+                        - Stop
+                        - Rollback
+                    pauseAt:
+                      description: "Numbers of nodes after which a change to packages waits for approval, such as 1 or \"25%\". A percentage of the selected nodes is rounded down, but is at least one node."
+                      items:
+                        anyOf:
+                          - type: integer
+                          - type: string
+                        x-kubernetes-int-or-string: true
+                        minimum: 1
+                        maximum: 1000000
+                        pattern: "^([1-9][0-9]{0,5}|[1-9][0-9]?%)$"
+                      type: array
+                      maxItems: 20
+                      x-kubernetes-list-type: atomic
+                    revisionHistoryLimit:
+                      description: How many revisions of packages to keep. Defaults to 10. Revisions that are still in use are kept beyond this limit.
+                      format: int32
+                      maximum: 100.0
+                      minimum: 1.0
+                      type: integer
+                  type: object
                 runtimeRequired:
                   default: false
                   description: Keep the runtime-required taint on each node until this NodeWright is complete there.
@@ -728,6 +758,20 @@ spec:
                   description: Packages with their versions.
                   type: string
                   default: ""
+                rollout:
+                  description: "The revision in effect, and any approval that it waits for."
+                  properties:
+                    pendingApproval:
+                      description: "While the rollout waits for approval, the value of the annotation nodewright.nvidia.com/approved that lets it continue."
+                      type: string
+                    revision:
+                      description: Number of the revision in effect.
+                      format: int64
+                      type: integer
+                    revisionID:
+                      description: "ID of that revision, which is the same in every cluster."
+                      type: string
+                  type: object
                 status:
                   description: Overall status of the rollout.
                   type: string

@@ -107,10 +107,10 @@ class CommandLineTest {
     Map<String, List<String>> flags =
         Map.ofEntries(
             Map.entry("version", List.of("--client-only", "--timeout")),
-            Map.entry("pause", List.of("-y, --confirm", "suspended")),
-            Map.entry("resume", List.of("-y, --confirm")),
-            Map.entry("disable", List.of("-y, --confirm", "Running stages finish")),
-            Map.entry("enable", List.of("-y, --confirm")),
+            Map.entry("pause", List.of("-y, --yes, --confirm", "suspended")),
+            Map.entry("resume", List.of("-y, --yes, --confirm")),
+            Map.entry("disable", List.of("-y, --yes, --confirm", "Running stages finish")),
+            Map.entry("enable", List.of("-y, --yes, --confirm")),
             Map.entry(
                 "reset",
                 List.of("--confirm", "--skip-batch-reset", "--package", "--abandon-uninstall")),
@@ -217,7 +217,7 @@ class CommandLineTest {
             "node lst",
             "pause",
             "pause a b",
-            "pause a --yes",
+            "pause a --force",
             "node list",
             "node status -o TABLE",
             "node status (a",

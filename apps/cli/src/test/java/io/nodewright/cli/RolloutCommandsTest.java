@@ -121,6 +121,9 @@ class RolloutCommandsTest {
     assertContains(assertThrows(IOException.class, () -> apply(manifest("1.0.0", false, "", REBOOT))).getMessage(), "downgrade not allowed", Keys.ROLLBACK_TO + ": \"" + id);
     apply(manifest);
     succeeds("wait app --timeout 5m");
+
+apply(manifest("1.0.0", false, "revisionHistoryLimit: 1", REBOOT));
+Await.until("older revisions are pruned", Duration.ofMinutes(1), () -> sandbox.client().apps().controllerRevisions().inNamespace(OperatorProcess.NAMESPACE).list().getItems().size() == 1);
   }
 
   @Test

@@ -19,6 +19,7 @@ class KeysTest {
       nodewright.nvidia.com/Node.name
       nodewright.nvidia.com/Package.Name
       nodewright.nvidia.com/Package.Version
+      nodewright.nvidia.com/approved
       nodewright.nvidia.com/bootstrapped
       nodewright.nvidia.com/bootstrappedAt
       nodewright.nvidia.com/config-gate
@@ -57,6 +58,9 @@ class KeysTest {
       nodewright.nvidia.com/resource-id
       nodewright.nvidia.com/restart-allowance
       nodewright.nvidia.com/restart-limit-exceeded
+      nodewright.nvidia.com/rollback-to
+      nodewright.nvidia.com/rolled-back
+      nodewright.nvidia.com/rollout
       nodewright.nvidia.com/rollout_
       nodewright.nvidia.com/runtimeRequiredCordon
       nodewright.nvidia.com/runtimeRequiredTaint

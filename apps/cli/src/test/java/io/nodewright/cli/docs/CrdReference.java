@@ -81,7 +81,7 @@ final class CrdReference {
     }
     if (!field.has("properties")) {
       return field.has("x-kubernetes-int-or-string")
-          ? "Quantity"
+          ? (path.contains(".resources.") ? "Quantity" : "integer or percentage")
           : field.required("type").asString();
     }
     JsonNode properties = field.required("properties");

@@ -84,10 +84,10 @@ class ExpositionTest {
   }
 
   @Test
-  @DisplayName("exactly 14 metrics are exported under each prefix")
+  @DisplayName("exactly 16 metrics are exported, and 14 of them under the legacy prefix too")
   void noOthers() {
     Scrape scrape = scrape(busy());
-    assertEquals(14, scrape.metrics("nodewright_").size());
+    assertEquals(16, scrape.metrics("nodewright_").size());
     assertEquals(14, scrape.metrics("skyhook_").size());
   }
 
@@ -228,7 +228,7 @@ class ExpositionTest {
         new OperatorMetrics(false, () -> true, _ -> true, "lease", new RequestCounter());
     alone.decided(busy().fleet(), busy().decision());
     Scrape scrape = Scrape.of(alone);
-    assertEquals(14, scrape.metrics("nodewright_").size());
+    assertEquals(16, scrape.metrics("nodewright_").size());
     assertFalse(scrape.text().contains("skyhook"), scrape.text());
   }
 

@@ -300,7 +300,7 @@ class NodeWrightRulesTest {
     return new Surroundings(recorded, _ -> PolicyPresence.PRESENT);
   }
 
-  /// The first violation as `rule path message`, without the common message prefix `beginning`.
+  /// The first violation as `rule path message`, without the common prefix `beginning` or the rollback hint.
   /// Empty if the object is accepted.
   private static String first(Review review, String beginning) {
     if (!review.refused()) {
@@ -308,6 +308,6 @@ class NodeWrightRulesTest {
     }
     Violation first = review.violations().getFirst();
     assertEquals(beginning, first.message().substring(0, beginning.length()));
-    return first.rule() + " " + first.path() + " " + first.message().substring(beginning.length());
+    return first.rule() + " " + first.path() + " " + first.message().substring(beginning.length()).replaceFirst("; to roll back instead.*", "");
   }
 }

@@ -1,5 +1,7 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.engine.revision.RevisionId;
+import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -57,7 +59,7 @@ class ReviewTest {
 
     assertEquals(
         "package \"foo\": set uninstall.apply=true and wait for completion before removing from spec;"
-            + " still recorded on node-a (spec.packages.foo)",
+            + " still recorded on node-a; to roll back instead, run `kubectl nodewright rollout undo nw`," + " or set the annotation nodewright.nvidia.com/rollback-to: \"" + RevisionId.of(new TreeMap<>()) + "\" (spec.packages.foo)",
         review.refusal());
   }
 

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.engine.revision.RolloutSettings;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
@@ -162,7 +163,7 @@ final class BatchSizeInvariant implements Invariant {
             || (context.possible(TrackedFlag.lost(name)) && !begun(state, view, node))
             || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
-            || mayAwaitMaintenance(state, view, node);
+            || mayAwaitMaintenance(state, view, node) || mayAwaitApprovalOrFix(context, view, node);
     boolean failedPermanently =
         state.entries(node, view.name()).values().stream()
             .anyMatch(
@@ -183,6 +184,13 @@ final class BatchSizeInvariant implements Invariant {
         && !PriorityOrderInvariant.mayBeBlocked(context, view, node)
         && context.known(TrackedFlag.incomplete(view.name(), name));
   }
+
+/// Whether `spec.rollout` may hold a member that has not begun. A new node joins a batch without
+/// approval, but waits for it if its taint is removed before it starts.
+private static boolean mayAwaitApprovalOrFix(CheckContext context, NodeWrightView view, Node node) {
+RolloutSettings rollout = view.spec().rollout();
+return (!rollout.pauseAt().isEmpty() || rollout.onFailure() != RolloutSettings.OnFailure.CONTINUE) && !inProgress(context, view, node);
+}
 
   /// Whether a MaintenancePolicy selects the node but has not given it a `Working` slot for this
   /// NodeWright. Such a node may be waiting for a slot, and does not delay the next batch.

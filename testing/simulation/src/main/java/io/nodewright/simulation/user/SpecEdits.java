@@ -1,5 +1,6 @@
 package io.nodewright.simulation.user;
 
+import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
@@ -40,8 +41,14 @@ final class SpecEdits {
     changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> draft);
   }
 
+  /// An uninstalled package keeps its interrupt, because the hosts are audited against it.
   void upgradeWithInterrupt(UserAction.UpgradeWithInterrupt edit) {
-    changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> draft.interrupt(edit.interrupt()));
+    changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> uninstalled(draft) ? draft : draft.interrupt(edit.interrupt()));
+  }
+
+  private static boolean uninstalled(PackageDraft draft) {
+    UninstallSettings uninstall = draft.definition().uninstall();
+    return uninstall != null && Boolean.TRUE.equals(uninstall.apply());
   }
 
   private void changeVersion(String nodeWright, String name, String version, UnaryOperator<PackageDraft> also) {
