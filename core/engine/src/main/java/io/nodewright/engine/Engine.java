@@ -92,7 +92,7 @@ public final class Engine {
   private Decision reconcile(
       FleetSnapshot snapshot, String name, Instant now, DecisionCache cache, int maxStarts) {
     FleetSnapshot inEffect = snapshot.inEffect();
-NodeWrightView view = inEffect.nodeWrights().get(name);
+    NodeWrightView view = inEffect.nodeWrights().get(name);
     if (view == null) {
       Instant resync = now.plus(snapshot.settings().idleInterval());
       return new Decision(

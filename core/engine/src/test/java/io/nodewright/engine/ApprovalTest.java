@@ -1,22 +1,24 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.nodewright.engine.status.Status;
-import java.util.Map;
-import java.util.List;
-import io.nodewright.engine.rollout.Strategy;
-import org.junit.jupiter.api.Test;
-import io.nodewright.engine.rollout.Budget;
-import io.nodewright.engine.snapshot.PolicyView;
-import java.util.function.Function;
-import java.util.TreeMap;
-import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.rollout.CompartmentSpec;
-import io.nodewright.engine.rollout.LabelSelector;
-import io.nodewright.engine.action.EventType;
-import static io.nodewright.engine.drain.PodBuilder.aPod;
+
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 
 class ApprovalTest extends RevisionFixture {
   private static Fixtures.NodeWrightBuilder canary(String version, String... steps) {
@@ -32,7 +34,9 @@ class ApprovalTest extends RevisionFixture {
   void eachStepWaitsForItsOwnApproval() {
     reachFirstStep();
     assertEquals(List.of("n1"), reached());
-    assertTrue(message("AwaitingApproval").startsWith("revision 2 has reached 1 node(s)"), message("AwaitingApproval"));
+    assertTrue(
+        message("AwaitingApproval").startsWith("revision 2 has reached 1 node(s)"),
+        message("AwaitingApproval"));
     assertEquals("", message("Stalled"));
 
     approve().runToCompletion();
@@ -78,7 +82,8 @@ class ApprovalTest extends RevisionFixture {
 
   @Test
   void aConfigEditReplacesTheOneThatWaits() {
-    Function<String, Fixtures.NodeWrightBuilder> config = value -> spec(app("1.0.0").config("a", value)).pauseAt("1");
+    Function<String, Fixtures.NodeWrightBuilder> config =
+        value -> spec(app("1.0.0").config("a", value)).pauseAt("1");
     install(spec(app("1.0.0").config("a", "first")));
     edit(config.apply("bad")).runToCompletion();
     edit(config.apply("fixed")).runToCompletion();
@@ -90,7 +95,8 @@ class ApprovalTest extends RevisionFixture {
 
   @Test
   void membersAdmittedForAnEarlierRevisionWaitToo() {
-    Function<String, Fixtures.NodeWrightBuilder> live = version -> aNodeWright("nw").with(aPackage("app", version));
+    Function<String, Fixtures.NodeWrightBuilder> live =
+        version -> aNodeWright("nw").with(aPackage("app", version));
     install(live.apply("1.0.0"));
     edit(live.apply("2.0.0")).allActions().clear();
     edit(live.apply("3.0.0").pauseAt("1")).runToCompletion();
@@ -108,8 +114,24 @@ class ApprovalTest extends RevisionFixture {
   @Test
   void aNamedCompartmentSuppliesTheCanary() {
     Strategy strategy = new Strategy.Fixed(1, Strategy.Thresholds.DEFAULTS);
-    CompartmentSpec named = new CompartmentSpec("canary", new LabelSelector(new TreeMap<>(Map.of("canary", "true")), List.of()), new Budget.Count(1), strategy);
-    fleet.relabel("n3", "canary", "true").policy(new PolicyView("policy", new CompartmentSpec(CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), strategy), List.of(named), true));
+    CompartmentSpec named =
+        new CompartmentSpec(
+            "canary",
+            new LabelSelector(new TreeMap<>(Map.of("canary", "true")), List.of()),
+            new Budget.Count(1),
+            strategy);
+    fleet
+        .relabel("n3", "canary", "true")
+        .policy(
+            new PolicyView(
+                "policy",
+                new CompartmentSpec(
+                    CompartmentSpec.DEFAULT,
+                    LabelSelector.EVERYTHING,
+                    new Budget.Count(1),
+                    strategy),
+                List.of(named),
+                true));
     fleet.nodeWright(canary("1.0.0", "1").policy("policy")).runToCompletion();
     assertEquals(List.of("n3"), reached());
     assertEquals(Status.COMPLETE, approve().runToCompletion().published("nw").status());
@@ -119,7 +141,8 @@ class ApprovalTest extends RevisionFixture {
   void aNewNodeWaitsOnlyIfItRunsAWorkload() {
     reachFirstStep();
     fleet.nodes("n5", "n6").pods().add(aPod("web").on("n6"));
-    List.of("n5", "n6").forEach(node -> fleet.taint(node, Fixtures.settings().runtimeRequiredTaint()));
+    List.of("n5", "n6")
+        .forEach(node -> fleet.taint(node, Fixtures.settings().runtimeRequiredTaint()));
     fleet.runToCompletion();
     assertEquals(List.of("n1", "n5"), reached());
   }

@@ -1,7 +1,4 @@
 package io.nodewright.engine;
-import io.nodewright.engine.revision.RolloutSettings;
-import java.util.stream.Stream;
-import io.nodewright.engine.revision.PauseStep;
 
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.EnvEntry;
@@ -11,6 +8,8 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.revision.PauseStep;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.ResetOnCompletion;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Builders for nodes, packages and NodeWrights. They are healthy by default, so a test sets only
 /// what it depends on.
@@ -212,7 +212,7 @@ public final class Fixtures {
     private boolean runtimeRequired;
     private boolean autoTaints;
     private boolean cordonAfter;
-private RolloutSettings rollout = RolloutSettings.DEFAULTS;
+    private RolloutSettings rollout = RolloutSettings.DEFAULTS;
     private final List<Toleration> tolerations = new ArrayList<>();
     private final SortedMap<String, PackageSpec> packages = new TreeMap<>();
 
@@ -295,7 +295,11 @@ private RolloutSettings rollout = RolloutSettings.DEFAULTS;
     }
 
     public NodeWrightBuilder pauseAt(String... steps) {
-      rollout = new RolloutSettings(Stream.of(steps).map(step -> PauseStep.parse(step).orElseThrow()).toList(), rollout.onFailure(), rollout.historyLimit());
+      rollout =
+          new RolloutSettings(
+              Stream.of(steps).map(step -> PauseStep.parse(step).orElseThrow()).toList(),
+              rollout.onFailure(),
+              rollout.historyLimit());
       return this;
     }
 
@@ -335,7 +339,9 @@ private RolloutSettings rollout = RolloutSettings.DEFAULTS;
               tolerations,
               runtimeRequired,
               autoTaints,
-              cordonAfter, packages, rollout);
+              cordonAfter,
+              packages,
+              rollout);
       return new NodeWrightView(
           name,
           "uid-" + name,

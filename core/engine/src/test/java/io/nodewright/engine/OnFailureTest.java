@@ -1,26 +1,28 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.nodewright.engine.status.Status;
-import java.util.Map;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.nodewright.engine.rollout.Budget;
-import io.nodewright.engine.snapshot.PolicyView;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.Interrupt;
-import java.util.function.Function;
-import io.nodewright.engine.revision.AutomaticRollback;
-import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.lifecycle.Stage;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.nodewright.engine.revision.AutomaticRollback;
+import io.nodewright.engine.revision.RolloutSettings.OnFailure;
+import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.Status;
 import java.time.Duration;
-import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.revision.RolloutSettings.OnFailure;
-import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OnFailureTest extends RevisionFixture {
   private static Fixtures.NodeWrightBuilder rollingBack(Fixtures.PackageBuilder app) {
@@ -43,7 +45,9 @@ class OnFailureTest extends RevisionFixture {
     edit(stopping("2.0.0"));
     fail("n1").runNodeToCompletion("n2");
     assertEquals(List.of("n2"), reached());
-    assertTrue(message("RolloutStopped").contains("stage upgrade of app:2.0.0 failed on node n1"), message("RolloutStopped"));
+    assertTrue(
+        message("RolloutStopped").contains("stage upgrade of app:2.0.0 failed on node n1"),
+        message("RolloutStopped"));
     assertFalse(message("Stalled").isEmpty());
 
     fleet.deleteJob("nw-app-2.0.0-upgrade-n1").loseStatus("nw").settle();
@@ -53,7 +57,8 @@ class OnFailureTest extends RevisionFixture {
 
   @Test
   void stopAlsoHoldsBatchMembersThatWaitForAMaintenanceSlot() {
-    Function<String, Fixtures.NodeWrightBuilder> unlimited = version -> stopping(version).budget(new Budget.Unset());
+    Function<String, Fixtures.NodeWrightBuilder> unlimited =
+        version -> stopping(version).budget(new Budget.Unset());
     install(unlimited.apply("1.0.0"));
     fleet.maintenance(aPolicy("p").maxUnavailable(2).build());
     edit(unlimited.apply("2.0.0"));
@@ -65,7 +70,8 @@ class OnFailureTest extends RevisionFixture {
   void ignoringTheFailedNodeResumesTheRollout() {
     install(stopping("1.0.0"));
     edit(stopping("2.0.0"));
-    assertEquals("3/4", fail("n1").ignore("n1", true).runToCompletion().published("nw").completeNodes());
+    assertEquals(
+        "3/4", fail("n1").ignore("n1", true).runToCompletion().published("nw").completeNodes());
   }
 
   @Test
@@ -74,8 +80,14 @@ class OnFailureTest extends RevisionFixture {
     assertEquals(List.of("n2", "n1"), reached());
     assertEquals("post-interrupt/complete", fleet.at("n1", "nw", "app|1.0.0"));
     assertEquals(List.of(), fleet.cordoned());
-    assertTrue(message("RolledBack").startsWith("revision 2 was rolled back to revision 1 because stage upgrade of app:2.0.0 failed on node n2"), message("RolledBack"));
-    assertEquals("RolledBack", fleet.condition("nw", "Ready").filter(each -> !each.holds()).orElseThrow().reason());
+    assertTrue(
+        message("RolledBack")
+            .startsWith(
+                "revision 2 was rolled back to revision 1 because stage upgrade of app:2.0.0 failed on node n2"),
+        message("RolledBack"));
+    assertEquals(
+        "RolledBack",
+        fleet.condition("nw", "Ready").filter(each -> !each.holds()).orElseThrow().reason());
     assertEquals(List.of("1 Complete", "2 RolledBack"), revisions());
     assertEquals(1, events(EventType.ROLLED_BACK).size());
   }
@@ -127,7 +139,10 @@ class OnFailureTest extends RevisionFixture {
   @Test
   void aBrokenNodeThatJoinsLaterNeitherRollsBackNorHoldsOtherNewNodes() {
     install(rollingBack(app("1.0.0")));
-    edit(rollingBack(app("2.0.0")).budget(new Budget.Count(2))).runToCompletion().nodes("n5").settle();
+    edit(rollingBack(app("2.0.0")).budget(new Budget.Count(2)))
+        .runToCompletion()
+        .nodes("n5")
+        .settle();
     fail("n5").nodes("n6").runToCompletion();
     assertEquals(List.of("n6"), reached());
     assertEquals("", message("RolledBack"));
@@ -155,7 +170,10 @@ class OnFailureTest extends RevisionFixture {
   @Test
   void anImageThatCannotBePulledForTenMinutesIsAFailure() {
     install(rollingBack(app("1.0.0")));
-    edit(rollingBack(app("2.0.0"))).waiting("n1", "app", "ImagePullBackOff").wait(Duration.ofMinutes(9)).settle();
+    edit(rollingBack(app("2.0.0")))
+        .waiting("n1", "app", "ImagePullBackOff")
+        .wait(Duration.ofMinutes(9))
+        .settle();
     assertEquals("", message("RolledBack"));
     fleet.wait(Duration.ofMinutes(1)).runToCompletion();
     assertTrue(message("RolledBack").contains("node n1 cannot pull image"), message("RolledBack"));
@@ -165,14 +183,20 @@ class OnFailureTest extends RevisionFixture {
   @ParameterizedTest
   @CsvSource({"2, 2", "0, 10"})
   void aFailingHealthCheckRollsAConfigEditBack(int timeoutMinutes, int afterMinutes) {
-    Function<String, Fixtures.NodeWrightBuilder> config = value -> rollingBack(app("1.0.0").config("a", value).onChange("a", Interrupt.Type.REBOOT));
+    Function<String, Fixtures.NodeWrightBuilder> config =
+        value -> rollingBack(app("1.0.0").config("a", value).onChange("a", Interrupt.Type.REBOOT));
     install(config.apply("good"));
     fleet.maintenance(aPolicy("p").healthTimeout(Duration.ofMinutes(timeoutMinutes)).build());
-    edit(config.apply("bad")).ready("n1", false).runNodeToCompletion("n1").wait(Duration.ofMinutes(afterMinutes).minusSeconds(5)).settle();
+    edit(config.apply("bad"))
+        .ready("n1", false)
+        .runNodeToCompletion("n1")
+        .wait(Duration.ofMinutes(afterMinutes).minusSeconds(5))
+        .settle();
     assertEquals("", message("RolledBack"));
 
     fleet.wait(Duration.ofSeconds(10)).settle().ready("n1", true).runToCompletion();
-    assertTrue(message("RolledBack").contains("node n1 fails a health check"), message("RolledBack"));
+    assertTrue(
+        message("RolledBack").contains("node n1 fails a health check"), message("RolledBack"));
     assertEquals(Map.of("a", "good"), fleet.configOfJob("n1", "app", Stage.CONFIG));
     assertEquals(List.of("n1"), reached());
   }
@@ -180,8 +204,15 @@ class OnFailureTest extends RevisionFixture {
   @Test
   void aPolicysThresholdDecidesAndDoesNotStopTheRollback() {
     Strategy strategy = new Strategy.Fixed(1, new Strategy.Thresholds(100, 2, 100));
-    fleet.policy(new PolicyView("policy", new CompartmentSpec(CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), strategy), List.of(), false));
-    Function<String, Fixtures.NodeWrightBuilder> governed = version -> rollingBack(app(version)).budget(new Budget.Unset()).policy("policy");
+    fleet.policy(
+        new PolicyView(
+            "policy",
+            new CompartmentSpec(
+                CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), strategy),
+            List.of(),
+            false));
+    Function<String, Fixtures.NodeWrightBuilder> governed =
+        version -> rollingBack(app(version)).budget(new Budget.Unset()).policy("policy");
     install(governed.apply("1.0.0"));
     edit(governed.apply("2.0.0"));
     assertEquals(List.of("n2"), fail("n1").nodesWithRunningJobs());

@@ -1,19 +1,21 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.List;
-import io.nodewright.engine.rollout.Budget;
-import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.engine.revision.RevisionView;
-import java.util.Comparator;
-import io.nodewright.engine.action.Action;
-import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.engine.revision.RevisionAnnotations;
-import io.nodewright.engine.status.Condition;
-import io.nodewright.engine.action.EventType;
-import java.util.stream.Stream;
-import java.time.Duration;
+
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.status.Condition;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// A test superclass with four nodes and the NodeWright `nw`, whose package is `app`.
 abstract class RevisionFixture {
@@ -41,13 +43,18 @@ abstract class RevisionFixture {
   TestFleet undo(Fixtures.NodeWrightBuilder spec) {
     String id = RevisionId.of(spec.build().spec().packages());
     fleet.allActions().clear();
-    return fleet.edit("nw", spec).annotate("nw", old -> new RevisionAnnotations(id, old.approved(), old.automatic())).settle();
+    return fleet
+        .edit("nw", spec)
+        .annotate("nw", old -> new RevisionAnnotations(id, old.approved(), old.automatic()))
+        .settle();
   }
 
   TestFleet approve() {
     String pending = fleet.published("nw").rollout().pendingApproval();
     assertFalse(pending.isEmpty(), "nothing waits for approval");
-    return fleet.annotate("nw", old -> new RevisionAnnotations(old.rollbackTo(), pending, old.automatic())).settle();
+    return fleet
+        .annotate("nw", old -> new RevisionAnnotations(old.rollbackTo(), pending, old.automatic()))
+        .settle();
   }
 
   /// Fails the running stage of `app` permanently, and forgets the actions before that.
@@ -58,25 +65,49 @@ abstract class RevisionFixture {
 
   /// The Jobs created on the node, such as `uninstall app:2.0.0` or `reboot`.
   List<String> ran(String node) {
-    return fleet.allActions().stream().flatMap(action -> switch (action) {
-      case Action.CreateStageJob(var job) when job.key().node().equals(node) -> Stream.of(job.key().stage().word() + " " + job.key().ref().shown());
-      case Action.CreateInterruptJob(var job) when job.key().node().equals(node) -> Stream.of(job.interrupt().type().word());
-      default -> Stream.<String>empty();
-    }).toList();
+    return fleet.allActions().stream()
+        .flatMap(
+            action ->
+                switch (action) {
+                  case Action.CreateStageJob(var job) when job.key().node().equals(node) ->
+                      Stream.of(job.key().stage().word() + " " + job.key().ref().shown());
+                  case Action.CreateInterruptJob(var job) when job.key().node().equals(node) ->
+                      Stream.of(job.interrupt().type().word());
+                  default -> Stream.<String>empty();
+                })
+        .toList();
   }
 
   /// The nodes on which a Job was created, in the order of their first Job.
   List<String> reached() {
-    return fleet.allActions().stream().flatMap(action -> action instanceof Action.CreateStageJob(var job) ? Stream.of(job.key().node()) : Stream.empty()).distinct().toList();
+    return fleet.allActions().stream()
+        .flatMap(
+            action ->
+                action instanceof Action.CreateStageJob(var job)
+                    ? Stream.of(job.key().node())
+                    : Stream.empty())
+        .distinct()
+        .toList();
   }
 
   List<String> events(EventType type) {
-    return fleet.allActions().stream().flatMap(action -> action instanceof Action.RecordEvent(var event) && event.action().equals(type.action()) && event.regarding() instanceof Action.Subject.OfNodeWright ? Stream.of(event.note()) : Stream.empty()).toList();
+    return fleet.allActions().stream()
+        .flatMap(
+            action ->
+                action instanceof Action.RecordEvent(var event)
+                        && event.action().equals(type.action())
+                        && event.regarding() instanceof Action.Subject.OfNodeWright
+                    ? Stream.of(event.note())
+                    : Stream.empty())
+        .toList();
   }
 
   /// Each revision's number and result, such as `1 Complete`.
   List<String> revisions() {
-    return fleet.revisions().values().stream().sorted(Comparator.comparing(RevisionView::number)).map(each -> each.number() + " " + each.state().result().word()).toList();
+    return fleet.revisions().values().stream()
+        .sorted(Comparator.comparingLong(RevisionView::number))
+        .map(each -> each.number() + " " + each.state().result().word())
+        .toList();
   }
 
   /// The message of the condition; empty if it is not true.

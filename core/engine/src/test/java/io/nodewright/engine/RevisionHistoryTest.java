@@ -1,17 +1,19 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.nodewright.engine.status.Status;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.nodewright.engine.revision.RevisionView;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.Refusal;
-import java.util.stream.Stream;
+import io.nodewright.engine.status.Status;
 import java.time.Duration;
-import static io.nodewright.engine.drain.PodBuilder.aPod;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class RevisionHistoryTest extends RevisionFixture {
   private List<NodeRun> runs(String node) {
@@ -25,13 +27,25 @@ class RevisionHistoryTest extends RevisionFixture {
     edit(spec(app("2.0.0")));
     edit(spec(app("3.0.0")));
     assertEquals(List.of("1 Complete", "2 Superseded", "3 Progressing"), revisions());
-    assertEquals(List.of(1), fleet.revisions().values().stream().filter(each -> each.number() == 2).map(each -> each.state().nodes()).toList());
+    assertEquals(
+        List.of(1),
+        fleet.revisions().values().stream()
+            .filter(each -> each.number() == 2)
+            .map(each -> each.state().nodes())
+            .toList());
   }
 
   @Test
   void aRevisionIsStoredAsCompleteBeforeTheStatusSaysReady() {
     fleet.nodeWright(spec(app("1.0.0"))).runToCompletion();
-    List<Action> last = fleet.allActions().stream().filter(each -> each instanceof Action.UpdateRevision || (each instanceof Action.WriteStatus write && write.status().status() == Status.COMPLETE)).toList();
+    List<Action> last =
+        fleet.allActions().stream()
+            .filter(
+                each ->
+                    each instanceof Action.UpdateRevision
+                        || (each instanceof Action.WriteStatus write
+                            && write.status().status() == Status.COMPLETE))
+            .toList();
     assertInstanceOf(Action.UpdateRevision.class, last.getFirst());
   }
 
@@ -49,12 +63,17 @@ class RevisionHistoryTest extends RevisionFixture {
   void revisionsWithoutAnOwnerAreAdopted() {
     install(spec(app("1.0.0")));
     fleet.revisions().replaceAll((_, each) -> each.toBuilder().ownerUid("").build());
-    assertEquals(List.of("uid-nw"), fleet.settle().revisions().values().stream().map(RevisionView::ownerUid).toList());
+    assertEquals(
+        List.of("uid-nw"),
+        fleet.settle().revisions().values().stream().map(RevisionView::ownerUid).toList());
   }
 
   @Test
   void aRejectedRevisionDoesNotHoldTheRollout() {
-    fleet.refuse(RevisionView.refusalKey("nw"), Refusal.Kind.REJECTED, "quota").nodeWright(spec(app("1.0.0"))).settle();
+    fleet
+        .refuse(RevisionView.refusalKey("nw"), Refusal.Kind.REJECTED, "quota")
+        .nodeWright(spec(app("1.0.0")))
+        .settle();
     assertEquals(List.of(), revisions());
     assertEquals("apply", fleet.running("n1", "app"));
   }
@@ -69,8 +88,12 @@ class RevisionHistoryTest extends RevisionFixture {
     fleet.settle();
     NodeRun run = runs("n1").getFirst();
     assertEquals(NodeRun.Result.COMPLETE, run.result());
-    assertEquals(List.of(3L, 4L, 5L), Stream.of(run.drain(), run.stages(), run.interrupt()).map(Duration::toMinutes).toList());
-    assertEquals(List.of(Stage.APPLY, Stage.CONFIG, Stage.INTERRUPT, Stage.POST_INTERRUPT), run.packages().getFirst().stages());
+    assertEquals(
+        List.of(3L, 4L, 5L),
+        Stream.of(run.drain(), run.stages(), run.interrupt()).map(Duration::toMinutes).toList());
+    assertEquals(
+        List.of(Stage.APPLY, Stage.CONFIG, Stage.INTERRUPT, Stage.POST_INTERRUPT),
+        run.packages().getFirst().stages());
   }
 
   @Test

@@ -1,9 +1,4 @@
 package io.nodewright.engine;
-import io.nodewright.engine.revision.Rollback;
-import io.nodewright.engine.revision.RevisionState;
-import io.nodewright.engine.revision.RevisionAnnotations;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.engine.revision.AutomaticRollback;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -33,6 +28,11 @@ import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.AutomaticRollback;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
@@ -87,10 +87,10 @@ public final class TestFleet {
   private final SortedMap<String, ConfigMapView> configMaps = new TreeMap<>();
   private final SortedMap<String, MetadataView> metadata = new TreeMap<>();
   private final SortedMap<String, RevisionView> revisions = new TreeMap<>();
-private final Map<JobKey, Refusal> refusals = new HashMap<>();
+  private final Map<JobKey, Refusal> refusals = new HashMap<>();
   private final List<Action> lastActions = new ArrayList<>();
   private final List<Action> allActions = new ArrayList<>();
-private final TestPods pods = new TestPods();
+  private final TestPods pods = new TestPods();
   private final SortedMap<String, String> busy = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, String>> emittedEvents = new TreeMap<>();
   private final SortedMap<JobKey, InterruptJob> interrupts =
@@ -394,7 +394,8 @@ private final TestPods pods = new TestPods();
         new TreeMap<>(busy),
         pods.seenOn(nodes.keySet(), nodeWrights.values()),
         new TreeMap<>(emittedEvents),
-        new TreeMap<>(maintenance), new TreeMap<>(revisions));
+        new TreeMap<>(maintenance),
+        new TreeMap<>(revisions));
   }
 
   public Decision last() {
@@ -618,7 +619,9 @@ private final TestPods pods = new TestPods();
             edited.specProblems(),
             old.status(),
             old.stoppedCompartments(),
-            old.deletingDependents(), old.annotations(), Rollback.NONE));
+            old.deletingDependents(),
+            old.annotations(),
+            Rollback.NONE));
     return this;
   }
 
@@ -904,10 +907,30 @@ private final TestPods pods = new TestPods();
       case Action.WriteStatus(NodeWrightView seen, PublishedStatus status, boolean _) ->
           change(seen, seen.finalizer(), seen.operatorVersion(), status);
       case Action.RecordEvent _ -> {}
-case Action.RecordRollback(NodeWrightView seen, AutomaticRollback rollback) -> annotate(seen.name(), old -> new RevisionAnnotations(old.rollbackTo(), old.approved(), rollback));
-case Action.CreateRevision(NodeWrightView owner, String id, long number, RevisionState state) -> revisions.put(owner.name() + id, new RevisionView(owner.name(), owner.name() + id, "uid", "1", owner.uid(), number, id, owner.spec().packages(), state));
-case Action.UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state) -> revisions.put(seen.name(), seen.toBuilder().ownerUid(owner.uid()).state(state).build());
-case Action.DeleteRevision(RevisionView seen) -> revisions.remove(seen.name());
+      case Action.RecordRollback(NodeWrightView seen, AutomaticRollback rollback) ->
+          annotate(
+              seen.name(),
+              old -> new RevisionAnnotations(old.rollbackTo(), old.approved(), rollback));
+      case Action.CreateRevision(
+              NodeWrightView owner,
+              String id,
+              long number,
+              RevisionState state) ->
+          revisions.put(
+              owner.name() + id,
+              new RevisionView(
+                  owner.name(),
+                  owner.name() + id,
+                  "uid",
+                  "1",
+                  owner.uid(),
+                  number,
+                  id,
+                  owner.spec().packages(),
+                  state));
+      case Action.UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state) ->
+          revisions.put(seen.name(), seen.toBuilder().ownerUid(owner.uid()).state(state).build());
+      case Action.DeleteRevision(RevisionView seen) -> revisions.remove(seen.name());
       case Action.RecordStops(NodeWrightView seen, var stopped) ->
           metadata(seen, stopped, seen.deletingDependents());
       case Action.CheckEviction(var pod, var _, var nodeWright) ->
@@ -1147,7 +1170,12 @@ case Action.DeleteRevision(RevisionView seen) -> revisions.remove(seen.name());
 
   TestFleet annotate(String name, UnaryOperator<RevisionAnnotations> edit) {
     NodeWrightView view = nodeWright(name);
-    nodeWrights.put(name, view.toBuilder().resourceVersion(next()).annotations(edit.apply(view.annotations())).build());
+    nodeWrights.put(
+        name,
+        view.toBuilder()
+            .resourceVersion(next())
+            .annotations(edit.apply(view.annotations()))
+            .build());
     return this;
   }
 

@@ -1,25 +1,33 @@
 package io.nodewright.engine;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.nodewright.engine.status.Status;
-import java.util.Map;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.nodewright.engine.action.NodeEdit;
-import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.lifecycle.Interrupt;
-import java.util.function.Function;
-import io.nodewright.engine.action.Action;
-import java.util.Collections;
-import java.util.Set;
-import java.time.Duration;
-import java.util.stream.Stream;
-import io.nodewright.engine.action.EventType;
+
 import static io.nodewright.engine.Fixtures.START;
-import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.status.Status;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 class UndoTest extends RevisionFixture {
-  private static final List<String> REPLACED = List.of("uninstall app:2.0.0", "apply app:1.0.0", "config app:1.0.0", "reboot", "post-interrupt app:1.0.0");
+  private static final List<String> REPLACED =
+      List.of(
+          "uninstall app:2.0.0",
+          "apply app:1.0.0",
+          "config app:1.0.0",
+          "reboot",
+          "post-interrupt app:1.0.0");
 
   private void failOnSecondNode() {
     install(spec(app("1.0.0")));
@@ -46,7 +54,15 @@ class UndoTest extends RevisionFixture {
     failOnSecondNode();
     undo(spec(app("1.0.0"))).complete("n2", "app").settle();
     assertEquals("apply", fleet.running("n2", "app"));
-    assertEquals(List.of(), fleet.allActions().stream().filter(each -> each instanceof Action.PatchNode patch && patch.edits().stream().anyMatch(NodeEdit.ReleaseCordon.class::isInstance)).toList());
+    assertEquals(
+        List.of(),
+        fleet.allActions().stream()
+            .filter(
+                each ->
+                    each instanceof Action.PatchNode patch
+                        && patch.edits().stream()
+                            .anyMatch(NodeEdit.ReleaseCordon.class::isInstance))
+            .toList());
   }
 
   @Test
@@ -73,14 +89,18 @@ class UndoTest extends RevisionFixture {
     edit(spec(app("2.0.0"))).runNodeToCompletion("n1");
     undo(spec(aPackage("app", "1.0.0"))).nodes("n5").runToCompletion();
     assertEquals(REPLACED, ran("n1"));
-    assertEquals(List.of("apply app:1.0.0", "config app:1.0.0"), ran("n5"), "a new node owes no reboot");
+    assertEquals(
+        List.of("apply app:1.0.0", "config app:1.0.0"), ran("n5"), "a new node owes no reboot");
   }
 
   @Test
   void configGoesBackAtOnceWithTheInterruptOfAKeyThatOnlyTheBadRevisionHad() {
     install(spec(app("1.0.0").config("a", "1")));
-    edit(spec(app("1.0.0").config("a", "1").config("b", "2").onChange("b", Interrupt.Type.REBOOT))).runNodeToCompletion("n1").complete("n2", "app");
-    assertEquals(Map.of("a", "1"), undo(spec(app("1.0.0").config("a", "1"))).delivered("nw", "app|1.0.0"));
+    edit(spec(app("1.0.0").config("a", "1").config("b", "2").onChange("b", Interrupt.Type.REBOOT)))
+        .runNodeToCompletion("n1")
+        .complete("n2", "app");
+    assertEquals(
+        Map.of("a", "1"), undo(spec(app("1.0.0").config("a", "1"))).delivered("nw", "app|1.0.0"));
     fleet.runToCompletion();
     assertEquals(List.of("n2", "n1"), reached());
     assertEquals(List.of("config app:1.0.0", "reboot", "post-interrupt app:1.0.0"), ran("n1"));
@@ -89,11 +109,18 @@ class UndoTest extends RevisionFixture {
   @Test
   void anAddedPackageIsUninstalledOrReportedAsLeftBehind() {
     install(spec(app("1.0.0")));
-    edit(spec(app("1.0.0")).with(aPackage("extra", "1.0.0").uninstall(true, false)).with(aPackage("stays", "1.0.0"))).runNodeToCompletion("n1");
+    edit(spec(app("1.0.0"))
+            .with(aPackage("extra", "1.0.0").uninstall(true, false))
+            .with(aPackage("stays", "1.0.0")))
+        .runNodeToCompletion("n1");
     undo(spec(app("1.0.0"))).runToCompletion();
     assertEquals(List.of("uninstall extra:1.0.0"), ran("n1"));
     assertEquals(List.of(), ran("n3"));
-    assertEquals(1, events(EventType.PACKAGE_NOT_REMOVED).stream().filter(note -> note.contains("[stays]")).count());
+    assertEquals(
+        1,
+        events(EventType.PACKAGE_NOT_REMOVED).stream()
+            .filter(note -> note.contains("[stays]"))
+            .count());
     assertEquals("app:1.0.0", fleet.published("nw").packageList());
   }
 
@@ -113,7 +140,8 @@ class UndoTest extends RevisionFixture {
     edit(spec(app("3.0.0")));
     fail("n1");
     undo(spec(app("1.0.0"))).runToCompletion();
-    assertEquals(Stream.concat(Stream.of("uninstall app:3.0.0"), REPLACED.stream()).toList(), ran("n1"));
+    assertEquals(
+        Stream.concat(Stream.of("uninstall app:3.0.0"), REPLACED.stream()).toList(), ran("n1"));
   }
 
   @Test
@@ -137,19 +165,36 @@ class UndoTest extends RevisionFixture {
 
   @Test
   void dependentsAreUninstalledFirstAndInstalledLast() {
-    Function<String, Fixtures.NodeWrightBuilder> both = version -> spec(aPackage("app", version).uninstall(true, false).dependsOn("lib", version)).with(aPackage("lib", version).uninstall(true, false));
+    Function<String, Fixtures.NodeWrightBuilder> both =
+        version ->
+            spec(aPackage("app", version).uninstall(true, false).dependsOn("lib", version))
+                .with(aPackage("lib", version).uninstall(true, false));
     install(both.apply("1.0.0"));
     edit(both.apply("2.0.0")).runToCompletion();
     undo(both.apply("1.0.0")).runToCompletion();
-    assertEquals(List.of("uninstall app:2.0.0", "uninstall lib:2.0.0", "apply lib:1.0.0", "config lib:1.0.0", "apply app:1.0.0", "config app:1.0.0"), ran("n1"));
+    assertEquals(
+        List.of(
+            "uninstall app:2.0.0",
+            "uninstall lib:2.0.0",
+            "apply lib:1.0.0",
+            "config lib:1.0.0",
+            "apply app:1.0.0",
+            "config app:1.0.0"),
+        ran("n1"));
   }
 
   @Test
   void packagesThatReturnTogetherShareOneReboot() {
-    Function<String, Fixtures.NodeWrightBuilder> both = version -> spec(app(version)).with(aPackage("lib", version).interrupt(Interrupt.Type.REBOOT));
+    Function<String, Fixtures.NodeWrightBuilder> both =
+        version ->
+            spec(app(version)).with(aPackage("lib", version).interrupt(Interrupt.Type.REBOOT));
     install(both.apply("1.0.0"));
     edit(both.apply("2.0.0")).runToCompletion();
-    undo(both.apply("1.0.0")).complete("n1", "lib").settle().complete("n1", "lib").runToCompletion();
+    undo(both.apply("1.0.0"))
+        .complete("n1", "lib")
+        .settle()
+        .complete("n1", "lib")
+        .runToCompletion();
     assertEquals(1, Collections.frequency(ran("n1"), "reboot"));
   }
 }

@@ -1,22 +1,23 @@
 package io.nodewright.sandbox;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
-import java.io.IOException;
-import java.util.TreeSet;
-import java.util.SortedMap;
-import java.util.HashMap;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.stream.Collectors;
-import java.util.concurrent.Executors;
-import java.util.Map;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
+
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A NodeWright on four sandbox hosts, and two changes to it that fail: a version whose upgrade
 /// fails on the third node, and a config that makes a node fail its health check.
@@ -26,10 +27,12 @@ public final class FailingChange implements AutoCloseable {
 
   private static final String DIRECTORY = "/etc/app";
   private static final String BREAKS_UPGRADE = "/etc/breaks-upgrade";
-  private static final List<String> MODES = List.of("apply", "upgrade", "config", "post-interrupt", "uninstall");
+  private static final List<String> MODES =
+      List.of("apply", "upgrade", "config", "post-interrupt", "uninstall");
 
   /// Version 2.0.0 has a file that only its own uninstall removes.
-  private static final String SCRIPT = """
+  private static final String SCRIPT =
+      """
       #!/bin/bash
       set -e
       mkdir -p /etc/app
@@ -43,7 +46,8 @@ public final class FailingChange implements AutoCloseable {
       esac
       """;
 
-  private static final String POLICY = """
+  private static final String POLICY =
+      """
       apiVersion: nodewright.nvidia.com/v1alpha1
       kind: MaintenancePolicy
       metadata: {name: health}
@@ -63,13 +67,17 @@ public final class FailingChange implements AutoCloseable {
   public FailingChange(Sandbox sandbox, Path folder) throws IOException {
     this.sandbox = sandbox;
     for (String version : List.of("1.0.0", "2.0.0")) {
-      Path source = Files.createDirectories(folder.resolve("app-" + version).resolve("skyhook_dir"));
+      Path source =
+          Files.createDirectories(folder.resolve("app-" + version).resolve("skyhook_dir"));
       Files.writeString(source.resolve("run.sh"), SCRIPT.replace("VERSION", version));
       Files.writeString(source.resolveSibling("config.json"), packageConfig(version));
-      sandbox.images().addPackage("nodewright.local/app:" + version, source.resolve("..").normalize());
+      sandbox
+          .images()
+          .addPackage("nodewright.local/app:" + version, source.resolve("..").normalize());
     }
     Files.writeString(sandbox.node(NODES.get(2)).file(BREAKS_UPGRADE), "");
-    detector.scheduleWithFixedDelay(() -> NODES.forEach(this::detect), 0, 100, TimeUnit.MILLISECONDS);
+    detector.scheduleWithFixedDelay(
+        () -> NODES.forEach(this::detect), 0, 100, TimeUnit.MILLISECONDS);
   }
 
   public void addHealthCheck() {
@@ -91,7 +99,12 @@ public final class FailingChange implements AutoCloseable {
           packages:
             app: {version: %s, image: nodewright.local/app, uninstall: {enabled: true}, %s,
               configMap: {main.conf: "a < b && c\\nd\\n"%s}, configInterrupts: {"*.conf": {type: reboot}}}
-        """.formatted(rollout, version, fields.isEmpty() ? "stageTimeout: 1h" : fields, bad ? ", bad.conf: x" : "");
+        """
+        .formatted(
+            rollout,
+            version,
+            fields.isEmpty() ? "stageTimeout: 1h" : fields,
+            bad ? ", bad.conf: x" : "");
   }
 
   /// The content of every file of the package, by node and path.
@@ -109,14 +122,28 @@ public final class FailingChange implements AutoCloseable {
   }
 
   public List<String> cordoned() {
-    return NODES.stream().filter(node -> Boolean.TRUE.equals(sandbox.client().nodes().withName(node).require().getSpec().getUnschedulable())).toList();
+    return NODES.stream()
+        .filter(
+            node ->
+                Boolean.TRUE.equals(
+                    sandbox.client().nodes().withName(node).require().getSpec().getUnschedulable()))
+        .toList();
   }
 
   /// The node's boot ID and the UIDs of its Jobs, which change if any work is done there.
   public Set<String> traces(String node) {
     Set<String> traces = new TreeSet<>();
     traces.add(bootId(node));
-    sandbox.client().batch().v1().jobs().inNamespace(OperatorProcess.NAMESPACE).withLabel(Keys.NODE, node).list().getItems().forEach(job -> traces.add(job.getMetadata().getUid()));
+    sandbox
+        .client()
+        .batch()
+        .v1()
+        .jobs()
+        .inNamespace(OperatorProcess.NAMESPACE)
+        .withLabel(Keys.NODE, node)
+        .list()
+        .getItems()
+        .forEach(job -> traces.add(job.getMetadata().getUid()));
     return traces;
   }
 
@@ -127,18 +154,31 @@ public final class FailingChange implements AutoCloseable {
   private void detect(String node) {
     boolean bad = Files.exists(sandbox.node(node).file(DIRECTORY + "/config/bad.conf"));
     if (bad != unhealthy.getOrDefault(node, false)) {
-      sandbox.client().nodes().withName(node).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":{\"unhealthy\":%s}}}".formatted(bad ? "\"true\"" : "null"));
+      sandbox
+          .client()
+          .nodes()
+          .withName(node)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              "{\"metadata\":{\"labels\":{\"unhealthy\":%s}}}"
+                  .formatted(bad ? "\"true\"" : "null"));
       unhealthy.put(node, bad);
     }
   }
 
   private static String packageConfig(String version) {
-    String step = """
+    String step =
+        """
         "%1$s":[{"name":"%1$s","path":"run.sh","arguments":["%1$s"],"returncodes":[0],"on_host":true,"idempotence":true,"upgrade_step":false}]""";
-    String modes = MODES.stream().flatMap(mode -> Stream.of(mode, mode + "-check")).map(step::formatted).collect(Collectors.joining(","));
+    String modes =
+        MODES.stream()
+            .flatMap(mode -> Stream.of(mode, mode + "-check"))
+            .map(step::formatted)
+            .collect(Collectors.joining(","));
     return """
         {"schema_version":"v1","root_dir":"/","package_name":"app","package_version":"%s","expected_config_files":[],"modes":{%s}}
-        """.formatted(version, modes);
+        """
+        .formatted(version, modes);
   }
 
   @Override

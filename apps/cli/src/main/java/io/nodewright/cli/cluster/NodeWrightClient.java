@@ -1,20 +1,20 @@
 package io.nodewright.cli.cluster;
-import java.util.function.Supplier;
-import java.util.Collection;
-import io.nodewright.engine.revision.RevisionView;
-import java.util.List;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,7 +27,7 @@ public final class NodeWrightClient {
 
   private static final int MAX_TRIES = 10;
 
-private final ApiClient api;
+  private final ApiClient api;
 
   private final Supplier<Collection<RevisionView>> revisions;
 
@@ -52,11 +52,15 @@ private final ApiClient api;
   /// A NodeWright as JSON, and its view with the spec's own packages.
   public record Manifest(ObjectNode json, NodeWrightView view) {}
 
+  /// The NodeWright as it is stored.
+  ///
   /// @throws Failure if the NodeWright does not exist
   public Manifest manifest(String name) {
     try {
       byte[] stored = api.get(PATH + "/" + ApiClient.encoded(name));
-      return new Manifest((ObjectNode) JSON.readTree(stored), NodeWrightViews.of(api.typed(stored, NodeWright.class)));
+      return new Manifest(
+          (ObjectNode) JSON.readTree(stored),
+          NodeWrightViews.of(api.typed(stored, NodeWright.class)));
     } catch (ApiFailure e) {
       throw e.notFound() ? missing(name) : e;
     }
@@ -70,7 +74,9 @@ private final ApiClient api;
     for (int tries = 1; ; tries++) {
       NodeWrightView now = manifest(seen.name()).view();
       if (!now.uid().equals(seen.uid()) || now.generation() != seen.generation()) {
-        throw new Failure("nodewright \"%s\" has changed in the meantime; run the command again".formatted(seen.name()));
+        throw new Failure(
+            "nodewright \"%s\" has changed in the meantime; run the command again"
+                .formatted(seen.name()));
       }
       patch.withObjectProperty("metadata").put("resourceVersion", now.resourceVersion());
       try {
@@ -159,7 +165,10 @@ private final ApiClient api;
     api.items(
         PATH,
         item -> {
-          NodeWrightView view = view(api.typed(JSON.writeValueAsString(item).getBytes(StandardCharsets.UTF_8),
+          NodeWrightView view =
+              view(
+                  api.typed(
+                      JSON.writeValueAsString(item).getBytes(StandardCharsets.UTF_8),
                       NodeWright.class));
           all.put(view.name(), view);
         });

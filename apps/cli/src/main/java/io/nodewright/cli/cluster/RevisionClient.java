@@ -1,19 +1,20 @@
 package io.nodewright.cli.cluster;
-import java.util.ArrayList;
-import io.nodewright.engine.revision.Revisions;
-import java.util.SortedMap;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.Objects;
-import io.nodewright.engine.snapshot.NodeWrightView;
+
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.nodewright.api.Keys;
+import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import java.util.List;
-import io.nodewright.api.resource.ControllerRevisions;
-import io.nodewright.api.Keys;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 /// Reads the ControllerRevisions in the operator's namespace.
 public record RevisionClient(Lister api, String namespace) {
@@ -26,7 +27,8 @@ public record RevisionClient(Lister api, String namespace) {
   /// The revisions of all NodeWrights, by name.
   public SortedMap<String, RevisionView> all() {
     SortedMap<String, RevisionView> byName = new TreeMap<>();
-    api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view).forEach(each -> byName.put(each.name(), each));
+    api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view)
+        .forEach(each -> byName.put(each.name(), each));
     return byName;
   }
 
@@ -42,16 +44,23 @@ public record RevisionClient(Lister api, String namespace) {
   public Stored of(NodeWrightView nodeWright) {
     List<RevisionView> views = new ArrayList<>();
     Map<String, JsonNode> packages = new HashMap<>();
-    for (ControllerRevision each : api.list(path(Keys.NAME + "=" + nodeWright.name()), ControllerRevision.class, Optional::of)) {
-      ControllerRevisions.view(each).ifPresent(view -> {
-        views.add(view);
-        packages.put(view.id(), ControllerRevisions.packages(each).orElseThrow());
-      });
+    for (ControllerRevision each :
+        api.list(
+            path(Keys.NAME + "=" + nodeWright.name()), ControllerRevision.class, Optional::of)) {
+      ControllerRevisions.view(each)
+          .ifPresent(
+              view -> {
+                views.add(view);
+                packages.put(view.id(), ControllerRevisions.packages(each).orElseThrow());
+              });
     }
     return new Stored(Revisions.of(views, nodeWright.name(), nodeWright.uid()), packages);
   }
 
   private String path(String selector) {
-    return "/apis/apps/v1/namespaces/" + namespace + "/controllerrevisions?labelSelector=" + ApiClient.encoded(selector);
+    return "/apis/apps/v1/namespaces/"
+        + namespace
+        + "/controllerrevisions?labelSelector="
+        + ApiClient.encoded(selector);
   }
 }

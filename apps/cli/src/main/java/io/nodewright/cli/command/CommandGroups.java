@@ -76,12 +76,25 @@ final class CommandGroups {
     }
   }
 
-  @Command(name = "rollout", description = "Show revisions, undo a change, and approve a canary.", customSynopsis = "${ROOT-COMMAND-NAME} rollout <command> [flags]", footer = {"", "Examples:", "  kubectl nodewright rollout history kernel-tune", "  kubectl nodewright rollout undo kernel-tune", "  kubectl nodewright rollout approve kernel-tune"})
+  @Command(
+      name = "rollout",
+      description = "Show revisions, undo a change, and approve a canary.",
+      customSynopsis = "${ROOT-COMMAND-NAME} rollout <command> [flags]",
+      footer = {
+        "",
+        "Examples:",
+        "  kubectl nodewright rollout history kernel-tune",
+        "  kubectl nodewright rollout undo kernel-tune",
+        "  kubectl nodewright rollout approve kernel-tune"
+      })
   static final class RolloutCommands extends ParentCommand {
-    RolloutCommands(Session session) { super(session); }
+    RolloutCommands(Session session) {
+      super(session);
+    }
   }
 
-  @Command(name = "lifecycle",
+  @Command(
+      name = "lifecycle",
       description = "Same as the top-level verbs: pause, resume, disable, enable.",
       customSynopsis = "${ROOT-COMMAND-NAME} lifecycle <command> [flags]",
       footer = {

@@ -60,7 +60,7 @@ public final class CommandTree {
     all.put("package", () -> packages(session, words));
     all.put("lifecycle", () -> verbs(session));
     all.put("rollout", () -> rollouts(session));
-all.put("plan", () -> new CommandLine(new PlanCommand(session)));
+    all.put("plan", () -> new CommandLine(new PlanCommand(session)));
     all.put("explain", () -> new CommandLine(new ExplainCommand(session)));
     all.put("dashboard", () -> new CommandLine(new DashboardCommand(session)));
     all.put("events", () -> new CommandLine(new EventsCommand(session)));
@@ -77,7 +77,12 @@ all.put("plan", () -> new CommandLine(new PlanCommand(session)));
         .addSubcommand(new PolicyResetCommand(session));
   }
 
-private static CommandLine rollouts(Session session) { return new CommandLine(new CommandGroups.RolloutCommands(session)).addSubcommand(new RolloutHistoryCommand(session)).addSubcommand(new RolloutUndoCommand(session)).addSubcommand(new RolloutApproveCommand(session)); }
+  private static CommandLine rollouts(Session session) {
+    return new CommandLine(new CommandGroups.RolloutCommands(session))
+        .addSubcommand(new RolloutHistoryCommand(session))
+        .addSubcommand(new RolloutUndoCommand(session))
+        .addSubcommand(new RolloutApproveCommand(session));
+  }
 
   private static CommandLine nodes(Session session) {
     return new CommandLine(new CommandGroups.NodeCommands(session))

@@ -112,7 +112,10 @@ final class Completion {
           "lifecycle enable",
           "reset",
           "wait",
-          "rollout history", "rollout undo", "rollout approve", "deployment-policy reset",
+          "rollout history",
+          "rollout undo",
+          "rollout approve",
+          "deployment-policy reset",
           "dp reset" ->
           position == 0 ? nodeWrights() : List.of();
       case "explain", "events", "history" -> {

@@ -1,9 +1,9 @@
 package io.nodewright.cli.command;
-import io.nodewright.cli.cluster.RevisionClient;
 
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.OperatorDeployment;
+import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.Explanation;
@@ -116,7 +116,14 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private static String header(NodeWrightView view) {
-    return "NodeWright %s: %s, %s nodes complete%s".formatted(view.name(), view.status().status().word(), view.status().completeNodes(), RevisionClient.neededFor(view) && view.status().rollout().revision() > 0 ? " at revision " + view.status().rollout().revision() : "");
+    return "NodeWright %s: %s, %s nodes complete%s"
+        .formatted(
+            view.name(),
+            view.status().status().word(),
+            view.status().completeNodes(),
+            RevisionClient.neededFor(view) && view.status().rollout().revision() > 0
+                ? " at revision " + view.status().rollout().revision()
+                : "");
   }
 
   private void explainNodes(Explanation fleet, List<String> nodes, String only, Instant now) {

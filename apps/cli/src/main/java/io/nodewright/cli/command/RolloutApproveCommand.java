@@ -1,30 +1,47 @@
 package io.nodewright.cli.command;
-import java.util.ArrayList;
-import io.nodewright.engine.revision.RolloutStatus;
+
+import io.nodewright.api.Keys;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.revision.Approval;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.cli.edit.ChangeReport;
-import org.jspecify.annotations.Nullable;
-import io.nodewright.api.Keys;
 import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import io.nodewright.cli.console.Failure;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-@Command(name = "approve", description = {"Let a rollout continue past the spec.rollout.pauseAt step that it waits at.", "The approval applies only to that revision and that step."}, customSynopsis = "${ROOT-COMMAND-NAME} rollout approve <nodewright> [flags]",
-    footer = {"", "Examples:", "  kubectl nodewright rollout approve kernel-tune", "  kubectl nodewright rollout approve kernel-tune --revision 3"})
+@Command(
+    name = "approve",
+    description = {
+      "Let a rollout continue past the spec.rollout.pauseAt step that it waits at.",
+      "The approval applies only to that revision and that step."
+    },
+    customSynopsis = "${ROOT-COMMAND-NAME} rollout approve <nodewright> [flags]",
+    footer = {
+      "",
+      "Examples:",
+      "  kubectl nodewright rollout approve kernel-tune",
+      "  kubectl nodewright rollout approve kernel-tune --revision 3"
+    })
 final class RolloutApproveCommand implements Callable<Integer> {
   private final Session session;
 
-  @Option(names = "--revision", paramLabel = "<number>", description = "Fail unless this is the revision that waits.")
+  @Option(
+      names = "--revision",
+      paramLabel = "<number>",
+      description = "Fail unless this is the revision that waits.")
   private @Nullable Long revision;
 
   /// Accepted like on the other commands that change a rollout. This one asks no question.
-  @Option(names = {"-y", "--confirm", "--yes"}, hidden = true)
+  @Option(
+      names = {"-y", "--confirm", "--yes"},
+      hidden = true)
   private boolean confirmed;
 
   @Parameters(arity = "0..*", hidden = true)
@@ -39,15 +56,27 @@ final class RolloutApproveCommand implements Callable<Integer> {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
     RolloutStatus status = nodeWright.status().rollout();
-    Approval approval = Approval.parse(status.pendingApproval()).filter(each -> each.revisionId().equals(RevisionId.of(nodeWright.spec().packages())))
-        .orElseThrow(() -> new Failure("nodewright \"%1$s\" is not waiting for approval; for details, run kubectl nodewright explain %1$s".formatted(name)));
+    Approval approval =
+        Approval.parse(status.pendingApproval())
+            .filter(each -> each.revisionId().equals(RevisionId.of(nodeWright.spec().packages())))
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "nodewright \"%1$s\" is not waiting for approval; for details, run kubectl nodewright explain %1$s"
+                            .formatted(name)));
     if (revision != null && revision != status.revision()) {
-      throw new Failure("the revision that waits for approval is %d, not %d".formatted(status.revision(), revision));
+      throw new Failure(
+          "the revision that waits for approval is %d, not %d"
+              .formatted(status.revision(), revision));
     }
     if (!session.dryRun()) {
       session.nodeWrights().annotate(name, Keys.APPROVED, approval.text());
     }
-    session.resultPrinter().result("NodeWright \"%s\": revision %d approved at the pauseAt step %s".formatted(name, status.revision(), approval.step().text()));
+    session
+        .resultPrinter()
+        .result(
+            "NodeWright \"%s\": revision %d approved at the pauseAt step %s"
+                .formatted(name, status.revision(), approval.step().text()));
     ChangeReport report = new ChangeReport();
     report.changed(name);
     session.finish(report, "rollout approve", name);

@@ -1,39 +1,58 @@
 package io.nodewright.cli.command;
-import io.nodewright.cli.console.OutputFormat;
-import java.util.List;
-import java.util.concurrent.Callable;
-import io.nodewright.cli.rollout.RevisionDiff;
-import tools.jackson.databind.json.JsonMapper;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import tools.jackson.databind.node.ObjectNode;
-import io.nodewright.engine.revision.Revisions;
-import io.nodewright.cli.console.Table;
-import java.util.Optional;
-import io.nodewright.cli.nodes.ResourceKind;
-import java.util.stream.Collectors;
-import io.nodewright.engine.revision.RevisionState;
-import io.nodewright.cli.cluster.RevisionClient;
-import io.nodewright.cli.rollout.RevisionRows;
-import io.nodewright.cli.rollout.NodeRunRows;
-import io.nodewright.cli.cluster.NodeSummary;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.cli.console.UsageFailure;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
-import io.nodewright.cli.console.Failure;
 
-@Command(name = "history", description = {"List the revisions of a NodeWright, and how each rollout ended.", "Each distinct spec.packages is a revision."}, customSynopsis = "${ROOT-COMMAND-NAME} rollout history <nodewright> [flags]",
-    footer = {"", "Examples:", "  kubectl nodewright rollout history kernel-tune", "  kubectl nodewright rollout history kernel-tune --revision 3", "  kubectl nodewright rollout history kernel-tune --node gpu2"})
+import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.cluster.RevisionClient;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.OutputFormat;
+import io.nodewright.cli.console.Table;
+import io.nodewright.cli.console.UsageFailure;
+import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.cli.rollout.NodeRunRows;
+import io.nodewright.cli.rollout.RevisionDiff;
+import io.nodewright.cli.rollout.RevisionRows;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+@Command(
+    name = "history",
+    description = {
+      "List the revisions of a NodeWright, and how each rollout ended.",
+      "Each distinct spec.packages is a revision."
+    },
+    customSynopsis = "${ROOT-COMMAND-NAME} rollout history <nodewright> [flags]",
+    footer = {
+      "",
+      "Examples:",
+      "  kubectl nodewright rollout history kernel-tune",
+      "  kubectl nodewright rollout history kernel-tune --revision 3",
+      "  kubectl nodewright rollout history kernel-tune --node gpu2"
+    })
 final class RolloutHistoryCommand implements Callable<Integer> {
   private final Session session;
 
-  @Option(names = "--revision", paramLabel = "<number>", description = "Show how this revision differs from the one before it.")
+  @Option(
+      names = "--revision",
+      paramLabel = "<number>",
+      description = "Show how this revision differs from the one before it.")
   private @Nullable Long revision;
 
-  @Option(names = "--node", paramLabel = "<node>", description = "Show what ran on this node, and how long it took.")
+  @Option(
+      names = "--node",
+      paramLabel = "<node>",
+      description = "Show what ran on this node, and how long it took.")
   private @Nullable String node;
 
   @Parameters(arity = "0..*", hidden = true)
@@ -51,26 +70,61 @@ final class RolloutHistoryCommand implements Callable<Integer> {
     }
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
     RevisionClient.Stored stored = session.revisions().of(nodeWright);
-    Optional<RevisionView> chosen = Optional.ofNullable(revision).map(number -> numbered(number, stored.revisions(), name));
+    Optional<RevisionView> chosen =
+        Optional.ofNullable(revision).map(number -> numbered(number, stored.revisions(), name));
     if (node != null) {
       showNode(ResourceKind.NODE.strip(node), name, stored.revisions(), chosen);
       return 0;
     }
-    boolean inProgress = stored.revisions().all().stream().anyMatch(each -> each.state().result() == RevisionState.Result.PROGRESSING);
-    RevisionRows rows = new RevisionRows(nodeWright, stored.revisions(), inProgress ? session.nodes().list().byName().values() : List.of());
-    chosen.ifPresentOrElse(each -> showRevision(rows.row(each), each, stored), () -> print(rows.rows(), RevisionRows.table(rows.rows(), session.format() == OutputFormat.WIDE)));
+    boolean inProgress =
+        stored.revisions().all().stream()
+            .anyMatch(each -> each.state().result() == RevisionState.Result.PROGRESSING);
+    RevisionRows rows =
+        new RevisionRows(
+            nodeWright,
+            stored.revisions(),
+            inProgress ? session.nodes().list().byName().values() : List.of());
+    chosen.ifPresentOrElse(
+        each -> showRevision(rows.row(each), each, stored),
+        () ->
+            print(
+                rows.rows(),
+                RevisionRows.table(rows.rows(), session.format() == OutputFormat.WIDE)));
     return 0;
   }
 
   /// @throws Failure if no revision has the number
   static RevisionView numbered(long number, Revisions revisions, String nodeWright) {
-    String stored = revisions.all().stream().map(RevisionView::number).sorted().map(String::valueOf).collect(Collectors.joining(", "));
-    return revisions.all().stream().filter(each -> each.number() == number).findFirst().orElseThrow(() -> new Failure("nodewright \"%s\" has no revision %d; %s".formatted(nodeWright, number, stored.isEmpty() ? "none is stored yet" : "it has " + stored)));
+    String stored =
+        revisions.all().stream()
+            .map(RevisionView::number)
+            .sorted()
+            .map(String::valueOf)
+            .collect(Collectors.joining(", "));
+    return revisions.all().stream()
+        .filter(each -> each.number() == number)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "nodewright \"%s\" has no revision %d; %s"
+                        .formatted(
+                            nodeWright,
+                            number,
+                            stored.isEmpty() ? "none is stored yet" : "it has " + stored)));
   }
 
-  private void showNode(String nodeName, String nodeWright, Revisions revisions, Optional<RevisionView> only) {
-    NodeSummary found = session.nodes().find(nodeName).orElseThrow(() -> new Failure("node \"" + nodeName + "\" not found"));
-    List<NodeRunRows.Row> rows = NodeRunRows.rows(found.rollout(nodeWright).history(), revisions).stream().filter(row -> only.map(each -> each.id().equals(row.id())).orElse(true)).toList();
+  private void showNode(
+      String nodeName, String nodeWright, Revisions revisions, Optional<RevisionView> only) {
+    NodeSummary found =
+        session
+            .nodes()
+            .find(nodeName)
+            .orElseThrow(() -> new Failure("node \"" + nodeName + "\" not found"));
+    List<NodeRunRows.Row> rows =
+        NodeRunRows.rows(found.rollout(nodeWright).history(), revisions).stream()
+            .filter(row -> only.map(each -> each.id().equals(row.id())).orElse(true))
+            .toList();
     print(rows, NodeRunRows.table(rows));
   }
 

@@ -1,35 +1,52 @@
 package io.nodewright.cli.command;
+
+import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.cluster.RevisionClient;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.migrate.ManifestObject;
-import java.util.TreeSet;
-import io.nodewright.cli.rollout.UndoEdit;
-import picocli.CommandLine.Mixin;
-import io.nodewright.cli.plan.PlanText;
-import java.util.List;
-import java.util.concurrent.Callable;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.cli.plan.PlanInput;
-import io.nodewright.cli.console.JsonYamlPrinter;
-import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.nodes.ResourceKind;
-import java.util.stream.Collectors;
-import io.nodewright.cli.cluster.RevisionClient;
+import io.nodewright.cli.plan.PlanInput;
+import io.nodewright.cli.plan.PlanText;
+import io.nodewright.cli.plan.Planner;
+import io.nodewright.cli.rollout.UndoEdit;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.ArrayList;
-import io.nodewright.engine.revision.RevisionView;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import io.nodewright.cli.console.Failure;
-import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.cli.plan.Planner;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-@Command(name = "undo", description = {"Return a NodeWright to the last revision that completed.", "Only nodes that later revisions reached do any work, within budgets and windows.", "With --dry-run=client -o yaml, prints the manifest to commit to Git instead."}, customSynopsis = "${ROOT-COMMAND-NAME} rollout undo <nodewright> [flags]",
-    footer = {"", "Examples:", "  kubectl nodewright rollout undo kernel-tune", "  kubectl nodewright rollout undo kernel-tune --to-revision 2 --yes", "  kubectl nodewright rollout undo kernel-tune --dry-run=client -o yaml"})
+@Command(
+    name = "undo",
+    description = {
+      "Return a NodeWright to the last revision that completed.",
+      "Only nodes that later revisions reached do any work, within budgets and windows.",
+      "With --dry-run=client -o yaml, prints the manifest to commit to Git instead."
+    },
+    customSynopsis = "${ROOT-COMMAND-NAME} rollout undo <nodewright> [flags]",
+    footer = {
+      "",
+      "Examples:",
+      "  kubectl nodewright rollout undo kernel-tune",
+      "  kubectl nodewright rollout undo kernel-tune --to-revision 2 --yes",
+      "  kubectl nodewright rollout undo kernel-tune --dry-run=client -o yaml"
+    })
 final class RolloutUndoCommand implements Callable<Integer> {
   private final Session session;
 
-  @Option(names = "--to-revision", paramLabel = "<number>", description = "The revision to return to; 0 for the last one that completed (default).")
+  @Option(
+      names = "--to-revision",
+      paramLabel = "<number>",
+      description = "The revision to return to; 0 for the last one that completed (default).")
   private long toRevision;
 
   @Mixin private ConfirmFlag confirm = new ConfirmFlag();
@@ -49,10 +66,15 @@ final class RolloutUndoCommand implements Callable<Integer> {
       throw new Failure("nodewright \"%s\" is being deleted".formatted(name));
     }
     RevisionClient.Stored stored = session.revisions().of(current.view());
-    RevisionView target = toRevision == 0 ? UndoEdit.defaultTarget(current.view(), stored.revisions()) : RolloutHistoryCommand.numbered(toRevision, stored.revisions(), name);
+    RevisionView target =
+        toRevision == 0
+            ? UndoEdit.defaultTarget(current.view(), stored.revisions())
+            : RolloutHistoryCommand.numbered(toRevision, stored.revisions(), name);
     UndoEdit edit = new UndoEdit(current, target, stored.packagesOf(target));
     if (edit.redundant(stored.revisions())) {
-      session.resultPrinter().result("NodeWright \"%s\" is already at revision %d".formatted(name, target.number()));
+      session
+          .resultPrinter()
+          .result("NodeWright \"%s\" is already at revision %d".formatted(name, target.number()));
     } else if (!session.dryRun()) {
       apply(edit);
     } else if (!session.format().machineReadable()) {
@@ -71,16 +93,34 @@ final class RolloutUndoCommand implements Callable<Integer> {
     session.preview(preview(edit));
     session.confirm(confirm.given());
     session.nodeWrights().mergeIfSameSpec(nodeWright, edit.patch());
-    session.resultPrinter().result("NodeWright \"%1$s\" is returning to revision %2$d; to follow it, run kubectl nodewright wait %1$s".formatted(nodeWright.name(), edit.target().number()));
+    session
+        .resultPrinter()
+        .result(
+            "NodeWright \"%1$s\" is returning to revision %2$d; to follow it, run kubectl nodewright wait %1$s"
+                .formatted(nodeWright.name(), edit.target().number()));
   }
 
   private List<String> preview(UndoEdit edit) {
-    String packages = edit.target().packages().values().stream().map(spec -> spec.ref().shown()).collect(Collectors.joining(", "));
+    String packages =
+        edit.target().packages().values().stream()
+            .map(spec -> spec.ref().shown())
+            .collect(Collectors.joining(", "));
     List<String> lines = new ArrayList<>();
-    lines.add("This will return NodeWright \"%s\" to revision %d (%s).".formatted(edit.current().view().name(), edit.target().number(), packages));
-    PlanInput input = new PlanInput(List.of(new ManifestObject("revision " + edit.target().number(), edit.manifestWithRemovals())), new TreeSet<>(), new TreeSet<>());
+    lines.add(
+        "This will return NodeWright \"%s\" to revision %d (%s)."
+            .formatted(edit.current().view().name(), edit.target().number(), packages));
+    PlanInput input =
+        new PlanInput(
+            List.of(
+                new ManifestObject(
+                    "revision " + edit.target().number(), edit.manifestWithRemovals())),
+            new TreeSet<>(),
+            new TreeSet<>());
     try {
-      lines.addAll(PlanText.lines(Planner.plan(session.api(), session.operators(), input, Instant.now()), session.format()));
+      lines.addAll(
+          PlanText.lines(
+              Planner.plan(session.api(), session.operators(), input, Instant.now()),
+              session.format()));
     } catch (ApiFailure e) {
       lines.add("The plan cannot be shown: " + e.line()); // that must not prevent an urgent undo
     }

@@ -1,16 +1,14 @@
 package io.nodewright.cli.command;
-import io.nodewright.cli.cluster.ApiFailure;
-import io.nodewright.cli.cluster.RevisionClient;
-import java.util.Collection;
-import io.nodewright.engine.revision.RevisionView;
 
 import io.nodewright.cli.cluster.ApiClient;
+import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.ApiGroupCheck;
 import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.cluster.NodeClient;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.OperatorVersionCheck;
+import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.cli.console.Console;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.JsonYamlPrinter;
@@ -19,7 +17,9 @@ import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.nodes.NodePatterns;
+import io.nodewright.engine.revision.RevisionView;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,4 @@
 package io.nodewright.cli.command;
-import io.nodewright.engine.status.HeldNodes;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Durations;
@@ -10,8 +8,10 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
     name = "wait",
     description = {
       "Wait for a NodeWright, or some of its nodes, to reach a status.",
-      "The status complete refers to the current spec. Progress is printed to stderr.", "Exits with 1 at once if the rollout has stopped or was rolled back."
+      "The status complete refers to the current spec. Progress is printed to stderr.",
+      "Exits with 1 at once if the rollout has stopped or was rolled back."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} wait <nodewright> [flags]",
     footer = {
@@ -89,15 +90,28 @@ final class WaitCommand implements Callable<Integer> {
     String lastProgress = "";
     while (true) {
       NodeWrightView now = session.nodeWrights().get(name);
-      if (status == Status.COMPLETE) { failIfRolledBack(now); }
- if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
+      if (status == Status.COMPLETE) {
+        failIfRolledBack(now);
+      }
+      if (reached(now, status) && (status != Status.COMPLETE || nodesAgree(now))) {
         session.console().result("NodeWright \"%s\": %s".formatted(name, status.word()));
         return 0;
       }
-      if (lastProgress.isEmpty()) { requireNodes(now); }
-if (status == Status.COMPLETE) { failIfStopped(now); }
+      if (lastProgress.isEmpty()) {
+        requireNodes(now);
+      }
+      if (status == Status.COMPLETE) {
+        failIfStopped(now);
+      }
       String progress =
-          "%s: %s, %s nodes complete%s".formatted(name, now.status().status().word(), now.status().completeNodes(), current(now, RolloutStatus.AWAITING_APPROVAL).map(each -> "; " + each.message()).orElse(""));
+          "%s: %s, %s nodes complete%s"
+              .formatted(
+                  name,
+                  now.status().status().word(),
+                  now.status().completeNodes(),
+                  current(now, RolloutStatus.AWAITING_APPROVAL)
+                      .map(each -> "; " + each.message())
+                      .orElse(""));
       if (!progress.equals(lastProgress)) {
         session.console().info(progress);
         lastProgress = progress;
@@ -125,21 +139,37 @@ if (status == Status.COMPLETE) { failIfStopped(now); }
   }
 
   private static void failIfRolledBack(NodeWrightView nodeWright) {
-    current(nodeWright, RolloutStatus.ROLLED_BACK).ifPresent(each -> { throw new Failure(each.message()); });
+    current(nodeWright, RolloutStatus.ROLLED_BACK)
+        .ifPresent(
+            each -> {
+              throw new Failure(each.message());
+            });
   }
 
   /// Keeps waiting while the failed nodes are being retried, and for nodes given with `--node` as
   /// long as any other node can still run.
   private void failIfStopped(NodeWrightView nodeWright) {
-    boolean failing = nodes.isEmpty() && nodeWright.status().nodeStatus().containsValue(Status.ERRORING);
-    current(nodeWright, RolloutStatus.STOPPED).filter(_ -> failing || current(nodeWright, "Stalled").isPresent()).ifPresent(stopped -> {
-      throw new Failure(stopped.message() + current(nodeWright, HeldNodes.CONDITION).filter(_ -> stopped.reason().equals("FailureThreshold")).map(held -> "\n" + held.message()).orElse(""));
-    });
+    boolean failing =
+        nodes.isEmpty() && nodeWright.status().nodeStatus().containsValue(Status.ERRORING);
+    current(nodeWright, RolloutStatus.STOPPED)
+        .filter(_ -> failing || current(nodeWright, "Stalled").isPresent())
+        .ifPresent(
+            stopped -> {
+              throw new Failure(
+                  stopped.message()
+                      + current(nodeWright, HeldNodes.CONDITION)
+                          .filter(_ -> stopped.reason().equals("FailureThreshold"))
+                          .map(held -> "\n" + held.message())
+                          .orElse(""));
+            });
   }
 
   /// The condition, if it is true and describes the current spec.
   private static Optional<Condition> current(NodeWrightView nodeWright, String type) {
-    return nodeWright.status().trueCondition(type).filter(each -> each.observedGeneration() >= nodeWright.generation());
+    return nodeWright
+        .status()
+        .trueCondition(type)
+        .filter(each -> each.observedGeneration() >= nodeWright.generation());
   }
 
   private boolean reached(NodeWrightView nodeWright, Status status) {

@@ -52,7 +52,12 @@ public final class JsonYamlPrinter {
   }
 
   private static String yaml(JsonNode document, Quoting quoting) {
-    YAMLFactory factory = YAMLFactory.builder().stringQuotingChecker(quoting).enable(YAMLWriteFeature.MINIMIZE_QUOTES).disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES).build();
+    YAMLFactory factory =
+        YAMLFactory.builder()
+            .stringQuotingChecker(quoting)
+            .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
+            .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
+            .build();
     return new YAMLMapper(factory).writeValueAsString(document);
   }
 
@@ -68,7 +73,10 @@ public final class JsonYamlPrinter {
       this.literalBlocks = literalBlocks;
     }
 
-    @Override public boolean needToQuoteName(String name) { return !PLAIN.matcher(name).matches(); }
+    @Override
+    public boolean needToQuoteName(String name) {
+      return !PLAIN.matcher(name).matches();
+    }
 
     @Override
     public boolean needToQuoteValue(String value) {

@@ -1,10 +1,10 @@
 package io.nodewright.cli.dashboard;
-import io.nodewright.engine.status.Status;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.dashboard.ViewQuery.Link;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,14 @@ record Overview(
   record Banner(boolean forbidden, List<String> messages) {}
 
   /// @param phase a label for a rollback, a stop or a wait for approval; otherwise empty
-record Card(
+  record Card(
       Link link,
       String priority,
       StatusStyle status,
-      boolean deleting, String phase, long revision, String packages,
+      boolean deleting,
+      String phase,
+      long revision,
+      String packages,
       int done,
       int total,
       int percent,
@@ -97,7 +100,10 @@ record Card(
         query.with("reason", "").toggle("nodewright", view.name(), view.name()),
         Integer.toString(view.spec().priority()),
         StatusStyle.of(view.status().status()),
-        view.deleting(), phase(view), view.status().rollout().revision(), view.spec().packages().values().stream()
+        view.deleting(),
+        phase(view),
+        view.status().rollout().revision(),
+        view.spec().packages().values().stream()
             .map(spec -> spec.ref().shown())
             .collect(Collectors.joining(", ")),
         done,
@@ -117,6 +123,8 @@ record Card(
     if (!view.status().rollout().pendingApproval().isEmpty()) {
       return "Needs approval";
     }
-    return view.rollback().active() && view.status().status() != Status.COMPLETE ? "Rolling back" : "";
+    return view.rollback().active() && view.status().status() != Status.COMPLETE
+        ? "Rolling back"
+        : "";
   }
 }

@@ -1,5 +1,4 @@
 package io.nodewright.cli.dashboard;
-import java.util.stream.Stream;
 
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One NodeWright and its nodes. Statuses come from the nodes themselves, because the NodeWright's
 /// status omits its per-node maps on large clusters.
@@ -81,7 +81,10 @@ record Rollout(
         view,
         members,
         reasons.getOrDefault("", List.of()),
-        Redaction.of(Stream.concat(view.spec().packages().values().stream(), view.rollback().abandoned().stream()).toList()));
+        Redaction.of(
+            Stream.concat(
+                    view.spec().packages().values().stream(), view.rollback().abandoned().stream())
+                .toList()));
   }
 
   private static Map<String, String> compartments(

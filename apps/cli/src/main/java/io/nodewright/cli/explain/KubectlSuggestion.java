@@ -40,7 +40,7 @@ public final class KubectlSuggestion {
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
       case WAITS_FOR_TAINT -> node.isEmpty() ? resource : "kubectl describe node " + node;
       case APPROVAL, ROLLED_BACK -> PLUGIN + "rollout history " + nodeWright;
-case MIGRATION_HELD -> PLUGIN + "migrate --check";
+      case MIGRATION_HELD -> PLUGIN + "migrate --check";
 
       case WAITS_FOR_VOLUMES -> "kubectl get volumeattachments";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";

@@ -1,5 +1,4 @@
 package io.nodewright.cli.explain;
-import io.nodewright.cli.cluster.RevisionClient;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
@@ -22,6 +21,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.Lister;
+import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
@@ -89,7 +89,10 @@ final class SnapshotReader {
         new TreeMap<>(),
         new PodsSeen(new TreeMap<>(), guarded(nodeWrights), new TreeMap<>()),
         new TreeMap<>(),
-        maintenancePolicies(nodeWrights.values()), nodeWrights.values().stream().anyMatch(RevisionClient::neededFor) ? new RevisionClient(api, namespace).all() : new TreeMap<>());
+        maintenancePolicies(nodeWrights.values()),
+        nodeWrights.values().stream().anyMatch(RevisionClient::neededFor)
+            ? new RevisionClient(api, namespace).all()
+            : new TreeMap<>());
   }
 
   /// The agent image of the newest Job, as a guess when the operator's setting is unknown. A wrong

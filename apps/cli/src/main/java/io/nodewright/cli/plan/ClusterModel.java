@@ -28,7 +28,9 @@ record ClusterModel(
     SnapshotCachingMap<PolicyView> policies,
     MaintenanceModel maintenance,
     JobModel jobs,
-    SnapshotCachingMap<ConfigMapView> configMaps, PodModel pods, RevisionModel revisions) {
+    SnapshotCachingMap<ConfigMapView> configMaps,
+    PodModel pods,
+    RevisionModel revisions) {
 
   ClusterModel(EngineSettings settings, NodeModel nodes, PodModel pods) {
     this(
@@ -38,7 +40,9 @@ record ClusterModel(
         new SnapshotCachingMap<>(),
         new MaintenanceModel(),
         new JobModel(),
-        new SnapshotCachingMap<>(), pods, new RevisionModel());
+        new SnapshotCachingMap<>(),
+        pods,
+        new RevisionModel());
   }
 
   FleetSnapshot snapshot() {
@@ -61,7 +65,8 @@ record ClusterModel(
         ByName.empty(),
         pods.snapshot(nodeWrights.all().values()),
         ByName.empty(),
-        maintenance.all(), revisions.all());
+        maintenance.all(),
+        revisions.all());
   }
 
   /// Applies a sequence of actions to the model. Returns false if none of them affects a rollout.
@@ -100,11 +105,12 @@ record ClusterModel(
         case Action.RemoveFinalizer(var view) -> nodeWrights.remove(view);
         case Action.StampVersion(var view, var version) -> nodeWrights.stampVersion(view, version);
         case Action.RecordStops(var view, var stopped) -> nodeWrights.recordStops(view, stopped);
-        case Action.RecordRollback(var view, var rollback) -> nodeWrights.recordRollback(view, rollback);
-case Action.CreateRevision create -> revisions.create(create);
-case Action.UpdateRevision update -> revisions.update(update);
-case Action.DeleteRevision(var revision) -> revisions.remove(revision);
-case Action.WriteStatus(var view, var status, _) -> nodeWrights.writeStatus(view, status);
+        case Action.RecordRollback(var view, var rollback) ->
+            nodeWrights.recordRollback(view, rollback);
+        case Action.CreateRevision create -> revisions.create(create);
+        case Action.UpdateRevision update -> revisions.update(update);
+        case Action.DeleteRevision(var revision) -> revisions.remove(revision);
+        case Action.WriteStatus(var view, var status, _) -> nodeWrights.writeStatus(view, status);
         case Action.ConfirmGone _,
             Action.ConfirmNode _,
             Action.ConfirmPods _,

@@ -1,8 +1,8 @@
 package io.nodewright.cli.plan;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeList;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.nodewright.api.Keys;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.Lister;

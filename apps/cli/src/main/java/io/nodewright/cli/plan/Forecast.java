@@ -176,8 +176,12 @@ final class Forecast {
     for (NodeWrightView view : cluster.nodeWrights().all().values()) {
       String pending = view.status().rollout().pendingApproval();
       Decision decision = latest.get(view.name());
-      if (decision != null && !pending.isEmpty() && !pending.equals(view.annotations().approved())) {
-        decision.verdicts().stream().filter(wait -> wait.reason() == Reason.APPROVAL).forEach(wait -> waits.add(view.name(), wait));
+      if (decision != null
+          && !pending.isEmpty()
+          && !pending.equals(view.annotations().approved())) {
+        decision.verdicts().stream()
+            .filter(wait -> wait.reason() == Reason.APPROVAL)
+            .forEach(wait -> waits.add(view.name(), wait));
         cluster.nodeWrights().approve(view, pending);
         approved = true;
       }

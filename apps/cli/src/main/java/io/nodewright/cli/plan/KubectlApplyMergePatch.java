@@ -66,7 +66,7 @@ public final class KubectlApplyMergePatch {
   }
 
   /// Adds a null to `patch` for each field that only `previous` has.
-public static void addRemovals(ObjectNode patch, JsonNode previous) {
+  public static void addRemovals(ObjectNode patch, JsonNode previous) {
     previous.forEachEntry(
         (key, value) -> {
           if (!patch.has(key)) {

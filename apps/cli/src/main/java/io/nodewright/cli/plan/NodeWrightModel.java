@@ -1,8 +1,8 @@
 package io.nodewright.cli.plan;
-import io.nodewright.engine.revision.RevisionAnnotations;
-import io.nodewright.engine.revision.AutomaticRollback;
 
 import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.engine.revision.AutomaticRollback;
+import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.NodeWrightViewBuilder;
 import io.nodewright.engine.status.PublishedStatus;
@@ -20,8 +20,8 @@ final class NodeWrightModel {
     return views.all();
   }
 
-  /// Applies the spec and the annotations, and returns whether they changed. Ignores
-  /// the status of `wanted`, because only the model's own status matches the model's nodes.
+  /// Applies the spec and the annotations, and returns whether they changed. Ignores the status of
+  /// `wanted`, because only the model's own status matches the model's nodes.
   boolean apply(NodeWrightView wanted) {
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
     return store(
@@ -30,7 +30,8 @@ final class NodeWrightModel {
             .paused(wanted.paused())
             .disabled(wanted.disabled())
             .spec(wanted.spec())
-            .specProblems(wanted.specProblems()).annotations(wanted.annotations())
+            .specProblems(wanted.specProblems())
+            .annotations(wanted.annotations())
             .build());
   }
 
@@ -60,11 +61,25 @@ final class NodeWrightModel {
   }
 
   void recordRollback(NodeWrightView view, AutomaticRollback rollback) {
-    edit(view, builder -> builder.annotations(new RevisionAnnotations(builder.annotations().rollbackTo(), builder.annotations().approved(), rollback)));
+    edit(
+        view,
+        builder ->
+            builder.annotations(
+                new RevisionAnnotations(
+                    builder.annotations().rollbackTo(),
+                    builder.annotations().approved(),
+                    rollback)));
   }
 
   void approve(NodeWrightView view, String approval) {
-    edit(view, builder -> builder.annotations(new RevisionAnnotations(builder.annotations().rollbackTo(), approval, builder.annotations().automatic())));
+    edit(
+        view,
+        builder ->
+            builder.annotations(
+                new RevisionAnnotations(
+                    builder.annotations().rollbackTo(),
+                    approval,
+                    builder.annotations().automatic())));
   }
 
   void writeStatus(NodeWrightView view, PublishedStatus status) {

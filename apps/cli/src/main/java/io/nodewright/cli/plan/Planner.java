@@ -1,11 +1,11 @@
 package io.nodewright.cli.plan;
-import io.nodewright.cli.cluster.RevisionClient;
 
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.OperatorDiscovery;
+import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -44,7 +44,10 @@ public final class Planner {
     this.resources =
         new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input);
     if (cluster.nodeWrights().all().values().stream().anyMatch(RevisionClient::neededFor)) {
-      notices.tryRead("Approvals and rollbacks", () -> new RevisionClient(api, namespace).all().values().forEach(cluster.revisions()::add));
+      notices.tryRead(
+          "Approvals and rollbacks",
+          () ->
+              new RevisionClient(api, namespace).all().values().forEach(cluster.revisions()::add));
     }
     if (!input.skippedKinds().isEmpty()) {
       notices.skip("Other kinds in the input", String.join(", ", input.skippedKinds()));
@@ -120,8 +123,11 @@ public final class Planner {
       if (concerns(view)) {
         RiskWarnings.of(view, nodes.size())
             .forEach(risk -> notices.warn(view.name() + ": " + risk));
-        RiskWarnings.ofRollback(view.inEffect(cluster.revisions().all().values()), cluster.snapshot().revisionsOf(view)).forEach(risk -> notices.warn(view.name() + ": " + risk));
-controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
+        RiskWarnings.ofRollback(
+                view.inEffect(cluster.revisions().all().values()),
+                cluster.snapshot().revisionsOf(view))
+            .forEach(risk -> notices.warn(view.name() + ": " + risk));
+        controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
           RiskWarnings.barrier(view, other)
               .or(() -> RiskWarnings.barrier(other, view))

@@ -1,9 +1,10 @@
 package io.nodewright.cli.plan;
-import java.util.SortedMap;
-import io.nodewright.engine.action.Action;
-import io.nodewright.engine.snapshot.NodeWrightView;
+
 import io.nodewright.api.Names;
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.SortedMap;
 
 /// The ControllerRevisions of a [ClusterModel].
 final class RevisionModel {
@@ -20,7 +21,17 @@ final class RevisionModel {
   void create(Action.CreateRevision action) {
     NodeWrightView owner = action.owner();
     String name = Names.revision(owner.name(), action.id());
-    add(new RevisionView(owner.name(), name, name, "", owner.uid(), action.number(), action.id(), owner.spec().packages(), action.state()));
+    add(
+        new RevisionView(
+            owner.name(),
+            name,
+            name,
+            "",
+            owner.uid(),
+            action.number(),
+            action.id(),
+            owner.spec().packages(),
+            action.state()));
   }
 
   void update(Action.UpdateRevision action) {

@@ -1,20 +1,20 @@
 package io.nodewright.cli.plan;
-import io.nodewright.engine.revision.RolloutSettings;
-import java.util.SortedMap;
-import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.revision.RevisionState;
-import java.time.Instant;
-import io.nodewright.engine.lifecycle.Version;
-import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.engine.revision.Revisions;
 
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Version;
 import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /// Warnings about NodeWright specs that are valid but risky.
 final class RiskWarnings {
@@ -75,12 +75,22 @@ final class RiskWarnings {
     }
     for (PackageSpec undone : view.rollback().abandoned()) {
       PackageSpec earlier = packages.get(undone.name());
-      if (!undone.uninstallEnabled() && (earlier == null || Version.lower(earlier.ref().version(), undone.ref().version()))) {
-        risks.add("%s does not have uninstall.enabled, so %s".formatted(undone.ref().shown(), earlier == null ? "its changes stay on the hosts" : "version " + earlier.ref().version() + " is applied on top of it"));
+      if (!undone.uninstallEnabled()
+          && (earlier == null || Version.lower(earlier.ref().version(), undone.ref().version()))) {
+        risks.add(
+            "%s does not have uninstall.enabled, so %s"
+                .formatted(
+                    undone.ref().shown(),
+                    earlier == null
+                        ? "its changes stay on the hosts"
+                        : "version " + earlier.ref().version() + " is applied on top of it"));
       }
     }
-    if (view.spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK && !view.rollback().active() && revisions.rollbackTarget(id).isEmpty()) {
-      risks.add("no earlier revision has completed, so onFailure: Rollback only stops this rollout");
+    if (view.spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK
+        && !view.rollback().active()
+        && revisions.rollbackTarget(id).isEmpty()) {
+      risks.add(
+          "no earlier revision has completed, so onFailure: Rollback only stops this rollout");
     }
     return risks;
   }

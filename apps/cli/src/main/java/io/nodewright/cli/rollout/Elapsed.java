@@ -1,4 +1,5 @@
 package io.nodewright.cli.rollout;
+
 import java.time.Duration;
 
 /// Formats a duration in its two largest units, such as `45s`, `3m20s` or `2h5m`.
@@ -12,6 +13,8 @@ final class Elapsed {
     if (duration.toHours() < 1) {
       return duration.toMinutes() + "m" + duration.toSecondsPart() + "s";
     }
-    return duration.toDays() < 1 ? duration.toHours() + "h" + duration.toMinutesPart() + "m" : duration.toDays() + "d" + duration.toHoursPart() + "h";
+    return duration.toDays() < 1
+        ? duration.toHours() + "h" + duration.toMinutesPart() + "m"
+        : duration.toDays() + "d" + duration.toHoursPart() + "h";
   }
 }

@@ -1,16 +1,17 @@
 package io.nodewright.cli.rollout;
+
+import io.nodewright.api.value.Times;
+import io.nodewright.cli.cluster.NodeSummary;
+import io.nodewright.cli.console.Table;
+import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.RolloutStatus;
-import io.nodewright.cli.console.Table;
-import io.nodewright.engine.revision.RevisionState;
-import java.util.Collection;
-import io.nodewright.cli.cluster.NodeSummary;
-import java.time.Instant;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.revision.NodeRun;
 import java.time.Duration;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.api.value.Times;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -20,8 +21,10 @@ public final class RevisionRows {
   private final Revisions revisions;
   private final Collection<NodeSummary> nodes;
 
-  /// @param nodes read for the progress of the revision in effect, which is not stored until it ends
-  public RevisionRows(NodeWrightView nodeWright, Revisions revisions, Collection<NodeSummary> nodes) {
+  /// @param nodes read for the progress of the revision in effect, which is not stored until it
+  ///   ends
+  public RevisionRows(
+      NodeWrightView nodeWright, Revisions revisions, Collection<NodeSummary> nodes) {
     this.nodeWright = nodeWright;
     this.revisions = revisions;
     this.nodes = nodes;
@@ -33,18 +36,54 @@ public final class RevisionRows {
   /// @param ended empty while it is in progress
   /// @param nodes how many nodes it has reached
   /// @param cause why the operator rolled it back; otherwise empty
-  public record Row(long revision, String id, boolean current, String started, String ended, String result, int nodes, int failedNodes, List<String> packages, String approved, String cause) {}
+  public record Row(
+      long revision,
+      String id,
+      boolean current,
+      String started,
+      String ended,
+      String result,
+      int nodes,
+      int failedNodes,
+      List<String> packages,
+      String approved,
+      String cause) {}
 
   /// All revisions, by number.
   public List<Row> rows() {
-    return revisions.all().stream().sorted(Comparator.comparing(RevisionView::number)).map(this::row).toList();
+    return revisions.all().stream()
+        .sorted(Comparator.comparingLong(RevisionView::number))
+        .map(this::row)
+        .toList();
   }
 
   public Row row(RevisionView revision) {
     RevisionState state = revision.state();
     boolean open = state.result() == RevisionState.Result.PROGRESSING;
-    List<NodeRun> runs = open ? nodes.stream().flatMap(node -> node.rollout(nodeWright.name()).history().find(revision.id(), state.started()).stream()).toList() : List.of();
-    return new Row(revision.number(), revision.id(), revision.id().equals(nodeWright.status().rollout().revisionId()), Times.text(state.started()), open ? "" : Times.text(state.ended()), result(state), open ? runs.size() : state.nodes(), open ? (int) runs.stream().filter(NodeRun::failing).count() : state.failedNodes(), revision.packages().values().stream().map(spec -> spec.ref().shown()).toList(), state.approved(), state.cause());
+    List<NodeRun> runs =
+        open
+            ? nodes.stream()
+                .flatMap(
+                    node ->
+                        node
+                            .rollout(nodeWright.name())
+                            .history()
+                            .find(revision.id(), state.started())
+                            .stream())
+                .toList()
+            : List.of();
+    return new Row(
+        revision.number(),
+        revision.id(),
+        revision.id().equals(nodeWright.status().rollout().revisionId()),
+        Times.text(state.started()),
+        open ? "" : Times.text(state.ended()),
+        result(state),
+        open ? runs.size() : state.nodes(),
+        open ? (int) runs.stream().filter(NodeRun::failing).count() : state.failedNodes(),
+        revision.packages().values().stream().map(spec -> spec.ref().shown()).toList(),
+        state.approved(),
+        state.cause());
   }
 
   private String result(RevisionState state) {
@@ -60,12 +99,29 @@ public final class RevisionRows {
   }
 
   public static Table table(List<Row> rows, boolean wide) {
-    List<String> headings = List.of("REVISION", "STARTED", "TOOK", "RESULT", "NODES", "FAILED", "PACKAGES", "ID", "CAUSE");
+    List<String> headings =
+        List.of(
+            "REVISION", "STARTED", "TOOK", "RESULT", "NODES", "FAILED", "PACKAGES", "ID", "CAUSE");
     int columns = wide ? headings.size() : headings.indexOf("ID");
     Table table = new Table(headings.subList(0, columns));
     for (Row row : rows) {
-      String took = row.ended().isEmpty() ? "" : Elapsed.text(Duration.between(Instant.parse(row.started()), Instant.parse(row.ended())));
-      table.add(List.of(row.revision() + (row.current() ? " (current)" : ""), row.started(), took, row.result(), Integer.toString(row.nodes()), Integer.toString(row.failedNodes()), String.join(",", row.packages()), row.id(), row.cause()).subList(0, columns));
+      String took =
+          row.ended().isEmpty()
+              ? ""
+              : Elapsed.text(
+                  Duration.between(Instant.parse(row.started()), Instant.parse(row.ended())));
+      table.add(
+          List.of(
+                  row.revision() + (row.current() ? " (current)" : ""),
+                  row.started(),
+                  took,
+                  row.result(),
+                  Integer.toString(row.nodes()),
+                  Integer.toString(row.failedNodes()),
+                  String.join(",", row.packages()),
+                  row.id(),
+                  row.cause())
+              .subList(0, columns));
     }
     return table;
   }

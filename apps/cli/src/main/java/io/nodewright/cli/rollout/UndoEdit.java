@@ -1,19 +1,19 @@
 package io.nodewright.cli.rollout;
-import io.nodewright.cli.console.JsonYamlPrinter;
-import io.nodewright.engine.revision.Revisions;
-import io.nodewright.engine.revision.RevisionState;
-import java.time.Instant;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.revision.AutomaticRollback;
-import tools.jackson.databind.node.ObjectNode;
-import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.engine.revision.RevisionView;
-import tools.jackson.databind.JsonNode;
-import io.nodewright.cli.plan.KubectlApplyMergePatch;
-import java.util.List;
+
 import io.nodewright.api.Keys;
-import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.cluster.NodeWrightClient;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.console.JsonYamlPrinter;
+import io.nodewright.cli.plan.KubectlApplyMergePatch;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Instant;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The edit that returns a NodeWright to an earlier revision: that revision's `spec.packages`, and
 /// the annotation that declares the rollback.
@@ -21,21 +21,34 @@ import io.nodewright.cli.cluster.NodeWrightClient;
 /// @param packages the `spec.packages` of `target`
 public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, JsonNode packages) {
   /// Annotations that describe the state of one cluster, and so do not belong in Git.
-  private static final List<String> LIVE_ANNOTATIONS = List.of(Keys.OPERATOR_VERSION, Keys.STOPPED_COMPARTMENTS, Keys.ROLLED_BACK, Keys.APPROVED, "kubectl.kubernetes.io/last-applied-configuration");
+  private static final List<String> LIVE_ANNOTATIONS =
+      List.of(
+          Keys.OPERATOR_VERSION,
+          Keys.STOPPED_COMPARTMENTS,
+          Keys.ROLLED_BACK,
+          Keys.APPROVED,
+          "kubectl.kubernetes.io/last-applied-configuration");
 
   /// The revision that `rollout undo` returns to by default.
   ///
   /// @throws Failure if there is none
   public static RevisionView defaultTarget(NodeWrightView nodeWright, Revisions revisions) {
-    return nodeWright.undoTarget(revisions)
-        .orElseThrow(() -> new Failure("no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s".formatted(nodeWright.name())));
+    return nodeWright
+        .undoTarget(revisions)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
+                        .formatted(nodeWright.name())));
   }
 
   /// Whether the edit would change nothing that matters.
   public boolean redundant(Revisions revisions) {
     NodeWrightView view = current.view();
-    boolean complete = revisions.rollout(target.id(), Instant.EPOCH).result() == RevisionState.Result.COMPLETE;
-    return RevisionId.of(view.spec().packages()).equals(target.id()) && (complete || view.annotations().declaresRollbackTo(target.id()));
+    boolean complete =
+        revisions.rollout(target.id(), Instant.EPOCH).result() == RevisionState.Result.COMPLETE;
+    return RevisionId.of(view.spec().packages()).equals(target.id())
+        && (complete || view.annotations().declaresRollbackTo(target.id()));
   }
 
   /// The NodeWright after the edit, without its status and other live state.
@@ -50,7 +63,10 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
         metadata.set(field, stored.path("metadata").path(field).deepCopy());
       }
     }
-    metadata.withObjectProperty("annotations").remove(LIVE_ANNOTATIONS).put(Keys.ROLLBACK_TO, target.id());
+    metadata
+        .withObjectProperty("annotations")
+        .remove(LIVE_ANNOTATIONS)
+        .put(Keys.ROLLBACK_TO, target.id());
     ObjectNode spec = manifest.putObject("spec");
     stored.path("spec").forEachEntry((field, value) -> spec.set(field, value.deepCopy()));
     spec.set("packages", packages.deepCopy());
@@ -60,7 +76,8 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
   /// [#manifest], with a null for each field of `spec.packages` that the edit removes.
   public ObjectNode manifestWithRemovals() {
     ObjectNode manifest = manifest();
-    KubectlApplyMergePatch.addRemovals(manifest.withObject("/spec/packages"), current.json().at("/spec/packages"));
+    KubectlApplyMergePatch.addRemovals(
+        manifest.withObject("/spec/packages"), current.json().at("/spec/packages"));
     return manifest;
   }
 

@@ -10,9 +10,13 @@ enum MetricFamily {
   WAITING("waiting_nodes", "Nodes by their most severe wait reason.", "reason severity"),
   REVISION("revision", "Number of the revision in effect.", LabelNames.NODEWRIGHT),
 
-  CONDITION("rollout_condition", "1 while the condition AwaitingApproval, RolloutStopped or RolledBack is true, otherwise 0.", "condition"),
+  CONDITION(
+      "rollout_condition",
+      "1 while the condition AwaitingApproval, RolloutStopped or RolledBack is true, otherwise 0.",
+      "condition"),
 
-  PACKAGE_STATE("package_state_count",
+  PACKAGE_STATE(
+      "package_state_count",
       "Nodes by the state of the package's current stage.",
       LabelNames.PACKAGE + " state"),
   PACKAGE_STAGE(
@@ -79,8 +83,10 @@ enum MetricFamily {
     return LEGACY_PREFIX + suffix;
   }
 
-/// Whether the gauge predates the rename from Skyhook.
-boolean hasLegacyAlias() { return this != WAITING && this != REVISION && this != CONDITION; }
+  /// Whether the gauge predates the rename from Skyhook.
+  boolean hasLegacyAlias() {
+    return this != WAITING && this != REVISION && this != CONDITION;
+  }
 
   String help() {
     return help;

@@ -1,5 +1,4 @@
 package io.nodewright.operator.metrics;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -7,6 +6,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -93,8 +93,11 @@ final class MetricSamples {
                     reason.word(),
                     reason.severity().name().toLowerCase(Locale.ROOT))));
     samples.add(sample(MetricFamily.REVISION, (double) status.rollout().revision()));
-    for (String type : List.of(RolloutStatus.AWAITING_APPROVAL, RolloutStatus.STOPPED, RolloutStatus.ROLLED_BACK)) {
-      samples.add(sample(MetricFamily.CONDITION, status.trueCondition(type).isPresent() ? 1 : 0, type));
+    for (String type :
+        List.of(
+            RolloutStatus.AWAITING_APPROVAL, RolloutStatus.STOPPED, RolloutStatus.ROLLED_BACK)) {
+      samples.add(
+          sample(MetricFamily.CONDITION, status.trueCondition(type).isPresent() ? 1 : 0, type));
     }
     packages().forEach((ref, package_) -> samples.addAll(package_.samples(ref)));
     status.compartments().forEach((name, each) -> samples.addAll(compartment(name, each)));

@@ -99,7 +99,8 @@ public final class RequiredPermissions {
         CORE, "events", List.of(), MANAGER, "rejected pods are reported without a cause", "list");
     namespaced(
         CORE, "configmaps", List.of(), MANAGER, "packages lack their configuration", allVerbs);
-namespaced("apps", "controllerrevisions", List.of(), MANAGER, "nothing is rolled out", allVerbs);
+    namespaced(
+        "apps", "controllerrevisions", List.of(), MANAGER, "nothing is rolled out", allVerbs);
   }
 
   private void admission(

@@ -22,7 +22,8 @@ final class DowngradeRules implements NodeWrightRule {
       }
       List<String> nodes = write.context().recorded().nodesWith(old.name());
       if (!old.uninstallApply()) {
-        found.add(violation("V24", old, now, "set uninstall.apply=true first; " + write.rollbackHint()));
+        found.add(
+            violation("V24", old, now, "set uninstall.apply=true first; " + write.rollbackHint()));
       } else if (!nodes.isEmpty()) {
         found.add(
             violation(
@@ -30,7 +31,9 @@ final class DowngradeRules implements NodeWrightRule {
                 old,
                 now,
                 "uninstall has not yet completed on all nodes; still recorded on "
-                    + NodeNameSummary.of(nodes) + "; " + write.rollbackHint()));
+                    + NodeNameSummary.of(nodes)
+                    + "; "
+                    + write.rollbackHint()));
       }
     }
     return found;

@@ -38,7 +38,7 @@ public final class NodeWrightRules {
           new ConfigSizeRule());
 
   /// The rules that a rollback is exempt from, because it runs the uninstalls itself.
-private static final List<NodeWrightRule> UPDATE_RULES =
+  private static final List<NodeWrightRule> UPDATE_RULES =
       List.of(new RemovalRule(), new DowngradeRules());
 
   private NodeWrightRules() {}
@@ -66,7 +66,8 @@ private static final List<NodeWrightRule> UPDATE_RULES =
     List<Violation> violations =
         write.specUnchanged()
             ? List.of()
-            : Stream.concat(SPEC_RULES.stream(), write.rollsBack() ? Stream.empty() : UPDATE_RULES.stream())
+            : Stream.concat(
+                    SPEC_RULES.stream(), write.rollsBack() ? Stream.empty() : UPDATE_RULES.stream())
                 .flatMap(rule -> rule.violations(write).stream())
                 .toList();
     return new Review(

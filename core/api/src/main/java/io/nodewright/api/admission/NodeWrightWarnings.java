@@ -41,7 +41,7 @@ final class NodeWrightWarnings {
     warnings.eachPackage(warnings::lateInterrupt);
     warnings.zeroBudget();
     warnings.statusSelector();
-warnings.rollbackTo();
+    warnings.rollbackTo();
     return warnings.found;
   }
 
@@ -147,7 +147,11 @@ warnings.rollbackTo();
 
   private void rollbackTo() {
     if (!write.newRollbackTo().isEmpty() && !write.newRollbackTo().equals(write.revisionId())) {
-      found.add(new Warning("W12", "the annotation %s has no effect unless it is the ID of spec.packages, \"%s\"".formatted(Keys.ROLLBACK_TO, write.revisionId())));
+      found.add(
+          new Warning(
+              "W12",
+              "the annotation %s has no effect unless it is the ID of spec.packages, \"%s\""
+                  .formatted(Keys.ROLLBACK_TO, write.revisionId())));
     }
   }
 

@@ -1,17 +1,17 @@
 package io.nodewright.api.admission;
-import io.nodewright.engine.revision.RevisionAnnotations;
-import io.nodewright.api.resource.RollbackAnnotations;
-import io.nodewright.engine.revision.RevisionId;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.resource.RollbackAnnotations;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RevisionId;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -57,10 +57,11 @@ final class NodeWrightWrite {
     return RevisionId.of(packagesAfter);
   }
 
-  /// Whether the new spec is declared to be a rollback, or is the revision to which the operator has
-  /// already returned the nodes.
+  /// Whether the new spec is declared to be a rollback, or is the revision to which the operator
+  /// has already returned the nodes.
   boolean rollsBack() {
-    return annotations(after).declaresRollbackTo(revisionId()) || (before != null && annotations(before).automatic().to().equals(revisionId()));
+    return annotations(after).declaresRollbackTo(revisionId())
+        || (before != null && annotations(before).automatic().to().equals(revisionId()));
   }
 
   /// The value of [Keys#ROLLBACK_TO] if this write sets or changes it; otherwise empty.
@@ -71,7 +72,8 @@ final class NodeWrightWrite {
 
   /// How to turn a rejected downgrade or removal into a rollback.
   String rollbackHint() {
-    return "to roll back instead, run `kubectl nodewright rollout undo %s`, or set the annotation %s: \"%s\"".formatted(name(), Keys.ROLLBACK_TO, revisionId());
+    return "to roll back instead, run `kubectl nodewright rollout undo %s`, or set the annotation %s: \"%s\""
+        .formatted(name(), Keys.ROLLBACK_TO, revisionId());
   }
 
   private static RevisionAnnotations annotations(NodeWright stored) {

@@ -48,7 +48,8 @@ public final class RolloutAnnotation {
         time(json.path("batch")),
         json.path("disrupting").booleanValue(false),
         json.path("bootID").stringValue(""),
-        readDrain(json.path("drain")), NodeHistories.read(json.path("history")));
+        readDrain(json.path("drain")),
+        NodeHistories.read(json.path("history")));
   }
 
   private static DrainRecord readDrain(JsonNode json) {
@@ -94,9 +95,9 @@ public final class RolloutAnnotation {
       write(record.drain(), json.putObject("drain"));
     }
     if (!record.history().runs().isEmpty()) {
-NodeHistories.write(record.history(), json.putArray("history"));
-}
-return JSON.writeValueAsString(json);
+      NodeHistories.write(record.history(), json.putArray("history"));
+    }
+    return JSON.writeValueAsString(json);
   }
 
   private static void write(DrainRecord drain, ObjectNode json) {

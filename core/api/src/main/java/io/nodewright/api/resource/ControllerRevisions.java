@@ -1,30 +1,31 @@
 package io.nodewright.api.resource;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
-import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.api.value.Patches;
-import io.nodewright.engine.action.Action;
-import io.nodewright.engine.revision.RevisionView;
-import tools.jackson.core.JacksonException;
+
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.util.List;
-import java.util.Objects;
-import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.engine.revision.RevisionState;
-import io.nodewright.api.value.Times;
-import io.nodewright.api.Names;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import tools.jackson.databind.node.ObjectNode;
-import io.nodewright.api.value.NullDefaults;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import java.util.Optional;
-import io.nodewright.api.job.Owner;
-import java.time.Instant;
-import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
-import io.nodewright.api.Keys;
-import io.nodewright.engine.snapshot.NodeWrightView;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.nodewright.api.Keys;
+import io.nodewright.api.Names;
+import io.nodewright.api.job.Owner;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.value.Patches;
+import io.nodewright.api.value.Times;
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Builds and reads the ControllerRevisions that store a NodeWright's `spec.packages`.
 public final class ControllerRevisions {
@@ -32,11 +33,21 @@ public final class ControllerRevisions {
 
   private ControllerRevisions() {}
 
+  /// Builds the object that `action` creates.
+  ///
   /// @param packages the spec's packages, whose ID is that of `action`
-  public static ControllerRevision build(Action.CreateRevision action, Map<String, PackageDefinition> packages, String namespace) {
+  public static ControllerRevision build(
+      Action.CreateRevision action, Map<String, PackageDefinition> packages, String namespace) {
     NodeWrightView owner = action.owner();
     ControllerRevision revision = new ControllerRevision();
-    revision.setMetadata(new ObjectMetaBuilder().withName(Names.revision(owner.name(), action.id())).withNamespace(namespace).withLabels(Map.of(Keys.NAME, owner.name())).withAnnotations(Map.of(Keys.REVISION_STATE, write(action.state()))).withOwnerReferences(new Owner(owner.name(), owner.uid()).reference()).build());
+    revision.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(Names.revision(owner.name(), action.id()))
+            .withNamespace(namespace)
+            .withLabels(Map.of(Keys.NAME, owner.name()))
+            .withAnnotations(Map.of(Keys.REVISION_STATE, write(action.state())))
+            .withOwnerReferences(new Owner(owner.name(), owner.uid()).reference())
+            .build());
     revision.setRevision(action.number());
     revision.setData(RevisionData.write(packages));
     return revision;
@@ -45,16 +56,46 @@ public final class ControllerRevisions {
   /// A merge patch that sets the revision's state and owner.
   public static String patch(Action.UpdateRevision action) {
     Owner owner = new Owner(action.owner().name(), action.owner().uid());
-    return Patches.merge(action.seen().uid(), Map.of("resourceVersion", action.seen().resourceVersion(), "annotations", Map.of(Keys.REVISION_STATE, write(action.state())), "ownerReferences", List.of(owner.reference())), Map.of());
+    return Patches.merge(
+        action.seen().uid(),
+        Map.of(
+            "resourceVersion",
+            action.seen().resourceVersion(),
+            "annotations",
+            Map.of(Keys.REVISION_STATE, write(action.state())),
+            "ownerReferences",
+            List.of(owner.reference())),
+        Map.of());
   }
 
   /// Reads a revision; empty if it lacks our label, or its data is not ours.
   public static Optional<RevisionView> view(ControllerRevision stored) {
     ObjectMeta meta = stored.getMetadata();
     String nodeWright = NullDefaults.text(NullDefaults.map(meta.getLabels()).get(Keys.NAME));
-    String ownerUid = NullDefaults.list(meta.getOwnerReferences()).stream().filter(each -> NullDefaults.flag(each.getController(), false)).map(OwnerReference::getUid).findFirst().orElse("");
-    return packages(stored).filter(_ -> !nodeWright.isEmpty()).flatMap(RevisionData::definitions).map(new PackageSpecs(new SpecProblems())::read)
-        .map(packages -> new RevisionView(nodeWright, meta.getName(), NullDefaults.text(meta.getUid()), NullDefaults.text(meta.getResourceVersion()), ownerUid, Objects.requireNonNullElse(stored.getRevision(), 0L), RevisionId.of(packages), packages, state(NullDefaults.text(NullDefaults.map(meta.getAnnotations()).get(Keys.REVISION_STATE)))));
+    String ownerUid =
+        NullDefaults.list(meta.getOwnerReferences()).stream()
+            .filter(each -> NullDefaults.flag(each.getController(), false))
+            .map(OwnerReference::getUid)
+            .findFirst()
+            .orElse("");
+    return packages(stored)
+        .filter(_ -> !nodeWright.isEmpty())
+        .flatMap(RevisionData::definitions)
+        .map(new PackageSpecs(new SpecProblems())::read)
+        .map(
+            packages ->
+                new RevisionView(
+                    nodeWright,
+                    meta.getName(),
+                    NullDefaults.text(meta.getUid()),
+                    NullDefaults.text(meta.getResourceVersion()),
+                    ownerUid,
+                    Objects.requireNonNullElse(stored.getRevision(), 0L),
+                    RevisionId.of(packages),
+                    packages,
+                    state(
+                        NullDefaults.text(
+                            NullDefaults.map(meta.getAnnotations()).get(Keys.REVISION_STATE)))));
   }
 
   /// The revision's `spec.packages`; empty if its data is not ours.
@@ -70,7 +111,20 @@ public final class ControllerRevisions {
       return RevisionState.NONE;
     }
     String result = json.path("result").stringValue("");
-    return new RevisionState(json.path("sequence").intValue(0), time(json.path("started")), time(json.path("ended")), Stream.of(RevisionState.Result.values()).filter(each -> each.word().equals(result)).findFirst().orElse(RevisionState.NONE.result()), json.path("nodes").intValue(0), json.path("failedNodes").intValue(0), json.path("completed").intValue(0), json.path("baseline").intValue(0), json.path("approved").stringValue(""), json.path("cause").stringValue(""));
+    return new RevisionState(
+        json.path("sequence").intValue(0),
+        time(json.path("started")),
+        time(json.path("ended")),
+        Stream.of(RevisionState.Result.values())
+            .filter(each -> each.word().equals(result))
+            .findFirst()
+            .orElse(RevisionState.NONE.result()),
+        json.path("nodes").intValue(0),
+        json.path("failedNodes").intValue(0),
+        json.path("completed").intValue(0),
+        json.path("baseline").intValue(0),
+        json.path("approved").stringValue(""),
+        json.path("cause").stringValue(""));
   }
 
   private static Instant time(JsonNode json) {
@@ -78,10 +132,20 @@ public final class ControllerRevisions {
   }
 
   private static String write(RevisionState state) {
-    ObjectNode json = JSON.createObjectNode().put("sequence", state.sequence()).put("started", Times.text(state.started()));
+    ObjectNode json =
+        JSON.createObjectNode()
+            .put("sequence", state.sequence())
+            .put("started", Times.text(state.started()));
     if (!state.ended().equals(Instant.EPOCH)) {
       json.put("ended", Times.text(state.ended()));
     }
-    return json.put("result", state.result().word()).put("nodes", state.nodes()).put("failedNodes", state.failedNodes()).put("completed", state.completed()).put("baseline", state.baseline()).put("approved", state.approved()).put("cause", state.cause()).toString();
+    return json.put("result", state.result().word())
+        .put("nodes", state.nodes())
+        .put("failedNodes", state.failedNodes())
+        .put("completed", state.completed())
+        .put("baseline", state.baseline())
+        .put("approved", state.approved())
+        .put("cause", state.cause())
+        .toString();
   }
 }

@@ -1,5 +1,4 @@
 package io.nodewright.api.resource;
-import io.nodewright.engine.revision.Rollback;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
@@ -14,6 +13,7 @@ import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.ResetOnCompletion;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -77,7 +77,9 @@ public final class NodeWrightViews {
         Statuses.read(stored.getStatus()),
         StoppedCompartments.read(annotations.get(Keys.STOPPED_COMPARTMENTS)),
         meta.getDeletionTimestamp() != null
-            && NullDefaults.list(meta.getFinalizers()).contains("foregroundDeletion"), RollbackAnnotations.read(annotations), Rollback.NONE);
+            && NullDefaults.list(meta.getFinalizers()).contains("foregroundDeletion"),
+        RollbackAnnotations.read(annotations),
+        Rollback.NONE);
   }
 
   private static io.nodewright.engine.snapshot.NodeWrightSpec read(
@@ -96,7 +98,8 @@ public final class NodeWrightViews {
         NullDefaults.flag(stored.runtimeRequired(), false),
         NullDefaults.flag(stored.autoTaintNewNodes(), false),
         NullDefaults.flag(stored.runtimeRequiredCordonAfter(), false),
-        new PackageSpecs(problems).read(NullDefaults.map(stored.packages())), RolloutSpecs.read(stored.rollout(), problems));
+        new PackageSpecs(problems).read(NullDefaults.map(stored.packages())),
+        RolloutSpecs.read(stored.rollout(), problems));
   }
 
   private static Budget budget(@Nullable InterruptionBudget stored, SpecProblems problems) {

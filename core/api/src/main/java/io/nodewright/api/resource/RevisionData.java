@@ -1,28 +1,34 @@
 package io.nodewright.api.resource;
-import tools.jackson.databind.JsonNode;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.io.UncheckedIOException;
-import tools.jackson.core.JacksonException;
-import org.jspecify.annotations.Nullable;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.util.Optional;
-import java.util.Base64;
-import tools.jackson.databind.SerializationFeature;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.core.type.TypeReference;
-import java.util.zip.GZIPOutputStream;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The `data` of a ControllerRevision: `spec.packages` as JSON, compressed and in base64.
 ///
 /// The API server compares `data` byte by byte, after a patch has re-encoded it. Plain JSON with a
 /// `<` or `&` in a script would then count as changed, and every patch would be rejected.
 final class RevisionData {
-  private static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).changeDefaultPropertyInclusion(each -> each.withValueInclusion(JsonInclude.Include.NON_NULL)).build();
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+          .changeDefaultPropertyInclusion(
+              each -> each.withValueInclusion(JsonInclude.Include.NON_NULL))
+          .build();
   private static final String KEY = "packages.json.gz";
 
   /// More than the API server accepts in one request.
@@ -54,7 +60,8 @@ final class RevisionData {
 
   static Optional<Map<String, PackageDefinition>> definitions(JsonNode packages) {
     try {
-      return Optional.of(JSON.treeToValue(packages, new TypeReference<Map<String, PackageDefinition>>() {}));
+      return Optional.of(
+          JSON.treeToValue(packages, new TypeReference<Map<String, PackageDefinition>>() {}));
     } catch (JacksonException _) {
       return Optional.empty();
     }

@@ -1,13 +1,14 @@
 package io.nodewright.api.resource;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
+
+import io.nodewright.api.Keys;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
-import io.nodewright.api.value.NullDefaults;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import io.nodewright.api.Keys;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The annotations of a NodeWright that concern its revisions.
 public final class RollbackAnnotations {
@@ -17,7 +18,10 @@ public final class RollbackAnnotations {
 
   /// Reads them from all of the NodeWright's annotations. A malformed one counts as absent.
   public static RevisionAnnotations read(Map<String, String> annotations) {
-    return new RevisionAnnotations(NullDefaults.text(annotations.get(Keys.ROLLBACK_TO)).strip(), NullDefaults.text(annotations.get(Keys.APPROVED)), automatic(annotations.get(Keys.ROLLED_BACK)));
+    return new RevisionAnnotations(
+        NullDefaults.text(annotations.get(Keys.ROLLBACK_TO)).strip(),
+        NullDefaults.text(annotations.get(Keys.APPROVED)),
+        automatic(annotations.get(Keys.ROLLED_BACK)));
   }
 
   private static AutomaticRollback automatic(@Nullable String text) {
@@ -26,7 +30,10 @@ public final class RollbackAnnotations {
     }
     try {
       JsonNode json = JSON.readTree(text);
-      return new AutomaticRollback(json.path("from").stringValue(""), json.path("to").stringValue(""), json.path("cause").stringValue(""));
+      return new AutomaticRollback(
+          json.path("from").stringValue(""),
+          json.path("to").stringValue(""),
+          json.path("cause").stringValue(""));
     } catch (JacksonException _) {
       return AutomaticRollback.NONE;
     }
@@ -34,6 +41,12 @@ public final class RollbackAnnotations {
 
   /// The value of [Keys#ROLLED_BACK] for a merge patch, where null removes the annotation.
   static @Nullable String write(AutomaticRollback rollback) {
-    return rollback.equals(AutomaticRollback.NONE) ? null : JSON.createObjectNode().put("from", rollback.from()).put("to", rollback.to()).put("cause", rollback.cause()).toString();
+    return rollback.equals(AutomaticRollback.NONE)
+        ? null
+        : JSON.createObjectNode()
+            .put("from", rollback.from())
+            .put("to", rollback.to())
+            .put("cause", rollback.cause())
+            .toString();
   }
 }

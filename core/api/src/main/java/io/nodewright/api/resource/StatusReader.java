@@ -1,12 +1,10 @@
 package io.nodewright.api.resource;
-import io.nodewright.engine.revision.RolloutStatus;
-import java.util.Objects;
-import io.nodewright.api.v1alpha1.RevisionStatus;
 
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.PackageStatus;
+import io.nodewright.api.v1alpha1.RevisionStatus;
 import io.nodewright.api.v1alpha1.WaitStatus;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
@@ -15,6 +13,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.PublishedStatus;
@@ -25,6 +24,7 @@ import io.nodewright.engine.status.WaitSummary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -87,11 +87,18 @@ final class StatusReader {
         readable(stored.nodeOrder(), Optional::of),
         readable(stored.nodeBootIds(), Optional::of),
         readable(stored.configUpdates(), Optional::of),
-        readable(stored.compartmentStatuses(), StatusReader::compartment), waits, rollout(stored.rollout()));
+        readable(stored.compartmentStatuses(), StatusReader::compartment),
+        waits,
+        rollout(stored.rollout()));
   }
 
   private static RolloutStatus rollout(@Nullable RevisionStatus stored) {
-    return stored == null ? RolloutStatus.NONE : new RolloutStatus(Objects.requireNonNullElse(stored.revision(), 0L), NullDefaults.text(stored.revisionID()), NullDefaults.text(stored.pendingApproval()));
+    return stored == null
+        ? RolloutStatus.NONE
+        : new RolloutStatus(
+            Objects.requireNonNullElse(stored.revision(), 0L),
+            NullDefaults.text(stored.revisionID()),
+            NullDefaults.text(stored.pendingApproval()));
   }
 
   private static Optional<NodeState.Known> nodeState(Map<String, PackageStatus> packages) {

@@ -1,16 +1,16 @@
 package io.nodewright.api.resource;
-import io.nodewright.engine.revision.RolloutStatus;
-import io.nodewright.api.v1alpha1.RevisionStatus;
 
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatusBuilder;
 import io.nodewright.api.v1alpha1.PackageStatus;
+import io.nodewright.api.v1alpha1.RevisionStatus;
 import io.nodewright.api.v1alpha1.WaitStatus;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Since;
@@ -69,11 +69,17 @@ public final class Statuses {
         mapped(status.nodeBootIds(), id -> id),
         mapped(status.configUpdates(), keys -> keys),
         mapped(status.compartments(), Statuses::write),
-        status.waits().isEmpty() ? null : status.waits().stream().map(Statuses::write).toList(), write(status.rollout()));
+        status.waits().isEmpty() ? null : status.waits().stream().map(Statuses::write).toList(),
+        write(status.rollout()));
   }
 
   private static @Nullable RevisionStatus write(RolloutStatus rollout) {
-    return rollout.equals(RolloutStatus.NONE) ? null : new RevisionStatus(rollout.revision(), rollout.revisionId(), rollout.pendingApproval().isEmpty() ? null : rollout.pendingApproval());
+    return rollout.equals(RolloutStatus.NONE)
+        ? null
+        : new RevisionStatus(
+            rollout.revision(),
+            rollout.revisionId(),
+            rollout.pendingApproval().isEmpty() ? null : rollout.pendingApproval());
   }
 
   /// Whether two statuses are equal once stored. In-memory timestamps have fractional seconds,

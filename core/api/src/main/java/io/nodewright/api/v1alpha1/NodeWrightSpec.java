@@ -69,10 +69,40 @@ public record NodeWrightSpec(
         @Nullable Boolean runtimeRequiredCordonAfter,
     @JsonPropertyDescription("Packages to install, keyed by name.")
         @Nullable Map<String, PackageDefinition> packages,
- @JsonPropertyDescription("Approvals, rollback and revision history.") @Nullable RolloutOptions rollout) {
+    @JsonPropertyDescription("Approvals, rollback and revision history.")
+        @Nullable RolloutOptions rollout) {
   /// A spec without `rollout`.
-  public NodeWrightSpec(@Nullable LabelSelector nodeSelectors, @Nullable InterruptionBudget interruptionBudget, @Nullable String deploymentPolicy, @Nullable DeploymentPolicyOptions deploymentPolicyOptions, @Nullable Integer priority, @Nullable String sequencing, @Nullable Boolean serial, @Nullable LabelSelector podNonInterruptLabels, @Nullable DrainConfig drainConfig, @Nullable List<Toleration> additionalTolerations, @Nullable Boolean runtimeRequired, @Nullable Boolean autoTaintNewNodes, @Nullable Boolean runtimeRequiredCordonAfter, @Nullable Map<String, PackageDefinition> packages) {
-    this(nodeSelectors, interruptionBudget, deploymentPolicy, deploymentPolicyOptions, priority, sequencing, serial, podNonInterruptLabels, drainConfig, additionalTolerations, runtimeRequired, autoTaintNewNodes, runtimeRequiredCordonAfter, packages, null);
+  public NodeWrightSpec(
+      @Nullable LabelSelector nodeSelectors,
+      @Nullable InterruptionBudget interruptionBudget,
+      @Nullable String deploymentPolicy,
+      @Nullable DeploymentPolicyOptions deploymentPolicyOptions,
+      @Nullable Integer priority,
+      @Nullable String sequencing,
+      @Nullable Boolean serial,
+      @Nullable LabelSelector podNonInterruptLabels,
+      @Nullable DrainConfig drainConfig,
+      @Nullable List<Toleration> additionalTolerations,
+      @Nullable Boolean runtimeRequired,
+      @Nullable Boolean autoTaintNewNodes,
+      @Nullable Boolean runtimeRequiredCordonAfter,
+      @Nullable Map<String, PackageDefinition> packages) {
+    this(
+        nodeSelectors,
+        interruptionBudget,
+        deploymentPolicy,
+        deploymentPolicyOptions,
+        priority,
+        sequencing,
+        serial,
+        podNonInterruptLabels,
+        drainConfig,
+        additionalTolerations,
+        runtimeRequired,
+        autoTaintNewNodes,
+        runtimeRequiredCordonAfter,
+        packages,
+        null);
   }
 
   public NodeWrightSpecBuilder toBuilder() {

@@ -42,7 +42,9 @@ public record NodeWrightStatus(
         @Nullable Map<String, CompartmentStatus> compartmentStatuses,
     @JsonPropertyDescription(
             "Why nodes are held: one entry for each reason that is not routine, most severe first.")
-        @Nullable List<WaitStatus> waits, @JsonPropertyDescription("The revision in effect, and any approval that it waits for.") @Nullable RevisionStatus rollout) {
+        @Nullable List<WaitStatus> waits,
+    @JsonPropertyDescription("The revision in effect, and any approval that it waits for.")
+        @Nullable RevisionStatus rollout) {
 
   /// A status without `waits` and `rollout`.
   public NodeWrightStatus(
@@ -74,7 +76,9 @@ public record NodeWrightStatus(
         nodeOrder,
         nodeBootIds,
         configUpdates,
-        compartmentStatuses, null, null);
+        compartmentStatuses,
+        null,
+        null);
   }
 
   public NodeWrightStatusBuilder toBuilder() {

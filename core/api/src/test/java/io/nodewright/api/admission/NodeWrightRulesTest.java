@@ -300,14 +300,21 @@ class NodeWrightRulesTest {
     return new Surroundings(recorded, _ -> PolicyPresence.PRESENT);
   }
 
-  /// The first violation as `rule path message`, without the common prefix `beginning` or the rollback hint.
-  /// Empty if the object is accepted.
+  /// The first violation as `rule path message`, without the common prefix `beginning` or the
+  /// rollback hint. Empty if the object is accepted.
   private static String first(Review review, String beginning) {
     if (!review.refused()) {
       return "";
     }
     Violation first = review.violations().getFirst();
     assertEquals(beginning, first.message().substring(0, beginning.length()));
-    return first.rule() + " " + first.path() + " " + first.message().substring(beginning.length()).replaceFirst("; to roll back instead.*", "");
+    return first.rule()
+        + " "
+        + first.path()
+        + " "
+        + first
+            .message()
+            .substring(beginning.length())
+            .replaceFirst("; to roll back instead.*", "");
   }
 }

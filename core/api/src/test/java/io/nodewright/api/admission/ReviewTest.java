@@ -1,7 +1,5 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.engine.revision.RevisionId;
-import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -9,8 +7,10 @@ import io.nodewright.api.Yaml;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.lifecycle.NodeState;
+import io.nodewright.engine.revision.RevisionId;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,7 +59,10 @@ class ReviewTest {
 
     assertEquals(
         "package \"foo\": set uninstall.apply=true and wait for completion before removing from spec;"
-            + " still recorded on node-a; to roll back instead, run `kubectl nodewright rollout undo nw`," + " or set the annotation nodewright.nvidia.com/rollback-to: \"" + RevisionId.of(new TreeMap<>()) + "\" (spec.packages.foo)",
+            + " still recorded on node-a; to roll back instead, run `kubectl nodewright rollout undo nw`,"
+            + " or set the annotation nodewright.nvidia.com/rollback-to: \""
+            + RevisionId.of(new TreeMap<>())
+            + "\" (spec.packages.foo)",
         review.refusal());
   }
 

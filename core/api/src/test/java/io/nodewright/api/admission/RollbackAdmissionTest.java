@@ -14,60 +14,68 @@ import org.junit.jupiter.api.Test;
 
 /// Which downgrades the webhook accepts as rollbacks.
 class RollbackAdmissionTest {
-private final NodeWright newer = at("2.0.0");
-private final NodeWright older = at("1.0.0");
+  private final NodeWright newer = at("2.0.0");
+  private final NodeWright older = at("1.0.0");
 
-@Test
-void theRejectionNamesTheAnnotationThatIsThenAccepted() {
-String refusal = review().refusal();
-assertTrue(refusal.contains(Keys.ROLLBACK_TO + ": \"" + id(older) + "\""), refusal);
+  @Test
+  void theRejectionNamesTheAnnotationThatIsThenAccepted() {
+    String refusal = review().refusal();
+    assertTrue(refusal.contains(Keys.ROLLBACK_TO + ": \"" + id(older) + "\""), refusal);
 
-older.getMetadata().setAnnotations(Map.of(Keys.ROLLBACK_TO, id(older) + "\n"));
+    older.getMetadata().setAnnotations(Map.of(Keys.ROLLBACK_TO, id(older) + "\n"));
 
-assertEquals(Review.ACCEPTED.violations(), review().violations());
-assertEquals(List.of(), warnings());
-}
+    assertEquals(Review.ACCEPTED.violations(), review().violations());
+    assertEquals(List.of(), warnings());
+  }
 
-@Test
-void anAnnotationForAnotherRevisionAllowsNothingAndGetsAWarning() {
-older.getMetadata().setAnnotations(Map.of(Keys.ROLLBACK_TO, id(at("1.5.0"))));
+  @Test
+  void anAnnotationForAnotherRevisionAllowsNothingAndGetsAWarning() {
+    older.getMetadata().setAnnotations(Map.of(Keys.ROLLBACK_TO, id(at("1.5.0"))));
 
-assertTrue(review().refused());
-assertEquals(List.of("W12"), warnings());
-}
+    assertTrue(review().refused());
+    assertEquals(List.of("W12"), warnings());
+  }
 
-@Test
-void anAnnotationLeftFromAnEarlierRollbackGetsNoWarning() {
-newer.getMetadata().setAnnotations(Map.of(Keys.ROLLBACK_TO, id(at("1.5.0"))));
-older.getMetadata().setAnnotations(newer.getMetadata().getAnnotations());
+  @Test
+  void anAnnotationLeftFromAnEarlierRollbackGetsNoWarning() {
+    newer.getMetadata().setAnnotations(Map.of(Keys.ROLLBACK_TO, id(at("1.5.0"))));
+    older.getMetadata().setAnnotations(newer.getMetadata().getAnnotations());
 
-assertTrue(review().refused());
-assertEquals(List.of(), warnings());
-}
+    assertTrue(review().refused());
+    assertEquals(List.of(), warnings());
+  }
 
-@Test
-void aPlainRevertIsAcceptedAfterAnAutomaticRollback() {
-newer.getMetadata().setAnnotations(Map.of(Keys.ROLLED_BACK, "{\"from\":\"%s\",\"to\":\"%s\"}".formatted(id(newer), id(older))));
+  @Test
+  void aPlainRevertIsAcceptedAfterAnAutomaticRollback() {
+    newer
+        .getMetadata()
+        .setAnnotations(
+            Map.of(
+                Keys.ROLLED_BACK,
+                "{\"from\":\"%s\",\"to\":\"%s\"}".formatted(id(newer), id(older))));
 
-assertEquals("", review().refusal());
-}
+    assertEquals("", review().refusal());
+  }
 
-private Review review() {
-return NodeWrightRules.onUpdate(newer, older, Surroundings.NONE);
-}
+  private Review review() {
+    return NodeWrightRules.onUpdate(newer, older, Surroundings.NONE);
+  }
 
-private List<String> warnings() {
-return review().warnings().stream().map(Warning::rule).filter("W12"::equals).toList();
-}
+  private List<String> warnings() {
+    return review().warnings().stream().map(Warning::rule).filter("W12"::equals).toList();
+  }
 
-private static String id(NodeWright of) {
-return RevisionId.of(NodeWrightViews.of(of).spec().packages());
-}
+  private static String id(NodeWright of) {
+    return RevisionId.of(NodeWrightViews.of(of).spec().packages());
+  }
 
-private static NodeWright at(String version) {
-return Yaml.read(NodeWright.class, """
+  private static NodeWright at(String version) {
+    return Yaml.read(
+        NodeWright.class,
+        """
         metadata: {name: nw}
         spec: {packages: {foo: {version: %s, image: r, uninstall: {enabled: true}}}}
-        """.formatted(version));
-}
+        """
+            .formatted(version));
+  }
 }

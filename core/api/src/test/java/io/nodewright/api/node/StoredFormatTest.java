@@ -47,19 +47,19 @@ class StoredFormatTest {
     assertEquals(text, RolloutAnnotation.write(record));
   }
 
-@Test
-void aNodeHistoryRoundTrips() {
+  @Test
+  void aNodeHistoryRoundTrips() {
     String text =
         """
         {"history":[{"revision":"00ff","started":"2026-03-04T10:00:00Z","result":"Complete",\
         "failed":true,"seconds":90,"drain":20,"stages":30,"interrupt":35,\
         "packages":{"p|2.0.0":"uninstall","p|1.0.0":"apply,config"}}]}""";
 
-RolloutRecord record = RolloutAnnotation.read(text);
+    RolloutRecord record = RolloutAnnotation.read(text);
 
-assertEquals(35, record.history().last().interrupt().toSeconds());
-assertEquals(text, RolloutAnnotation.write(record));
-}
+    assertEquals(35, record.history().last().interrupt().toSeconds());
+    assertEquals(text, RolloutAnnotation.write(record));
+  }
 
   @ParameterizedTest
   @ValueSource(

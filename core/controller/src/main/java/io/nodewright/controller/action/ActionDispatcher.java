@@ -19,7 +19,7 @@ public final class ActionDispatcher implements ActionExecutor {
   private final NameConflicts names;
   private final ConfigMapWrites configMaps;
   private final NodeWrightWrites nodeWrights;
-private final RevisionWrites revisions;
+  private final RevisionWrites revisions;
   private final StatusWriter statuses;
   private final EventWriter events;
 
@@ -41,7 +41,7 @@ private final RevisionWrites revisions;
     this.configMaps = new ConfigMapWrites(api, caches, refusals, settings);
     this.nodeWrights = new NodeWrightWrites(api, caches);
     this.revisions = new RevisionWrites(api, caches, refusals, settings.namespace());
-this.statuses = statuses;
+    this.statuses = statuses;
     this.events = events;
   }
 
@@ -79,10 +79,10 @@ this.statuses = statuses;
           case Action.RemoveFinalizer(var seen) -> nodeWrights.removeFinalizer(seen);
           case Action.StampVersion stamp -> nodeWrights.stampVersion(stamp);
           case Action.RecordStops stops -> nodeWrights.recordStops(stops);
-case Action.RecordRollback rollback -> nodeWrights.recordRollback(rollback);
-case Action.CreateRevision create -> revisions.create(create);
-case Action.UpdateRevision update -> revisions.update(update);
-case Action.DeleteRevision(var seen) -> revisions.delete(seen);
+          case Action.RecordRollback rollback -> nodeWrights.recordRollback(rollback);
+          case Action.CreateRevision create -> revisions.create(create);
+          case Action.UpdateRevision update -> revisions.update(update);
+          case Action.DeleteRevision(var seen) -> revisions.delete(seen);
           case Action.WriteStatus write -> writeStatus(write);
           case Action.RecordEvent(var event) -> {
             events.record(event);
@@ -127,10 +127,10 @@ case Action.DeleteRevision(var seen) -> revisions.delete(seen);
       case Action.RemoveFinalizer(var seen) -> nodeWrights.reread(seen);
       case Action.StampVersion stamp -> nodeWrights.reread(stamp.seen());
       case Action.RecordStops stops -> nodeWrights.reread(stops.seen());
-case Action.RecordRollback rollback -> nodeWrights.reread(rollback.seen());
-case Action.CreateRevision create -> revisions.reread(create);
-case Action.UpdateRevision update -> revisions.reread(update.seen());
-case Action.DeleteRevision(var seen) -> revisions.reread(seen);
+      case Action.RecordRollback rollback -> nodeWrights.reread(rollback.seen());
+      case Action.CreateRevision create -> revisions.reread(create);
+      case Action.UpdateRevision update -> revisions.reread(update.seen());
+      case Action.DeleteRevision(var seen) -> revisions.reread(seen);
       case Action.WriteStatus write -> nodeWrights.reread(write.seen());
       case Action.RecordEvent _ -> {}
     }
@@ -169,7 +169,11 @@ case Action.DeleteRevision(var seen) -> revisions.reread(seen);
           Action.DeleteConfigMap _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,
-          Action.RecordStops _, Action.RecordRollback _, Action.CreateRevision _, Action.UpdateRevision _, Action.DeleteRevision _,
+          Action.RecordStops _,
+          Action.RecordRollback _,
+          Action.CreateRevision _,
+          Action.UpdateRevision _,
+          Action.DeleteRevision _,
           Action.StampVersion _ ->
           true;
     };

@@ -42,7 +42,9 @@ final class NodeWrightWrites {
     return patch(action.seen(), NodeWrightPatches.recordStops(action));
   }
 
-Outcome recordRollback(Action.RecordRollback action) { return patch(action.seen(), NodeWrightPatches.recordRollback(action)); }
+  Outcome recordRollback(Action.RecordRollback action) {
+    return patch(action.seen(), NodeWrightPatches.recordRollback(action));
+  }
 
   void reread(NodeWrightView seen) {
     caches.nodeWrights().refresh(api, Ref.nodeWright(seen.name()), seen.uid());

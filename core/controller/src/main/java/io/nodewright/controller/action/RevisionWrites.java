@@ -1,24 +1,25 @@
 package io.nodewright.controller.action;
-import io.nodewright.engine.revision.RevisionId;
+
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Names;
+import io.nodewright.api.resource.ControllerRevisions;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.engine.action.Action;
-import java.util.function.Supplier;
+import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.api.v1alpha1.NodeWright;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.nodewright.controller.port.KubeApi;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.controller.port.Failure;
-import io.nodewright.controller.cache.Caches;
-import io.nodewright.api.resource.ControllerRevisions;
-import io.nodewright.api.Names;
-import io.nodewright.engine.snapshot.Refusal;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.revision.Revisions;
-import java.util.Map;
-import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.nodewright.engine.snapshot.Refusal;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /// Writes ControllerRevisions. A rejected write is reported and retried later, so that it does not
 /// hold up the rollout.
@@ -38,11 +39,18 @@ final class RevisionWrites {
   /// Reads the packages live, because the cache keeps only their parsed form.
   Outcome create(Action.CreateRevision action) {
     NodeWrightView owner = action.owner();
-    NodeWright live = caches.nodeWrights().refresh(api, Ref.nodeWright(owner.name()), owner.uid()).orElse(null);
-    if (live == null || !owner.uid().equals(live.getMetadata().getUid()) || !RevisionId.of(NodeWrightViews.of(live).spec().packages()).equals(action.id())) {
+    NodeWright live =
+        caches.nodeWrights().refresh(api, Ref.nodeWright(owner.name()), owner.uid()).orElse(null);
+    if (live == null
+        || !owner.uid().equals(live.getMetadata().getUid())
+        || !RevisionId.of(NodeWrightViews.of(live).spec().packages()).equals(action.id())) {
       return new Outcome.Deferred("the spec has changed");
     }
-    ControllerRevision wanted = ControllerRevisions.build(action, live.getSpec() == null ? Map.of() : NullDefaults.map(live.getSpec().packages()), namespace);
+    ControllerRevision wanted =
+        ControllerRevisions.build(
+            action,
+            live.getSpec() == null ? Map.of() : NullDefaults.map(live.getSpec().packages()),
+            namespace);
     String name = wanted.getMetadata().getName();
     try {
       return stored(owner.name(), api.create(wanted));
@@ -57,26 +65,40 @@ final class RevisionWrites {
 
   private Outcome existing(Action.CreateRevision action, ControllerRevision found) {
     NodeWrightView owner = action.owner();
-    boolean usable = Revisions.of(ControllerRevisions.view(found).stream().toList(), owner.name(), owner.uid()).find(action.id()).isPresent();
-    return usable ? stored(owner.name(), found) : refused(owner.name(), found.getMetadata().getName(), "the name belongs to another owner");
+    boolean usable =
+        Revisions.of(ControllerRevisions.view(found).stream().toList(), owner.name(), owner.uid())
+            .find(action.id())
+            .isPresent();
+    return usable
+        ? stored(owner.name(), found)
+        : refused(owner.name(), found.getMetadata().getName(), "the name belongs to another owner");
   }
 
   Outcome update(Action.UpdateRevision action) {
     RevisionView seen = action.seen();
-    return unlessRefused(seen, () -> stored(seen.nodeWright(), api.patch(ref(seen.name()), PatchType.JSON_MERGE, ControllerRevisions.patch(action))));
+    return unlessRefused(
+        seen,
+        () ->
+            stored(
+                seen.nodeWright(),
+                api.patch(
+                    ref(seen.name()), PatchType.JSON_MERGE, ControllerRevisions.patch(action))));
   }
 
   Outcome delete(RevisionView seen) {
-    return unlessRefused(seen, () -> {
-      new Deletions(api).delete(ref(seen.name()), seen.uid());
-      caches.revisions().markDeleted(seen.name(), seen.uid());
-      refusals.clear(RevisionView.refusalKey(seen.nodeWright()));
-      return Outcome.DONE;
-    });
+    return unlessRefused(
+        seen,
+        () -> {
+          new Deletions(api).delete(ref(seen.name()), seen.uid());
+          caches.revisions().markDeleted(seen.name(), seen.uid());
+          refusals.clear(RevisionView.refusalKey(seen.nodeWright()));
+          return Outcome.DONE;
+        });
   }
 
   void reread(Action.CreateRevision action) {
-    api.get(ref(Names.revision(action.owner().name(), action.id()))).ifPresent(caches.revisions()::putResponse);
+    api.get(ref(Names.revision(action.owner().name(), action.id())))
+        .ifPresent(caches.revisions()::putResponse);
   }
 
   void reread(RevisionView seen) {
@@ -101,7 +123,11 @@ final class RevisionWrites {
   }
 
   private Outcome refused(String nodeWright, String name, String message) {
-    refusals.record(RevisionView.refusalKey(nodeWright), Refusal.Kind.REJECTED, "ControllerRevision " + name, message);
+    refusals.record(
+        RevisionView.refusalKey(nodeWright),
+        Refusal.Kind.REJECTED,
+        "ControllerRevision " + name,
+        message);
     return new Outcome.Deferred(message);
   }
 

@@ -47,11 +47,13 @@ final class TransitionLog {
       case Action.TaintNode(var node, var nodeWright, var taint) ->
           pod(nodeWright, node).log("taint {} applied", taint.shown());
       case Action.RecordRollback(var nodeWright, var rollback) -> {
- if (!rollback.from().isEmpty()) {
-   LOG.atWarn().addKeyValue("nodewright", nodeWright.name()).log("rolling back because {}", rollback.cause());
- }
-}
-case Action.PatchNode _,
+        if (!rollback.from().isEmpty()) {
+          LOG.atWarn()
+              .addKeyValue("nodewright", nodeWright.name())
+              .log("rolling back because {}", rollback.cause());
+        }
+      }
+      case Action.PatchNode _,
           Action.ConfirmGone _,
           Action.ConfirmPods _,
           Action.ConfirmNode _,
@@ -70,7 +72,10 @@ case Action.PatchNode _,
           Action.AddFinalizer _,
           Action.RemoveFinalizer _,
           Action.CheckEviction _,
-          Action.RecordStops _, Action.CreateRevision _, Action.UpdateRevision _, Action.DeleteRevision _,
+          Action.RecordStops _,
+          Action.CreateRevision _,
+          Action.UpdateRevision _,
+          Action.DeleteRevision _,
           Action.StampVersion _,
           Action.WriteStatus _,
           Action.RecordEvent _ -> {}

@@ -1,12 +1,10 @@
 package io.nodewright.controller.cache;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.api.resource.ControllerRevisions;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.job.AttemptViews;
@@ -14,6 +12,7 @@ import io.nodewright.api.job.ConfigMapViews;
 import io.nodewright.api.job.JobViews;
 import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.api.node.NodeViews;
+import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.seen.EnqueueRules;
 import io.nodewright.api.seen.Enqueuer;
@@ -27,6 +26,7 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeView;
@@ -53,7 +53,7 @@ public final class Caches {
   private final TrimmedCache<Pod, OwnedAttempt> attempts;
   private final TrimmedCache<ConfigMap, ConfigMapView> configMaps;
   private final TrimmedCache<ConfigMap, MetadataView> metadata;
-private final TrimmedCache<ControllerRevision, RevisionView> revisions;
+  private final TrimmedCache<ControllerRevision, RevisionView> revisions;
 
   /// @param queue receives the NodeWrights that a watch event concerns
   /// @param missingObjects verifies that objects which left a watch are deleted
@@ -92,7 +92,10 @@ private final TrimmedCache<ControllerRevision, RevisionView> revisions;
     metadata =
         new TrimmedCache<>(
             mapper(ConfigMap::new, ConfigMapViews::ofNode, Caches::compareViews), (_, _) -> {});
-revisions = new TrimmedCache<>(mapper(ControllerRevision::new, ControllerRevisions::view, Caches::compareViews), (_, origin) -> enqueueRules.anything(origin));
+    revisions =
+        new TrimmedCache<>(
+            mapper(ControllerRevision::new, ControllerRevisions::view, Caches::compareViews),
+            (_, origin) -> enqueueRules.anything(origin));
   }
 
   /// Starts the watch of each cache. The reconcile loop starts the NodeWright watch itself.
@@ -105,7 +108,8 @@ revisions = new TrimmedCache<>(mapper(ControllerRevision::new, ControllerRevisio
         watch(api, Query.in(namespace, Job.class).withLabel(Keys.NAME), jobs),
         watch(api, Query.in(namespace, Pod.class).withLabel(Keys.NAME), attempts),
         watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NAME), configMaps),
-        watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NODE_METADATA), metadata), watch(api, Query.in(namespace, ControllerRevision.class).withLabel(Keys.NAME), revisions));
+        watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NODE_METADATA), metadata),
+        watch(api, Query.in(namespace, ControllerRevision.class).withLabel(Keys.NAME), revisions));
   }
 
   private static <T extends HasMetadata> CompletableFuture<Void> watch(
@@ -144,7 +148,9 @@ revisions = new TrimmedCache<>(mapper(ControllerRevision::new, ControllerRevisio
     return metadata;
   }
 
-public TrimmedCache<ControllerRevision, RevisionView> revisions() { return revisions; }
+  public TrimmedCache<ControllerRevision, RevisionView> revisions() {
+    return revisions;
+  }
 
   /// Whether the key's NodeWright exists and, if the key names a node, that node exists too.
   public boolean ownersExist(JobKey key) {

@@ -61,6 +61,7 @@ public final class SnapshotReader {
         busyNodes,
         podsSeen,
         new TreeMap<>(emittedEvents),
-        policies.views(), caches.revisions().views());
+        policies.views(),
+        caches.revisions().views());
   }
 }

@@ -1,9 +1,9 @@
 package io.nodewright.controller.publish;
-import io.nodewright.engine.revision.RevisionView;
 
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.engine.action.Action.Subject;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.function.Consumer;
 
@@ -45,9 +45,12 @@ public final class RejectedCreateEvents implements Consumer<Refusal> {
     EventType type =
         switch (refusal.kind()) {
           case NAME_TAKEN -> EventType.NAME_CONFLICT;
-          case REJECTED -> refusal.key().equals(RevisionView.refusalKey(refusal.key().nodeWright())) ? EventType.REVISION_REJECTED : refusal.object().startsWith("ConfigMap")
-                  ? EventType.CONFIG_MAP_REJECTED
-                  : EventType.JOB_REJECTED;
+          case REJECTED ->
+              refusal.key().equals(RevisionView.refusalKey(refusal.key().nodeWright()))
+                  ? EventType.REVISION_REJECTED
+                  : refusal.object().startsWith("ConfigMap")
+                      ? EventType.CONFIG_MAP_REJECTED
+                      : EventType.JOB_REJECTED;
         };
     events.record(
         type.event(

@@ -1,13 +1,13 @@
 package io.nodewright.engine.action;
-import io.nodewright.engine.revision.RevisionState;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.engine.revision.AutomaticRollback;
 
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.AutomaticRollback;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.FirstNodeClaim;
@@ -224,10 +224,12 @@ public sealed interface Action {
 
   /// Stores a NodeWright's `spec.packages` as a ControllerRevision. Precondition: its UID, and the
   /// packages still have this `id`.
-  record CreateRevision(NodeWrightView owner, String id, long number, RevisionState state) implements Action {}
+  record CreateRevision(NodeWrightView owner, String id, long number, RevisionState state)
+      implements Action {}
 
   /// Sets a ControllerRevision's state and its owner. Precondition: its UID and resourceVersion.
-  record UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state) implements Action {}
+  record UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state)
+      implements Action {}
 
   /// Deletes a ControllerRevision. Precondition: its UID.
   record DeleteRevision(RevisionView seen) implements Action {}

@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal;
-import io.nodewright.engine.internal.report.RolloutReport;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -23,6 +22,7 @@ import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
+import io.nodewright.engine.internal.report.RolloutReport;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
 import io.nodewright.engine.internal.report.UnsupportedNodes;
@@ -102,7 +102,7 @@ public final class Reconcile {
         planner.plan(batches, startLimit, new SharedPlanState(configDelivery, orders), verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
-RolloutReport.rolledBack(context).ifPresent(verdicts::add);
+    RolloutReport.rolledBack(context).ifPresent(verdicts::add);
     verdicts.addAll(UnsupportedNodes.verdicts(scope));
     nodeActions.addAll(RuntimeTaintPlanner.newNodes(context, verdicts));
     nodeActions.addAll(cleanup.outOfScope(scope.outside()));
@@ -125,7 +125,8 @@ RolloutReport.rolledBack(context).ifPresent(verdicts::add);
             .anyMatch(
                 node ->
                     context.name().equals(context.snapshot().busyNodes().get(node.name()))
-                        && ((node.record().touched() && node.drain().needed()) || !context.view().spec().rollout().pauseAt().isEmpty()));
+                        && ((node.record().touched() && node.drain().needed())
+                            || !context.view().spec().rollout().pauseAt().isEmpty()));
   }
 
   /// Releases every node, then removes the finalizer.

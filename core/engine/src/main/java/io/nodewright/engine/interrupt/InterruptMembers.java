@@ -86,7 +86,10 @@ public final class InterruptMembers {
   private Optional<Member> memberAtStage(
       PackageSpec spec, PackageRecord record, Stage interruptStage, boolean uninstall) {
     return switch (record.stage()) {
-      case UNINSTALL -> waitsForDependents(spec) ? Optional.empty() : memberIfPending(spec, record, interruptStage, Standing.BUSY);
+      case UNINSTALL ->
+          waitsForDependents(spec)
+              ? Optional.empty()
+              : memberIfPending(spec, record, interruptStage, Standing.BUSY);
       case UNINSTALL_INTERRUPT ->
           covered(spec.ref(), record.stage())
               ? Optional.empty()
@@ -107,7 +110,8 @@ public final class InterruptMembers {
       PackageSpec spec, PackageRecord record, Stage interruptStage, Standing standing) {
     boolean uninstalls = record.stage().isUninstall();
     boolean removed = uninstalls && spec.undo() != PackageSpec.Undo.REPLACE;
-    if (removed != (interruptStage == Stage.UNINSTALL_INTERRUPT) || (!uninstalls && waits(spec, record))) {
+    if (removed != (interruptStage == Stage.UNINSTALL_INTERRUPT)
+        || (!uninstalls && waits(spec, record))) {
       return Optional.empty();
     }
     return switch (OwedInterrupt.of(

@@ -63,7 +63,8 @@ public sealed interface JobFate {
     if (spec.get().undo() != PackageSpec.Undo.NONE && !stage.isUninstall()) {
       return new Delete("its package is being rolled back");
     }
-    return matches(job, wanted.apply(job, spec.get())) ? new Keep()
+    return matches(job, wanted.apply(job, spec.get()))
+        ? new Keep()
         : new Delete("the spec of the package has changed");
   }
 

@@ -94,7 +94,10 @@ public sealed interface NextStage {
     if (entry.inUninstallCycle()) {
       return open(entry, failedPermanently);
     }
-    boolean leaves = entry.state() == StageState.COMPLETE || failedPermanently || spec.undo() != PackageSpec.Undo.NONE;
+    boolean leaves =
+        entry.state() == StageState.COMPLETE
+            || failedPermanently
+            || spec.undo() != PackageSpec.Undo.NONE;
     return leaves
         ? new Begin(entry.movedTo(Stage.UNINSTALL, spec))
         : new Continue(entry); // the running stage finishes before the uninstall

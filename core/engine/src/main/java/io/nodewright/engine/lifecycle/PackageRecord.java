@@ -182,7 +182,11 @@ public record PackageRecord(
   /// The changed keys that `next` inherits when it replaces this record. In a rollback, they
   /// include the versions that leave the host.
   public SortedSet<String> keysOwedBy(PackageSpec next) {
-    SortedSet<String> keys = next.interrupting(List.of(ConfigKeyPattern.ofVersion(ref.version()), ConfigKeyPattern.ofVersion(installed().version())));
+    SortedSet<String> keys =
+        next.interrupting(
+            List.of(
+                ConfigKeyPattern.ofVersion(ref.version()),
+                ConfigKeyPattern.ofVersion(installed().version())));
     keys.addAll(pending.changedKeys());
     return keys;
   }

@@ -1,6 +1,6 @@
 package io.nodewright.engine.lifecycle;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +37,8 @@ public record PackageSpec(
     Limit stageTimeout,
     boolean uninstallEnabled,
     boolean uninstallApply,
-    ConfigChecksum checksum, Undo undo) {
+    ConfigChecksum checksum,
+    Undo undo) {
   /// How a rollback treats this version of the package. A rollback's uninstall does not wait for
   /// the stage in progress.
   public enum Undo {
@@ -49,10 +50,40 @@ public record PackageSpec(
   }
 
   /// A package that no rollback undoes.
-  public PackageSpec(PackageRef ref, String image, String containerSha, String agentImageOverride, Interrupt interrupt, SortedMap<String, String> dependsOn, SortedMap<String, String> configMap, SortedMap<String, Interrupt.Of> configInterrupts, List<EnvEntry> env, Resources resources, Limit gracefulShutdown, Limit stageTimeout, boolean uninstallEnabled, boolean uninstallApply, ConfigChecksum checksum) {
-    this(ref, image, containerSha, agentImageOverride, interrupt, dependsOn, configMap, configInterrupts, env, resources, gracefulShutdown, stageTimeout, uninstallEnabled, uninstallApply, checksum, Undo.NONE);
+  public PackageSpec(
+      PackageRef ref,
+      String image,
+      String containerSha,
+      String agentImageOverride,
+      Interrupt interrupt,
+      SortedMap<String, String> dependsOn,
+      SortedMap<String, String> configMap,
+      SortedMap<String, Interrupt.Of> configInterrupts,
+      List<EnvEntry> env,
+      Resources resources,
+      Limit gracefulShutdown,
+      Limit stageTimeout,
+      boolean uninstallEnabled,
+      boolean uninstallApply,
+      ConfigChecksum checksum) {
+    this(
+        ref,
+        image,
+        containerSha,
+        agentImageOverride,
+        interrupt,
+        dependsOn,
+        configMap,
+        configInterrupts,
+        env,
+        resources,
+        gracefulShutdown,
+        stageTimeout,
+        uninstallEnabled,
+        uninstallApply,
+        checksum,
+        Undo.NONE);
   }
-
 
   /// The limit on changed keys in a record. Above it, the record lists their patterns instead.
   private static final int MAX_CHANGED_KEYS = 16;
@@ -115,16 +146,26 @@ public record PackageSpec(
   }
 
   public PackageSpec withConfigMap(SortedMap<String, String> data) {
-    return toBuilder().configMap(data).checksum(ConfigChecksum.of(data, configInterrupts.keySet())).build();
+    return toBuilder()
+        .configMap(data)
+        .checksum(ConfigChecksum.of(data, configInterrupts.keySet()))
+        .build();
   }
 
   public PackageSpec withConfigInterrupts(SortedMap<String, Interrupt.Of> interrupts) {
-    return toBuilder().configInterrupts(interrupts).checksum(ConfigChecksum.of(configMap, interrupts.keySet())).build();
+    return toBuilder()
+        .configInterrupts(interrupts)
+        .checksum(ConfigChecksum.of(configMap, interrupts.keySet()))
+        .build();
   }
 
   /// A copy with the version and image that a node has installed.
   public PackageSpec at(InstalledVersion other) {
-    return toBuilder().ref(new PackageRef(name(), other.version())).image(other.image().isEmpty() ? image : other.image()).containerSha(other.containerSha()).build();
+    return toBuilder()
+        .ref(new PackageRef(name(), other.version()))
+        .image(other.image().isEmpty() ? image : other.image())
+        .containerSha(other.containerSha())
+        .build();
   }
 
   /// The keys among `keys` that have a config interrupt. If there are too many, returns the

@@ -1,8 +1,9 @@
 package io.nodewright.engine.revision;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
+
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /// A node's latest runs for one NodeWright, oldest first. It is part of the annotation
 /// `rollout_<nw>`, so it outlives events, Jobs and the status.
@@ -28,14 +29,17 @@ public record NodeHistory(List<NodeRun> runs) {
 
   /// A copy in which `run` replaces the latest run, if there is one.
   public NodeHistory withLast(NodeRun run) {
-    return runs.isEmpty() || run.equals(last()) ? this : new NodeHistory(runs.subList(0, runs.size() - 1)).plus(run);
+    return runs.isEmpty() || run.equals(last())
+        ? this
+        : new NodeHistory(runs.subList(0, runs.size() - 1)).plus(run);
   }
 
   /// A copy with another run. Drops the oldest runs that no longer fit.
   public NodeHistory plus(NodeRun run) {
     List<NodeRun> all = new ArrayList<>(runs);
     all.add(run);
-    while (all.size() > MAX_RUNS || (all.size() > 2 && all.stream().mapToInt(NodeHistory::chars).sum() > MAX_CHARS)) {
+    while (all.size() > MAX_RUNS
+        || (all.size() > 2 && all.stream().mapToInt(NodeHistory::chars).sum() > MAX_CHARS)) {
       all.removeFirst();
     }
     return new NodeHistory(all);
@@ -56,10 +60,15 @@ public record NodeHistory(List<NodeRun> runs) {
 
   /// The latest run of the revision that started at `since` or later.
   public Optional<NodeRun> find(String revisionId, Instant since) {
-    return runs.reversed().stream().filter(run -> run.revisionId().equals(revisionId) && !run.started().isBefore(since)).findFirst();
+    return runs.reversed().stream()
+        .filter(run -> run.revisionId().equals(revisionId) && !run.started().isBefore(since))
+        .findFirst();
   }
 
   private static int chars(NodeRun run) {
-    return CHARS_PER_RUN + run.packages().stream().mapToInt(each -> each.ref().key().length() + CHARS_PER_STAGE * each.stages().size()).sum();
+    return CHARS_PER_RUN
+        + run.packages().stream()
+            .mapToInt(each -> each.ref().key().length() + CHARS_PER_STAGE * each.stages().size())
+            .sum();
   }
 }

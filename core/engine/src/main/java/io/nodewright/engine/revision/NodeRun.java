@@ -1,12 +1,13 @@
 package io.nodewright.engine.revision;
+
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import io.soabase.recordbuilder.core.RecordBuilder;
-import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.lifecycle.PackageRef;
-import java.time.Instant;
+import java.util.stream.Stream;
 
 /// What one rollout of a revision did on one node.
 ///
@@ -16,12 +17,22 @@ import java.time.Instant;
 /// @param stages the time spent in Jobs other than interrupts
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
-public record NodeRun(String revisionId, Instant started, Instant updated, Result result, boolean failed, List<PackageStages> packages, Duration drain, Duration stages, Duration interrupt) {
+public record NodeRun(
+    String revisionId,
+    Instant started,
+    Instant updated,
+    Result result,
+    boolean failed,
+    List<PackageStages> packages,
+    Duration drain,
+    Duration stages,
+    Duration interrupt) {
   /// Limits the size of the node's annotation.
   public static final int MAX_PACKAGES = 8;
 
   /// Stands in for the last run of a node that has had none.
-  public static final NodeRun NONE = starting("", Instant.EPOCH).end(Result.SUPERSEDED, Instant.EPOCH);
+  public static final NodeRun NONE =
+      starting("", Instant.EPOCH).end(Result.SUPERSEDED, Instant.EPOCH);
 
   public NodeRun {
     packages = List.copyOf(packages);
@@ -52,7 +63,16 @@ public record NodeRun(String revisionId, Instant started, Instant updated, Resul
   }
 
   public static NodeRun starting(String revisionId, Instant now) {
-    return new NodeRun(revisionId, now, now, Result.RUNNING, false, List.of(), Duration.ZERO, Duration.ZERO, Duration.ZERO);
+    return new NodeRun(
+        revisionId,
+        now,
+        now,
+        Result.RUNNING,
+        false,
+        List.of(),
+        Duration.ZERO,
+        Duration.ZERO,
+        Duration.ZERO);
   }
 
   public boolean running() {
@@ -75,7 +95,12 @@ public record NodeRun(String revisionId, Instant started, Instant updated, Resul
     if (all.size() < MAX_PACKAGES && all.stream().noneMatch(each -> each.ref().equals(ref))) {
       all.add(new PackageStages(ref, List.of()));
     }
-    all.replaceAll(each -> each.ref().equals(ref) ? new PackageStages(ref, Stream.concat(each.stages().stream(), Stream.of(stage)).toList()) : each);
+    all.replaceAll(
+        each ->
+            each.ref().equals(ref)
+                ? new PackageStages(
+                    ref, Stream.concat(each.stages().stream(), Stream.of(stage)).toList())
+                : each);
     return toBuilder().packages(all).build();
   }
 

@@ -1,7 +1,8 @@
 package io.nodewright.engine.revision;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
+
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// An entry of `spec.rollout.pauseAt`: a number of nodes, or a percentage of the selected nodes.
 public record PauseStep(int value, boolean percent) {

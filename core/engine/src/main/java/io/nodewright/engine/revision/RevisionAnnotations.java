@@ -6,7 +6,8 @@ package io.nodewright.engine.revision;
 /// @param rollbackTo the annotation `rollback-to`, a [RevisionId]; empty if it is absent
 /// @param approved the annotation `approved`, an [Approval]; empty if it is absent
 public record RevisionAnnotations(String rollbackTo, String approved, AutomaticRollback automatic) {
-  public static final RevisionAnnotations NONE = new RevisionAnnotations("", "", AutomaticRollback.NONE);
+  public static final RevisionAnnotations NONE =
+      new RevisionAnnotations("", "", AutomaticRollback.NONE);
 
   /// Whether a spec with this revision is a rollback, rather than an ordinary edit.
   public boolean declaresRollbackTo(String id) {

@@ -1,12 +1,13 @@
 package io.nodewright.engine.revision;
-import java.time.Duration;
-import java.util.SortedMap;
-import io.nodewright.engine.names.Fingerprint;
-import io.nodewright.engine.lifecycle.Resources;
-import io.nodewright.engine.lifecycle.Limit;
+
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.Limit;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Resources;
+import io.nodewright.engine.names.Fingerprint;
+import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 
 /// Identifies a revision by its content, so that the ID is the same in every cluster.
 ///
@@ -36,7 +37,8 @@ public final class RevisionId {
     add("configMap", spec.checksum().hash());
     spec.configInterrupts().forEach((key, each) -> add("configInterrupts." + key, each));
     spec.env().forEach(variable -> add("env", variable.definition()));
-    if (spec.resources() instanceof Resources.Given(var cpu, var maxCpu, var memory, var maxMemory)) {
+    if (spec.resources()
+        instanceof Resources.Given(var cpu, var maxCpu, var memory, var maxMemory)) {
       add("resources", List.of(cpu, maxCpu, memory, maxMemory).toString());
     }
     add("gracefulShutdown", spec.gracefulShutdown());

@@ -1,8 +1,10 @@
 package io.nodewright.engine.revision;
+
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
-/// The latest rollout of a revision. A revision is rolled out again when a NodeWright returns to it.
+/// The latest rollout of a revision. A revision is rolled out again when a NodeWright returns to
+/// it.
 ///
 /// @param sequence orders the rollouts of all revisions of a NodeWright, from 1
 /// @param ended [Instant#EPOCH] while it is in progress
@@ -15,9 +17,20 @@ import java.time.Instant;
 /// @param cause why the operator rolled it back; otherwise empty
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
-public record RevisionState(int sequence, Instant started, Instant ended, Result result, int nodes, int failedNodes, int completed, int baseline, String approved, String cause) {
+public record RevisionState(
+    int sequence,
+    Instant started,
+    Instant ended,
+    Result result,
+    int nodes,
+    int failedNodes,
+    int completed,
+    int baseline,
+    String approved,
+    String cause) {
   /// The state of a revision that has not been rolled out.
-  public static final RevisionState NONE = new RevisionState(0, Instant.EPOCH, Instant.EPOCH, Result.SUPERSEDED, 0, 0, 0, 0, "", "");
+  public static final RevisionState NONE =
+      new RevisionState(0, Instant.EPOCH, Instant.EPOCH, Result.SUPERSEDED, 0, 0, 0, 0, "", "");
 
   /// How a rollout ended.
   public enum Result {

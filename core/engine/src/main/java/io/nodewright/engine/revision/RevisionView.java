@@ -1,12 +1,13 @@
 package io.nodewright.engine.revision;
+
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.nodewright.engine.lifecycle.JobKey;
-import java.util.Collections;
-import io.nodewright.engine.lifecycle.PackageSpec;
-import io.soabase.recordbuilder.core.RecordBuilder;
-import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.lifecycle.PackageRef;
 
 /// The observed state of a ControllerRevision, which stores one distinct `spec.packages`.
 ///
@@ -15,7 +16,16 @@ import io.nodewright.engine.lifecycle.PackageRef;
 /// @param id its [RevisionId]
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
-public record RevisionView(String nodeWright, String name, String uid, String resourceVersion, String ownerUid, long number, String id, SortedMap<String, PackageSpec> packages, RevisionState state) {
+public record RevisionView(
+    String nodeWright,
+    String name,
+    String uid,
+    String resourceVersion,
+    String ownerUid,
+    long number,
+    String id,
+    SortedMap<String, PackageSpec> packages,
+    RevisionState state) {
   public RevisionView {
     packages = Collections.unmodifiableSortedMap(new TreeMap<>(packages));
   }

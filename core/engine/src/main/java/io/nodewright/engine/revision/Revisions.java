@@ -1,23 +1,33 @@
 package io.nodewright.engine.revision;
-import java.util.List;
-import java.util.Collection;
-import java.util.Optional;
+
 import io.nodewright.engine.lifecycle.PackageSpec;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /// The stored revisions of one NodeWright.
 ///
 /// @param all ordered by when they were last rolled out, latest first
 public record Revisions(List<RevisionView> all) {
   public Revisions {
-    all = all.stream().sorted(Comparator.comparing((RevisionView each) -> -each.state().sequence()).thenComparing(RevisionView::name)).toList();
+    all =
+        all.stream()
+            .sorted(
+                Comparator.comparingInt((RevisionView each) -> -each.state().sequence())
+                    .thenComparing(RevisionView::name))
+            .toList();
   }
 
   /// Selects a NodeWright's revisions, leaving out those of a deleted one with the same name.
   public static Revisions of(Collection<RevisionView> stored, String nodeWright, String uid) {
-    return new Revisions(stored.stream().filter(each -> each.nodeWright().equals(nodeWright)).filter(each -> each.ownerUid().isEmpty() || each.ownerUid().equals(uid)).toList());
+    return new Revisions(
+        stored.stream()
+            .filter(each -> each.nodeWright().equals(nodeWright))
+            .filter(each -> each.ownerUid().isEmpty() || each.ownerUid().equals(uid))
+            .toList());
   }
 
   public Optional<RevisionView> find(String id) {
@@ -26,36 +36,56 @@ public record Revisions(List<RevisionView> all) {
 
   /// The revision's number, or the one that it will get when it is stored.
   public long number(String id) {
-    return find(id).map(RevisionView::number).orElseGet(() -> all.stream().mapToLong(RevisionView::number).max().orElse(0) + 1);
+    return find(id)
+        .map(RevisionView::number)
+        .orElseGet(() -> all.stream().mapToLong(RevisionView::number).max().orElse(0) + 1);
   }
 
   /// The revision that completed most recently, and was not rolled back since.
   public Optional<RevisionView> lastCompleted() {
-    return all.stream().filter(each -> each.state().completed() > 0).max(Comparator.comparing(each -> each.state().completed()));
+    return all.stream()
+        .filter(each -> each.state().completed() > 0)
+        .max(Comparator.comparingInt(each -> each.state().completed()));
   }
 
   /// The revision that a rollback of revision `id` returns to. Empty if there is none, or if `id`
   /// is itself the last completed revision and the nodes are still returning to it.
   public Optional<RevisionView> rollbackTarget(String id) {
     Revisions others = new Revisions(all.stream().filter(each -> !each.id().equals(id)).toList());
-    return rollout(id, Instant.EPOCH).result() == RevisionState.Result.COMPLETE ? others.lastCompleted() : lastCompleted().filter(each -> !each.id().equals(id));
+    return rollout(id, Instant.EPOCH).result() == RevisionState.Result.COMPLETE
+        ? others.lastCompleted()
+        : lastCompleted().filter(each -> !each.id().equals(id));
   }
 
   /// The state of the revision's current rollout. Unless the revision is the one that was rolled
   /// out last, that is a new rollout which starts `now`.
   public RevisionState rollout(String id, Instant now) {
     RevisionState stored = find(id).map(RevisionView::state).orElse(RevisionState.NONE);
-    boolean open = stored.result() == RevisionState.Result.PROGRESSING || stored.result() == RevisionState.Result.COMPLETE;
+    boolean open =
+        stored.result() == RevisionState.Result.PROGRESSING
+            || stored.result() == RevisionState.Result.COMPLETE;
     if (open && all.getFirst().id().equals(id)) {
       return stored;
     }
-    int baseline = stored.completed() > 0 ? stored.completed() : lastCompleted().map(each -> each.state().completed() - 1).orElse(0);
-    return RevisionState.NONE.toBuilder().sequence(all.isEmpty() ? 1 : all.getFirst().state().sequence() + 1).started(now.truncatedTo(ChronoUnit.SECONDS)).result(RevisionState.Result.PROGRESSING).completed(stored.completed()).baseline(baseline).build();
+    int baseline =
+        stored.completed() > 0
+            ? stored.completed()
+            : lastCompleted().map(each -> each.state().completed() - 1).orElse(0);
+    return RevisionState.NONE.toBuilder()
+        .sequence(all.isEmpty() ? 1 : all.getFirst().state().sequence() + 1)
+        .started(now.truncatedTo(ChronoUnit.SECONDS))
+        .result(RevisionState.Result.PROGRESSING)
+        .completed(stored.completed())
+        .baseline(baseline)
+        .build();
   }
 
   /// The packages of the revisions that a rollback to revision `id` undoes, latest first.
   public List<PackageSpec> abandonedFor(String id) {
     int baseline = rollout(id, Instant.EPOCH).baseline();
-    return all.stream().filter(each -> !each.id().equals(id) && each.state().sequence() > baseline).flatMap(each -> each.packages().values().stream()).toList();
+    return all.stream()
+        .filter(each -> !each.id().equals(id) && each.state().sequence() > baseline)
+        .flatMap(each -> each.packages().values().stream())
+        .toList();
   }
 }

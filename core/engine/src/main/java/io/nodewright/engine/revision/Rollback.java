@@ -1,8 +1,9 @@
 package io.nodewright.engine.revision;
+
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.List;
 import java.util.Optional;
-import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.lifecycle.PackageRef;
 
 /// Whether a NodeWright's nodes are returning to an earlier revision, and what they must undo.
 ///

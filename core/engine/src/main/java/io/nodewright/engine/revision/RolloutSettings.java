@@ -1,11 +1,13 @@
 package io.nodewright.engine.revision;
+
 import java.util.List;
 
 /// The decoded `spec.rollout` of a NodeWright, with its defaults applied.
 ///
 /// @param historyLimit how many revisions to keep, not counting any beyond it that are still in use
 public record RolloutSettings(List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit) {
-  public static final RolloutSettings DEFAULTS = new RolloutSettings(List.of(), OnFailure.CONTINUE, 10);
+  public static final RolloutSettings DEFAULTS =
+      new RolloutSettings(List.of(), OnFailure.CONTINUE, 10);
 
   public RolloutSettings {
     pauseAt = List.copyOf(pauseAt);

@@ -1,5 +1,4 @@
 package io.nodewright.engine.rollout;
-import java.util.stream.IntStream;
 
 import io.nodewright.engine.names.ByName;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /// Runs the batch algorithm for one compartment: resumes the members (nodes that have joined the
 /// rollout), scores a finished batch and starts the next. Nodes are indexes into `scope`.
@@ -133,7 +133,8 @@ final class CompartmentBatcher {
   private Comparator<Integer> resumeOrder(BitSet current) {
     return Comparator.comparing((Integer node) -> !disruption(node).holdsSlot())
         .thenComparing(node -> disruption(node).cordon() != Disruption.Cordon.PENDING)
-        .thenComparing(node -> !scope.value(node).urgent()).thenComparing(node -> !current.get(node))
+        .thenComparing(node -> !scope.value(node).urgent())
+        .thenComparing(node -> !current.get(node))
         .thenComparing(members::pickedAt);
   }
 
@@ -162,10 +163,14 @@ final class CompartmentBatcher {
   }
 
   /// Fills the free slots with waiting nodes, the urgent ones first and otherwise in name order.
-/// Members that cannot proceed and hold no slot leave the batch.
+  /// Members that cannot proceed and hold no slot leave the batch.
   private BatchState admit(BatchState state, int maxJoining) {
     waiting |= population.stream().anyMatch(this::candidate);
-    IntStream.concat(population.stream().filter(node -> scope.value(node).urgent()), population.stream().filter(node -> !scope.value(node).urgent())).filter(this::candidate).limit(Math.min(maxJoining, slots.free(size(state))))
+    IntStream.concat(
+            population.stream().filter(node -> scope.value(node).urgent()),
+            population.stream().filter(node -> !scope.value(node).urgent()))
+        .filter(this::candidate)
+        .limit(Math.min(maxJoining, slots.free(size(state))))
         .takeWhile(members::reserve)
         .forEach(node -> picked.add(scope.name(node)));
     if (picked.isEmpty()) {

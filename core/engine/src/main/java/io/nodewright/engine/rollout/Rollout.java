@@ -1,10 +1,10 @@
 package io.nodewright.engine.rollout;
-import java.util.Comparator;
 
 import io.nodewright.engine.names.ByName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -108,14 +108,16 @@ public final class Rollout {
         departed,
         maxMemberBytes,
         ignoreStops,
-        (_, batch) -> ignoreStops || !batch.shouldStop(), Integer.MAX_VALUE, now);
+        (_, batch) -> ignoreStops || !batch.shouldStop(),
+        Integer.MAX_VALUE,
+        now);
   }
 
   /// Runs the algorithm once, letting the caller decide whether more nodes may join a compartment's
   /// batch.
   ///
   /// @param admits tests a compartment's name and its state after the last batch was evaluated
-/// @param maxJoining how many nodes may join in all compartments together
+  /// @param maxJoining how many nodes may join in all compartments together
   public static RolloutStep step(
       Membership membership,
       Compartments compartments,
@@ -124,7 +126,10 @@ public final class Rollout {
       List<String> departed,
       long maxMemberBytes,
       boolean ignoreStops,
-      BiPredicate<String, BatchState> admits, int maxJoining, Instant now) { return new Rollout(
+      BiPredicate<String, BatchState> admits,
+      int maxJoining,
+      Instant now) {
+    return new Rollout(
             membership,
             compartments,
             scope,
@@ -149,7 +154,11 @@ public final class Rollout {
       specs.sort(Comparator.comparing(spec -> spec.name().equals(CompartmentSpec.DEFAULT)));
     }
     for (CompartmentSpec spec : specs) {
-      runCompartment(spec, populations.getOrDefault(spec.name(), new BitSet()), membership, maxJoining - admitted.size());
+      runCompartment(
+          spec,
+          populations.getOrDefault(spec.name(), new BitSet()),
+          membership,
+          maxJoining - admitted.size());
     }
     membership.batches().keySet().stream()
         .filter(name -> !compartments.byName().containsKey(name))
@@ -159,7 +168,8 @@ public final class Rollout {
         members.toMembership(batches), running, admitted, compartmentOf, events, holds);
   }
 
-  private void runCompartment(CompartmentSpec spec, BitSet population, Membership membership, int maxJoining) {
+  private void runCompartment(
+      CompartmentSpec spec, BitSet population, Membership membership, int maxJoining) {
     // A compartment without a strategy ignores any batch state left by an earlier policy.
     BatchState stored =
         spec.hasBatches()
@@ -170,7 +180,11 @@ public final class Rollout {
     CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
     CompartmentBatcher.Result result =
         new CompartmentBatcher(spec, scope, population, members, slots)
-            .run(stored, compartments.allAtOnce(), batch -> admits.test(spec.name(), batch), maxJoining);
+            .run(
+                stored,
+                compartments.allAtOnce(),
+                batch -> admits.test(spec.name(), batch),
+                maxJoining);
     running.addAll(result.running());
     admitted.addAll(result.picked());
     events.addAll(result.events());

@@ -12,12 +12,18 @@ public record RolloutNode(
     SortedMap<String, String> labels,
     Outcome outcome,
     boolean eligible,
-    Work work, Disruption disruption, boolean urgent) {
+    Work work,
+    Disruption disruption,
+    boolean urgent) {
   /// A node that takes its turn in name order.
-  public RolloutNode(SortedMap<String, String> labels, Outcome outcome, boolean eligible, Work work, Disruption disruption) {
+  public RolloutNode(
+      SortedMap<String, String> labels,
+      Outcome outcome,
+      boolean eligible,
+      Work work,
+      Disruption disruption) {
     this(labels, outcome, eligible, work, disruption, false);
   }
-
 
   /// A node that needs no cordon.
   public RolloutNode(

@@ -1,11 +1,11 @@
 package io.nodewright.engine.snapshot;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.engine.revision.Revisions;
 
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -38,12 +38,37 @@ public record FleetSnapshot(
     SortedMap<String, String> busyNodes,
     PodsSeen pods,
     SortedMap<String, SortedMap<String, String>> emittedEvents,
-    SortedMap<String, MaintenancePolicyView> maintenancePolicies, SortedMap<String, RevisionView> revisions) {
+    SortedMap<String, MaintenancePolicyView> maintenancePolicies,
+    SortedMap<String, RevisionView> revisions) {
   /// A cluster without ControllerRevisions.
-  public FleetSnapshot(EngineSettings settings, SortedMap<String, NodeView> nodes, SortedMap<String, NodeWrightView> nodeWrights, SortedMap<String, PolicyView> policies, SortedMap<String, List<JobFacts>> jobs, SortedMap<String, ConfigMapView> configMaps, SortedMap<String, MetadataView> metadata, Map<JobKey, Refusal> refusals, SortedMap<String, String> busyNodes, PodsSeen pods, SortedMap<String, SortedMap<String, String>> emittedEvents, SortedMap<String, MaintenancePolicyView> maintenancePolicies) {
-    this(settings, nodes, nodeWrights, policies, jobs, configMaps, metadata, refusals, busyNodes, pods, emittedEvents, maintenancePolicies, Collections.emptySortedMap());
+  public FleetSnapshot(
+      EngineSettings settings,
+      SortedMap<String, NodeView> nodes,
+      SortedMap<String, NodeWrightView> nodeWrights,
+      SortedMap<String, PolicyView> policies,
+      SortedMap<String, List<JobFacts>> jobs,
+      SortedMap<String, ConfigMapView> configMaps,
+      SortedMap<String, MetadataView> metadata,
+      Map<JobKey, Refusal> refusals,
+      SortedMap<String, String> busyNodes,
+      PodsSeen pods,
+      SortedMap<String, SortedMap<String, String>> emittedEvents,
+      SortedMap<String, MaintenancePolicyView> maintenancePolicies) {
+    this(
+        settings,
+        nodes,
+        nodeWrights,
+        policies,
+        jobs,
+        configMaps,
+        metadata,
+        refusals,
+        busyNodes,
+        pods,
+        emittedEvents,
+        maintenancePolicies,
+        Collections.emptySortedMap());
   }
-
 
   /// A cluster without MaintenancePolicies.
   public FleetSnapshot(
@@ -86,7 +111,7 @@ public record FleetSnapshot(
     busyNodes = Collections.unmodifiableSortedMap(busyNodes);
     emittedEvents = Collections.unmodifiableSortedMap(emittedEvents);
     maintenancePolicies = Collections.unmodifiableSortedMap(maintenancePolicies);
-revisions = Collections.unmodifiableSortedMap(revisions);
+    revisions = Collections.unmodifiableSortedMap(revisions);
   }
 
   /// A cluster without watched pods, emitted events or MaintenancePolicies.

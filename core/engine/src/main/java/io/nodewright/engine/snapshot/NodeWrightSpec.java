@@ -1,9 +1,9 @@
 package io.nodewright.engine.snapshot;
-import io.nodewright.engine.revision.RolloutSettings;
 
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.ResetOnCompletion;
@@ -43,12 +43,41 @@ public record NodeWrightSpec(
     boolean runtimeRequired,
     boolean autoTaintNewNodes,
     boolean cordonAfter,
-    SortedMap<String, PackageSpec> packages, RolloutSettings rollout) {
+    SortedMap<String, PackageSpec> packages,
+    RolloutSettings rollout) {
   /// A spec without `rollout`.
-  public NodeWrightSpec(LabelSelector nodeSelector, Budget budget, String deploymentPolicy, ResetOnCompletion resetOnCompletion, int priority, Sequencing sequencing, boolean serial, LabelSelector protectedPods, DrainSettings drain, List<Toleration> additionalTolerations, boolean runtimeRequired, boolean autoTaintNewNodes, boolean cordonAfter, SortedMap<String, PackageSpec> packages) {
-    this(nodeSelector, budget, deploymentPolicy, resetOnCompletion, priority, sequencing, serial, protectedPods, drain, additionalTolerations, runtimeRequired, autoTaintNewNodes, cordonAfter, packages, RolloutSettings.DEFAULTS);
+  public NodeWrightSpec(
+      LabelSelector nodeSelector,
+      Budget budget,
+      String deploymentPolicy,
+      ResetOnCompletion resetOnCompletion,
+      int priority,
+      Sequencing sequencing,
+      boolean serial,
+      LabelSelector protectedPods,
+      DrainSettings drain,
+      List<Toleration> additionalTolerations,
+      boolean runtimeRequired,
+      boolean autoTaintNewNodes,
+      boolean cordonAfter,
+      SortedMap<String, PackageSpec> packages) {
+    this(
+        nodeSelector,
+        budget,
+        deploymentPolicy,
+        resetOnCompletion,
+        priority,
+        sequencing,
+        serial,
+        protectedPods,
+        drain,
+        additionalTolerations,
+        runtimeRequired,
+        autoTaintNewNodes,
+        cordonAfter,
+        packages,
+        RolloutSettings.DEFAULTS);
   }
-
 
   public NodeWrightSpec {
     additionalTolerations = List.copyOf(additionalTolerations);

@@ -1,22 +1,22 @@
 package io.nodewright.engine.snapshot;
-import java.util.Optional;
-import io.nodewright.engine.revision.RevisionState;
-import io.nodewright.engine.revision.Rollback;
-import io.nodewright.engine.revision.Revisions;
-import io.nodewright.engine.revision.RevisionId;
-import java.util.ArrayList;
-import io.nodewright.engine.revision.RevisionView;
-import java.util.Collection;
-import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.revision.RevisionAnnotations;
 
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.Place;
+import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.status.PublishedStatus;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /// The observed state of a NodeWright.
@@ -46,12 +46,45 @@ public record NodeWrightView(
     List<String> specProblems,
     PublishedStatus status,
     SortedMap<String, Integer> stoppedCompartments,
-    boolean deletingDependents, RevisionAnnotations annotations, Rollback rollback) {
+    boolean deletingDependents,
+    RevisionAnnotations annotations,
+    Rollback rollback) {
   /// A NodeWright without annotations that concern its revisions.
-  public NodeWrightView(String name, String uid, String resourceVersion, long generation, Instant created, boolean paused, boolean disabled, boolean deleting, boolean finalizer, String operatorVersion, NodeWrightSpec spec, List<String> specProblems, PublishedStatus status, SortedMap<String, Integer> stoppedCompartments, boolean deletingDependents) {
-    this(name, uid, resourceVersion, generation, created, paused, disabled, deleting, finalizer, operatorVersion, spec, specProblems, status, stoppedCompartments, deletingDependents, RevisionAnnotations.NONE, Rollback.NONE);
+  public NodeWrightView(
+      String name,
+      String uid,
+      String resourceVersion,
+      long generation,
+      Instant created,
+      boolean paused,
+      boolean disabled,
+      boolean deleting,
+      boolean finalizer,
+      String operatorVersion,
+      NodeWrightSpec spec,
+      List<String> specProblems,
+      PublishedStatus status,
+      SortedMap<String, Integer> stoppedCompartments,
+      boolean deletingDependents) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        generation,
+        created,
+        paused,
+        disabled,
+        deleting,
+        finalizer,
+        operatorVersion,
+        spec,
+        specProblems,
+        status,
+        stoppedCompartments,
+        deletingDependents,
+        RevisionAnnotations.NONE,
+        Rollback.NONE);
   }
-
 
   /// A NodeWright without stopped compartments or a foreground deletion.
   public NodeWrightView(
@@ -101,8 +134,8 @@ public record NodeWrightView(
     return !annotations.rollbackTo().isEmpty() || !annotations.automatic().to().isEmpty();
   }
 
-  /// This NodeWright with the revision that its nodes should have. After a rollback by
-  /// `onFailure`, the result has an earlier revision's packages in place of the spec's.
+  /// This NodeWright with the revision that its nodes should have. After a rollback by `onFailure`,
+  /// the result has an earlier revision's packages in place of the spec's.
   public NodeWrightView inEffect(Collection<RevisionView> stored) {
     if (!mayRollBack() || rollback.active()) {
       return this;
@@ -110,24 +143,43 @@ public record NodeWrightView(
     Revisions revisions = Revisions.of(stored, name, uid);
     String id = RevisionId.of(spec.packages());
     if (annotations.automatic().from().equals(id)) {
-      return revisions.find(annotations.automatic().to()).map(target -> returningTo(target, revisions)).orElseGet(this::withoutRollbackTarget);
+      return revisions
+          .find(annotations.automatic().to())
+          .map(target -> returningTo(target, revisions))
+          .orElseGet(this::withoutRollbackTarget);
     }
-    return annotations.declaresRollbackTo(id) ? toBuilder().rollback(new Rollback(Rollback.Kind.REQUESTED, revisions.abandonedFor(id))).build() : this;
+    return annotations.declaresRollbackTo(id)
+        ? toBuilder()
+            .rollback(new Rollback(Rollback.Kind.REQUESTED, revisions.abandonedFor(id)))
+            .build()
+        : this;
   }
 
   /// The revision that `rollout undo` returns to by default. It is the spec's own revision if that
   /// has completed before, and the nodes are still returning to it.
   public Optional<RevisionView> undoTarget(Revisions revisions) {
     String id = RevisionId.of(spec.packages());
-    return revisions.find(annotations.automatic().to()).filter(_ -> annotations.automatic().from().equals(id))
+    return revisions
+        .find(annotations.automatic().to())
+        .filter(_ -> annotations.automatic().from().equals(id))
         .or(() -> revisions.rollbackTarget(id))
-        .or(() -> revisions.find(id).filter(each -> each.state().completed() > 0 && each.state().result() != RevisionState.Result.COMPLETE));
+        .or(
+            () ->
+                revisions
+                    .find(id)
+                    .filter(
+                        each ->
+                            each.state().completed() > 0
+                                && each.state().result() != RevisionState.Result.COMPLETE));
   }
 
   private NodeWrightView returningTo(RevisionView target, Revisions revisions) {
     List<PackageSpec> abandoned = new ArrayList<>(spec.packages().values());
     abandoned.addAll(revisions.abandonedFor(target.id()));
-    return toBuilder().spec(spec.toBuilder().packages(target.packages()).build()).rollback(new Rollback(Rollback.Kind.AUTOMATIC, abandoned)).build();
+    return toBuilder()
+        .spec(spec.toBuilder().packages(target.packages()).build())
+        .rollback(new Rollback(Rollback.Kind.AUTOMATIC, abandoned))
+        .build();
   }
 
   /// Holds all work, so that the failed revision does not resume. A deletion continues with the
@@ -137,8 +189,12 @@ public record NodeWrightView(
       return this;
     }
     List<String> problems = new ArrayList<>(specProblems);
-    problems.add("spec.packages was rolled back, but the ControllerRevision to return to no longer exists");
-    return toBuilder().specProblems(problems).rollback(new Rollback(Rollback.Kind.AUTOMATIC, List.of())).build();
+    problems.add(
+        "spec.packages was rolled back, but the ControllerRevision to return to no longer exists");
+    return toBuilder()
+        .specProblems(problems)
+        .rollback(new Rollback(Rollback.Kind.AUTOMATIC, List.of()))
+        .build();
   }
 
   public NodeWrightView withResourceVersion(String version) {

@@ -1,7 +1,7 @@
 package io.nodewright.engine.snapshot;
-import io.nodewright.engine.revision.NodeHistory;
 
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.NodeHistory;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,10 +20,12 @@ public record RolloutRecord(
     Instant batch,
     boolean disrupting,
     String bootId,
-    DrainRecord drain, NodeHistory history) {
+    DrainRecord drain,
+    NodeHistory history) {
 
   public static final RolloutRecord NONE =
-      new RolloutRecord(ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE, NodeHistory.NONE);
+      new RolloutRecord(
+          ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE, NodeHistory.NONE);
 
   public RolloutRecord {
     orders = ByName.copyOf(orders);
@@ -38,7 +40,8 @@ public record RolloutRecord(
 
   /// A copy with another [#orderKept], which stays false if there are no order numbers.
   public RolloutRecord withOrderKept(boolean kept) {
-    return new RolloutRecord(orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain, history);
+    return new RolloutRecord(
+        orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain, history);
   }
 
   public RolloutRecord withBatch(Instant admitted) {

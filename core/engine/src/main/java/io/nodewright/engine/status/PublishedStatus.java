@@ -1,16 +1,16 @@
 package io.nodewright.engine.status;
-import io.nodewright.engine.revision.RolloutStatus;
-import java.util.Optional;
 
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.names.Cursor;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.rollout.BatchState;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /// The `status` of a NodeWright. It is mostly a report, but the engine reads batch membership and
@@ -49,7 +49,8 @@ public record PublishedStatus(
     SortedMap<String, String> nodeBootIds,
     SortedMap<String, List<String>> configUpdates,
     SortedMap<String, CompartmentStatus> compartments,
-    List<WaitSummary> waits, RolloutStatus rollout) {
+    List<WaitSummary> waits,
+    RolloutStatus rollout) {
 
   /// The value for a NodeWright without a stored status.
   public static final PublishedStatus NONE =
@@ -115,7 +116,8 @@ public record PublishedStatus(
         nodeBootIds,
         configUpdates,
         compartments,
-        HeldMessageParser.parse(conditions), RolloutStatus.NONE);
+        HeldMessageParser.parse(conditions),
+        RolloutStatus.NONE);
   }
 
   public PublishedStatus withConditions(List<Condition> others) {

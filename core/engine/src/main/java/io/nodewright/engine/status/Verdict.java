@@ -143,8 +143,8 @@ public record Verdict(
     OTHER_NODE_UNHEALTHY("OtherNodeUnhealthy", Severity.HELD, Category.MAINTENANCE),
     DRAIN_POSTPONED("DrainPostponed", Severity.HELD, Category.MAINTENANCE),
     WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD, Category.DRAIN),
-APPROVAL("Approval", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
-ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT);
+    APPROVAL("Approval", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
+    ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT);
 
     private final String word;
     private final Severity severity;

@@ -27,7 +27,8 @@ public final class GarbageCollector {
   private static final String FOREGROUND = "foregroundDeletion";
   private static final String ORPHAN = "orphan";
   private static final Duration SOON = Duration.ofMillis(100);
-  private static final List<Kind<?>> OWNABLE = List.of(Kind.JOB, Kind.POD, Kind.CONFIG_MAP, Kind.CONTROLLER_REVISION);
+  private static final List<Kind<?>> OWNABLE =
+      List.of(Kind.JOB, Kind.POD, Kind.CONFIG_MAP, Kind.CONTROLLER_REVISION);
   private static final List<Kind<?>> OWNERS =
       List.of(Kind.NODEWRIGHT, Kind.JOB, Kind.MAINTENANCE_POLICY);
 

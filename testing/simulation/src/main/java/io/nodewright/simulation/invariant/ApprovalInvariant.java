@@ -1,27 +1,28 @@
 package io.nodewright.simulation.invariant;
-import io.nodewright.engine.revision.NodeRun;
-import java.util.Optional;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.nodewright.api.Keys;
+import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.engine.revision.Approval;
-import java.util.TreeSet;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.simulation.server.Kind;
-import java.time.Instant;
-import java.util.Map;
-import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.revision.Approval;
+import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionState;
-import java.util.Set;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.Change;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.user.RuntimeRequiredTaints;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import io.nodewright.simulation.server.Change;
-import io.fabric8.kubernetes.api.model.Node;
-import java.util.HashMap;
-import io.nodewright.api.resource.ControllerRevisions;
-import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.api.value.NullDefaults;
-import io.nodewright.simulation.user.RuntimeRequiredTaints;
-import io.nodewright.api.Keys;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Invariant `V-approval`: until a revision has completed, it starts Jobs on no more nodes than its
 /// first unapproved `pauseAt` step allows. New nodes, and nodes that an earlier revision left
@@ -56,9 +57,20 @@ final class ApprovalInvariant implements Invariant {
     if (change.after() instanceof NodeWright stored) {
       NodeWrightView view = context.state().views().nodeWright(stored);
       String id = RevisionId.of(view.spec().packages());
-      rollouts.compute(view.uid(), (_, old) -> old != null && old.id.equals(id) ? old : new Rollout(id, context.at())).over |= view.rollback().active() || view.deleting();
+      rollouts.compute(
+                  view.uid(),
+                  (_, old) ->
+                      old != null && old.id.equals(id) ? old : new Rollout(id, context.at()))
+              .over |=
+          view.rollback().active() || view.deleting();
     } else if (change.after() instanceof ControllerRevision revision) {
-      ControllerRevisions.view(revision).filter(each -> each.state().result() == RevisionState.Result.COMPLETE).ifPresent(each -> Optional.ofNullable(rollouts.get(each.ownerUid())).filter(rollout -> rollout.id.equals(each.id())).ifPresent(rollout -> rollout.over = true));
+      ControllerRevisions.view(revision)
+          .filter(each -> each.state().result() == RevisionState.Result.COMPLETE)
+          .ifPresent(
+              each ->
+                  Optional.ofNullable(rollouts.get(each.ownerUid()))
+                      .filter(rollout -> rollout.id.equals(each.id()))
+                      .ifPresent(rollout -> rollout.over = true));
     } else if (change.kind() == Kind.NODE) {
       context.state().nodeWrights().values().forEach(view -> nodeChanged(context, change, view));
     }
@@ -68,7 +80,10 @@ final class ApprovalInvariant implements Invariant {
   /// A canary that is deleted, deselected or ignored is replaced by another.
   private void nodeChanged(CheckContext context, Change<?> change, NodeWrightView view) {
     Rollout rollout = rollouts.get(view.uid());
-    boolean stays = change.after() instanceof Node node && context.state().selects(view, node) && !Keys.ignored(NullDefaults.map(node.getMetadata().getLabels()));
+    boolean stays =
+        change.after() instanceof Node node
+            && context.state().selects(view, node)
+            && !Keys.ignored(NullDefaults.map(node.getMetadata().getLabels()));
     if (rollout != null && !stays) {
       rollout.started.remove(change.name());
       rollout.exempt.add(change.name());
@@ -79,32 +94,65 @@ final class ApprovalInvariant implements Invariant {
     NodeWrightView view = context.state().nodeWrights().get(job.key().nodeWright());
     Rollout rollout = view == null ? null : rollouts.get(view.uid());
     Node node = context.state().nodes().get(job.key().node());
-    if (view == null || rollout == null || node == null || view.spec().rollout().pauseAt().isEmpty()) {
+    if (view == null
+        || rollout == null
+        || node == null
+        || view.spec().rollout().pauseAt().isEmpty()) {
       return;
     }
-    boolean first = reached.computeIfAbsent(List.of(view.uid(), rollout.id), _ -> new HashSet<>()).add(job.key().node());
-    if (!first || rollout.over || context.mayBeUnknown(rollout.since) || rollout.exempt.contains(job.key().node()) || exempt(context, view, rollout, node)) {
+    boolean first =
+        reached
+            .computeIfAbsent(List.of(view.uid(), rollout.id), _ -> new HashSet<>())
+            .add(job.key().node());
+    if (!first
+        || rollout.over
+        || context.mayBeUnknown(rollout.since)
+        || rollout.exempt.contains(job.key().node())
+        || exempt(context, view, rollout, node)) {
       return;
     }
     rollout.started.add(job.key().node());
-    rollout.limit = Math.max(rollout.limit, limit(view, rollout.id, context.state().selected(view).size()));
+    rollout.limit =
+        Math.max(rollout.limit, limit(view, rollout.id, context.state().selected(view).size()));
     if (!context.mayBeUnknown(context.state().lastTouched("Node"))) {
       findings.checked(id());
       if (rollout.started.size() > rollout.limit) {
-        findings.violated(id(), context.at(), "%s has started on %s, but may reach only %d".formatted(view.name(), rollout.started, rollout.limit));
+        findings.violated(
+            id(),
+            context.at(),
+            "%s has started on %s, but may reach only %d"
+                .formatted(view.name(), rollout.started, rollout.limit));
       }
     }
   }
 
-  private static boolean exempt(CheckContext context, NodeWrightView view, Rollout rollout, Node node) {
+  private static boolean exempt(
+      CheckContext context, NodeWrightView view, Rollout rollout, Node node) {
     List<NodeRun> runs = ClusterState.rollout(node, view.name()).history().runs();
-    boolean leftCordoned = UncordonInvariant.cordoned(node) && runs.size() > 1 && runs.get(runs.size() - 2).result() != NodeRun.Result.COMPLETE;
-    boolean earlierConfig = !runs.isEmpty() && !runs.getLast().revisionId().equals(rollout.id) && ConvergenceCheck.missingConfig(context.state(), view).isPresent();
-    return leftCordoned || earlierConfig || NullDefaults.list(node.getSpec().getTaints()).stream().anyMatch(RuntimeRequiredTaints::matches);
+    boolean leftCordoned =
+        UncordonInvariant.cordoned(node)
+            && runs.size() > 1
+            && runs.get(runs.size() - 2).result() != NodeRun.Result.COMPLETE;
+    boolean earlierConfig =
+        !runs.isEmpty()
+            && !runs.getLast().revisionId().equals(rollout.id)
+            && ConvergenceCheck.missingConfig(context.state(), view).isPresent();
+    return leftCordoned
+        || earlierConfig
+        || NullDefaults.list(node.getSpec().getTaints()).stream()
+            .anyMatch(RuntimeRequiredTaints::matches);
   }
 
   private static int limit(NodeWrightView view, String id, int selected) {
-    int approved = Approval.parse(view.annotations().approved()).filter(each -> each.revisionId().equals(id)).map(each -> each.step().nodes(selected)).orElse(0);
-    return view.spec().rollout().pauseAt().stream().mapToInt(step -> step.nodes(selected)).filter(nodes -> nodes > approved).min().orElse(Integer.MAX_VALUE);
+    int approved =
+        Approval.parse(view.annotations().approved())
+            .filter(each -> each.revisionId().equals(id))
+            .map(each -> each.step().nodes(selected))
+            .orElse(0);
+    return view.spec().rollout().pauseAt().stream()
+        .mapToInt(step -> step.nodes(selected))
+        .filter(nodes -> nodes > approved)
+        .min()
+        .orElse(Integer.MAX_VALUE);
   }
 }

@@ -1,6 +1,5 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.engine.revision.RolloutSettings;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
@@ -17,6 +16,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -133,8 +133,8 @@ final class BatchSizeInvariant implements Invariant {
     return context.mayBeUnknown(context.state().lastTouched("Node"));
   }
 
-  /// Whether the NodeWright already has a cordon, drain, unfinished Job or stage, or pending health check
-  /// on the node. Such a node is resuming work, so it does not count against the batch size.
+  /// Whether the NodeWright already has a cordon, drain, unfinished Job or stage, or pending health
+  /// check on the node. Such a node is resuming work, so it does not count against the batch size.
   private static boolean inProgress(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
@@ -143,7 +143,10 @@ final class BatchSizeInvariant implements Invariant {
             .of(node).verifications().values().stream()
                 .anyMatch(each -> each.awaitedBy(view.name()))
         || NullDefaults.map(node.getMetadata().getAnnotations())
-            .containsKey(Keys.cordon(view.name())) || NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.drainStart(view.name())) || state.jobs().stream()
+            .containsKey(Keys.cordon(view.name()))
+        || NullDefaults.map(node.getMetadata().getAnnotations())
+            .containsKey(Keys.drainStart(view.name()))
+        || state.jobs().stream()
             .anyMatch(
                 job ->
                     job.unfinished()
@@ -163,7 +166,8 @@ final class BatchSizeInvariant implements Invariant {
             || (context.possible(TrackedFlag.lost(name)) && !begun(state, view, node))
             || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
-            || mayAwaitMaintenance(state, view, node) || mayAwaitApprovalOrFix(context, view, node);
+            || mayAwaitMaintenance(state, view, node)
+            || mayAwaitApprovalOrFix(context, view, node);
     boolean failedPermanently =
         state.entries(node, view.name()).values().stream()
             .anyMatch(
@@ -185,12 +189,15 @@ final class BatchSizeInvariant implements Invariant {
         && context.known(TrackedFlag.incomplete(view.name(), name));
   }
 
-/// Whether `spec.rollout` may hold a member that has not begun. A new node joins a batch without
-/// approval, but waits for it if its taint is removed before it starts.
-private static boolean mayAwaitApprovalOrFix(CheckContext context, NodeWrightView view, Node node) {
-RolloutSettings rollout = view.spec().rollout();
-return (!rollout.pauseAt().isEmpty() || rollout.onFailure() != RolloutSettings.OnFailure.CONTINUE) && !inProgress(context, view, node);
-}
+  /// Whether `spec.rollout` may hold a member that has not begun. A new node joins a batch without
+  /// approval, but waits for it if its taint is removed before it starts.
+  private static boolean mayAwaitApprovalOrFix(
+      CheckContext context, NodeWrightView view, Node node) {
+    RolloutSettings rollout = view.spec().rollout();
+    return (!rollout.pauseAt().isEmpty()
+            || rollout.onFailure() != RolloutSettings.OnFailure.CONTINUE)
+        && !inProgress(context, view, node);
+  }
 
   /// Whether a MaintenancePolicy selects the node but has not given it a `Working` slot for this
   /// NodeWright. Such a node may be waiting for a slot, and does not delay the next batch.

@@ -1,17 +1,17 @@
 package io.nodewright.simulation.invariant;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
-import io.nodewright.api.v1alpha1.NodeWright;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.api.Keys;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.operator.ClientNames;
 import io.nodewright.simulation.server.Change;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The context in which an invariant is checked, including what the operator could have known.
 ///
@@ -55,7 +55,10 @@ record CheckContext(
   /// Whether the change can alter what the hosts should have: a user made it, or it is the
   /// operator's record of a rollback.
   static boolean setsGoal(Change<?> change) {
-    return !byOperator(change) || (change.before() instanceof NodeWright before && change.after() instanceof NodeWright after && !Objects.equals(rolledBack(before), rolledBack(after)));
+    return !byOperator(change)
+        || (change.before() instanceof NodeWright before
+            && change.after() instanceof NodeWright after
+            && !Objects.equals(rolledBack(before), rolledBack(after)));
   }
 
   private static @Nullable String rolledBack(NodeWright stored) {

@@ -62,7 +62,8 @@ public final class ClusterState {
   }
 
   public void apply(Change<?> change) {
-    begun.apply(this, change); if (CheckContext.setsGoal(change)) {
+    begun.apply(this, change);
+    if (CheckContext.setsGoal(change)) {
       boolean counts =
           change.kind() != Kind.NODE
               || !sameExceptStatus((Node) change.before(), (Node) change.after());
@@ -369,11 +370,14 @@ public final class ClusterState {
     NodeWrightView view = views().nodeWright(after);
     boolean gated = autoTaints(nodeWrights.put(name, view));
     set(TrackedFlag.paused(name), view.paused(), change.at());
-set(TrackedFlag.rollingBack(name), view.rollback().active(), change.at());
+    set(TrackedFlag.rollingBack(name), view.rollback().active(), change.at());
     set(TrackedFlag.disabled(name), view.disabled(), change.at());
     boolean sameSpec =
         change.before() instanceof NodeWright before
-            && Objects.equals(before.getSpec(), after.getSpec()) && !(view.mayRollBack() && CheckContext.setsGoal(change)) && Objects.equals(before.getMetadata().getDeletionTimestamp(),
+            && Objects.equals(before.getSpec(), after.getSpec())
+            && !(view.mayRollBack() && CheckContext.setsGoal(change))
+            && Objects.equals(
+                before.getMetadata().getDeletionTimestamp(),
                 after.getMetadata().getDeletionTimestamp());
     if (autoTaints(view) ? !(gated && sameSpec) : gated) {
       autoTaintChanged(change.at());

@@ -77,7 +77,8 @@ final class ConfigMapUpdateInvariant implements Invariant {
             || context.state().selected(view).stream()
                 .anyMatch(node -> context.state().begun().failedAfter(view.name(), node));
     boolean urgent = failing || context.mayRollBack(view.name()) || view.spec().rollout().mayHalt();
-return records.stream().filter(entry -> entry.inUninstallCycle() || (!urgent && entry.state().open()))
+    return records.stream()
+        .filter(entry -> entry.inUninstallCycle() || (!urgent && entry.state().open()))
         .findFirst()
         .map(
             entry -> "a node is at (%s, %s)".formatted(entry.stage().word(), entry.state().word()));

@@ -1,5 +1,4 @@
 package io.nodewright.simulation.invariant;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
@@ -9,6 +8,7 @@ import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.simulation.node.Host;
@@ -117,7 +117,12 @@ public final class ConvergenceCheck {
         return host;
       }
     }
-    boolean reported = nodeWright.rollback().automatic() ? nodeWright.status().trueCondition(RolloutStatus.ROLLED_BACK).isPresent() && nodeWright.status().trueCondition("Ready").isEmpty() : nodeWright.status().status() == Status.COMPLETE && nodeWright.status().observedGeneration() == nodeWright.generation();
+    boolean reported =
+        nodeWright.rollback().automatic()
+            ? nodeWright.status().trueCondition(RolloutStatus.ROLLED_BACK).isPresent()
+                && nodeWright.status().trueCondition("Ready").isEmpty()
+            : nodeWright.status().status() == Status.COMPLETE
+                && nodeWright.status().observedGeneration() == nodeWright.generation();
     if (!reported) {
       return Optional.of(
           "status of %s is %s at generation %d of %d"

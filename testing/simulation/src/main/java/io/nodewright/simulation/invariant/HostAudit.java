@@ -64,7 +64,7 @@ final class HostAudit {
       } else if (!view.deleting()) {
         found.addAll(versionDifferences(each));
         found.addAll(configDifferences(each));
-found.addAll(stillLoaded(each));
+        found.addAll(stillLoaded(each));
       }
     }
     return found;
@@ -133,8 +133,15 @@ found.addAll(stillLoaded(each));
   private List<String> stillLoaded(PackageOnHost of) {
     List<String> found = new ArrayList<>();
     for (PackageSpec undone : of.view().rollback().abandoned()) {
-      if (undone.name().equals(of.spec().name()) && !undone.ref().equals(of.spec().ref()) && undone.interrupt() instanceof Interrupt.Of interrupt && knownSince(of).equals(Instant.MIN)) {
-        of.host().inEffect(of.installation(), interrupt).stream().filter(running -> running.version().equals(undone.ref().version())).forEach(running -> found.add("%s was rolled back, but the host runs %s".formatted(of, running)));
+      if (undone.name().equals(of.spec().name())
+          && !undone.ref().equals(of.spec().ref())
+          && undone.interrupt() instanceof Interrupt.Of interrupt
+          && knownSince(of).equals(Instant.MIN)) {
+        of.host().inEffect(of.installation(), interrupt).stream()
+            .filter(running -> running.version().equals(undone.ref().version()))
+            .forEach(
+                running ->
+                    found.add("%s was rolled back, but the host runs %s".formatted(of, running)));
       }
     }
     return found;

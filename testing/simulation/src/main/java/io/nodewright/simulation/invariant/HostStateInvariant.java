@@ -1,16 +1,17 @@
 package io.nodewright.simulation.invariant;
-import io.nodewright.engine.revision.RolloutStatus;
-import io.nodewright.engine.status.Status;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Status;
 import io.nodewright.simulation.server.Change;
 
-/// Invariant `V-running`: when a NodeWright becomes Ready or has rolled back, and when a run has converged, every
-/// selected host has the spec's files and has had the interrupts that they require. Invariant
-/// `V-delete`: deleting a NodeWright removes its packages from the hosts, if they allow uninstall.
+/// Invariant `V-running`: when a NodeWright becomes Ready or has rolled back, and when a run has
+/// converged, every selected host has the spec's files and has had the interrupts that they
+/// require. Invariant `V-delete`: deleting a NodeWright removes its packages from the hosts, if
+/// they allow uninstall.
 final class HostStateInvariant implements Invariant {
 
   private final HostAudit audit;
@@ -51,7 +52,13 @@ final class HostStateInvariant implements Invariant {
 
   /// Whether the status says that every node has returned to the earlier revision.
   private static boolean rolledBack(NodeWrightView view) {
-    return view.rollback().automatic() && view.status().trueCondition(RolloutStatus.ROLLED_BACK).filter(each -> each.observedGeneration() == view.generation()).isPresent() && view.status().status() == Status.ERRORING && view.status().nodeStatus().values().stream().allMatch(Status.COMPLETE::equals);
+    return view.rollback().automatic()
+        && view.status()
+            .trueCondition(RolloutStatus.ROLLED_BACK)
+            .filter(each -> each.observedGeneration() == view.generation())
+            .isPresent()
+        && view.status().status() == Status.ERRORING
+        && view.status().nodeStatus().values().stream().allMatch(Status.COMPLETE::equals);
   }
 
   private void check(

@@ -1,8 +1,8 @@
 package io.nodewright.simulation.invariant;
-import io.nodewright.engine.lifecycle.PackageRecord;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
@@ -58,7 +58,10 @@ final class LeftoverRecordInvariant implements Invariant {
   /// Whether the package is being uninstalled, which may change the record of any of its versions.
   private static boolean uninstalls(
       NodeWrightView nodeWright, PackageSpec spec, PackageRecordChange entry) {
-    return ClusterState.uninstallRequested(nodeWright, spec) || (nodeWright.rollback().active() && entry.after().stream().anyMatch(PackageRecord::inUninstallCycle)) || entry.before().getFirst().inUninstallCycle();
+    return ClusterState.uninstallRequested(nodeWright, spec)
+        || (nodeWright.rollback().active()
+            && entry.after().stream().anyMatch(PackageRecord::inUninstallCycle))
+        || entry.before().getFirst().inUninstallCycle();
   }
 
   private static boolean superseded(

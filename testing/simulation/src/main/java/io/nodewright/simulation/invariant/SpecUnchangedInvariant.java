@@ -51,7 +51,7 @@ final class SpecUnchangedInvariant implements Invariant {
         new HashMap<>(NullDefaults.map(object.getMetadata().getAnnotations()));
     annotations.remove(Keys.OPERATOR_VERSION);
     annotations.remove(Keys.STOPPED_COMPARTMENTS);
-annotations.remove(Keys.ROLLED_BACK);
+    annotations.remove(Keys.ROLLED_BACK);
     return annotations;
   }
 }

@@ -19,9 +19,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Invariant `V-stop`: a compartment stops only at its policy's failure threshold, and then no node
-/// joins a batch in it. It stays stopped until a rollback, or until a user resets it or changes the policy. With
-/// `resetBatchStateOnCompletion`, a new package version or a completed rollout also ends the stop.
-/// The `RolloutStopped` condition names each stopped compartment and the command to resume it.
+/// joins a batch in it. It stays stopped until a rollback, or until a user resets it or changes the
+/// policy. With `resetBatchStateOnCompletion`, a new package version or a completed rollout also
+/// ends the stop. The `RolloutStopped` condition names each stopped compartment and the command to
+/// resume it.
 final class StoppedRolloutInvariant implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";
@@ -107,7 +108,12 @@ final class StoppedRolloutInvariant implements Invariant {
         }
       }
     }
-    checkCondition(context, name, Objects.requireNonNull(after.getStatus()), deleted ? new TreeSet<>() : now, findings);
+    checkCondition(
+        context,
+        name,
+        Objects.requireNonNull(after.getStatus()),
+        deleted ? new TreeSet<>() : now,
+        findings);
   }
 
   private void checkCondition(
@@ -118,7 +124,11 @@ final class StoppedRolloutInvariant implements Invariant {
       Findings findings) {
     List<String> messages =
         NullDefaults.list(status.conditions()).stream()
-            .filter(each -> CONDITION.equals(each.getType()) && "True".equals(each.getStatus()) && "FailureThreshold".equals(each.getReason()))
+            .filter(
+                each ->
+                    CONDITION.equals(each.getType())
+                        && "True".equals(each.getStatus())
+                        && "FailureThreshold".equals(each.getReason()))
             .map(Condition::getMessage)
             .toList();
     boolean right =
@@ -150,9 +160,9 @@ final class StoppedRolloutInvariant implements Invariant {
       return true;
     }
     if (context.state().views().nodeWright(after).rollback().active()) {
-return true;
-}
-boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());
+      return true;
+    }
+    boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());
     return resets(context, after) && (over || stop.versions.changedIn(PackageVersions.of(after)));
   }
 

@@ -10,9 +10,9 @@ record TrackedFlag(Type what, String nodeWright, String name, String node) {
     /// The NodeWright has the `disable` annotation.
     DISABLED,
     /// The NodeWright is rolling back, or has rolled back.
-ROLLING_BACK,
+    ROLLING_BACK,
 
-/// The node has the ignore label.
+    /// The node has the ignore label.
     IGNORED,
     /// The node has a taint that the operator does not tolerate by default.
     TAINTED,
@@ -40,7 +40,9 @@ ROLLING_BACK,
     return new TrackedFlag(Type.DISABLED, nodeWright, "", "");
   }
 
-static TrackedFlag rollingBack(String nodeWright) { return new TrackedFlag(Type.ROLLING_BACK, nodeWright, "", ""); }
+  static TrackedFlag rollingBack(String nodeWright) {
+    return new TrackedFlag(Type.ROLLING_BACK, nodeWright, "", "");
+  }
 
   static TrackedFlag ignored(String node) {
     return new TrackedFlag(Type.IGNORED, "", "", node);

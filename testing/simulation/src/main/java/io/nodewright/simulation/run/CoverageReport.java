@@ -19,7 +19,9 @@ public final class CoverageReport {
           "V-running",
           "V-status",
           "V-first",
-          "V-revert", "V-approval", "V-rollback",
+          "V-revert",
+          "V-approval",
+          "V-rollback",
           "V-order",
           "V-taint",
           "V-stop",
@@ -139,7 +141,9 @@ public final class CoverageReport {
           "action SuspendJob",
           "action CreateNameClashingJob",
           "action LeaderTakeover",
-          "action Taint", "action Undo", "action Approve");
+          "action Taint",
+          "action Undo",
+          "action Approve");
 
   private final FaultCounts faults = new FaultCounts();
   private final SortedMap<String, Long> checked = new TreeMap<>();

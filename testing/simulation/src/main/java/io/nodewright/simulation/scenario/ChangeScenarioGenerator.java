@@ -36,7 +36,8 @@ final class ChangeScenarioGenerator {
 
   /// The cluster without any changes.
   static Scenario cluster(SeededRandom random, long seed, ScenarioSize size) {
-    return new ChangeScenarioGenerator(random, ScenarioGenerator.interrupting(seed, size)).cluster();
+    return new ChangeScenarioGenerator(random, ScenarioGenerator.interrupting(seed, size))
+        .cluster();
   }
 
   private static Scenario withSlowDrains(Scenario of) {

@@ -1,16 +1,17 @@
 package io.nodewright.simulation.scenario;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import java.util.Collections;
-import java.util.Optional;
-import io.nodewright.api.v1alpha1.RolloutOptions;
-import java.util.List;
-import java.util.Comparator;
-import io.nodewright.api.value.NullDefaults;
-import io.nodewright.api.v1alpha1.NodeWright;
-import java.time.Duration;
-import io.nodewright.simulation.random.SeededRandom;
+
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.RolloutOptions;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.simulation.random.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 
 /// Generates a scenario in which a NodeWright with `spec.rollout` gets changes that may fail. They
 /// are approved, undone or rolled back, among other changes and faults.
@@ -31,14 +32,20 @@ final class RollbackGenerator {
     this.base = base;
     NodeWright chosen = pick(base.nodeWrights());
     this.nodeWright = chosen.getMetadata().getName();
-    this.name = pick(List.copyOf(new TreeSet<>(NullDefaults.map(chosen.getSpec().packages()).keySet())));
+    this.name =
+        pick(List.copyOf(new TreeSet<>(NullDefaults.map(chosen.getSpec().packages()).keySet())));
     this.all = new ArrayList<>(base.disturbances());
   }
 
   static Scenario of(long seed, ScenarioSize size) {
     SeededRandom random = new SeededRandom(seed).part("rollbacks");
     Scenario cluster = ChangeScenarioGenerator.cluster(random.part("cluster"), seed, size);
-    return new RollbackGenerator(random, random.roll(3, "policy") == 0 ? new RolloutGenerator(random.part("policy"), cluster).scenario() : cluster).scenario();
+    return new RollbackGenerator(
+            random,
+            random.roll(3, "policy") == 0
+                ? new RolloutGenerator(random.part("policy"), cluster).scenario()
+                : cluster)
+        .scenario();
   }
 
   private Scenario scenario() {
@@ -54,24 +61,51 @@ final class RollbackGenerator {
         at(now, new UserAction.Undo(nodeWright));
       }
       now = now.plus(between(0, pick(List.of(15, 200))));
-      fault.ifPresent(each -> all.add(new Disturbance.FaultWindow(Disturbance.nextId(all), from, now, each)));
+      fault.ifPresent(
+          each -> all.add(new Disturbance.FaultWindow(Disturbance.nextId(all), from, now, each)));
     }
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
-    return new Scenario(base.seed(), base.settings(), base.nodes(), base.policies(), base.nodeWrights().stream().map(this::withOptions).toList(), base.workloads(), all, Collections.max(List.of(now, base.faultsEnd(), all.getLast().from())).plusSeconds(1), base.maintenance());
+    return new Scenario(
+        base.seed(),
+        base.settings(),
+        base.nodes(),
+        base.policies(),
+        base.nodeWrights().stream().map(this::withOptions).toList(),
+        base.workloads(),
+        all,
+        Collections.max(List.of(now, base.faultsEnd(), all.getLast().from())).plusSeconds(1),
+        base.maintenance());
   }
 
   private NodeWright withOptions(NodeWright from) {
     if (!from.getMetadata().getName().equals(nodeWright)) {
       return from;
     }
-    List<IntOrString> pauseAt = pick(List.<List<IntOrString>>of(List.of(), List.of(new IntOrString(1)), List.of(new IntOrString(1), new IntOrString("50%"))));
+    List<IntOrString> pauseAt =
+        pick(
+            List.<List<IntOrString>>of(
+                List.of(),
+                List.of(new IntOrString(1)),
+                List.of(new IntOrString(1), new IntOrString("50%"))));
     boolean uninstall = roll(3) > 0;
     NodeWright to = new NodeWright();
     to.setMetadata(from.getMetadata());
-    to.setSpec(NodeWrightSpecs.withPackages(from.getSpec(), packages -> {
-      packages.computeIfPresent(name, (_, of) -> PackageDraft.of(of).uninstall(uninstall, false).definition());
-      return packages;
-    }).toBuilder().rollout(new RolloutOptions(pauseAt, pick(List.of("Continue", "Stop", "Rollback", "Rollback")), pick(List.of(1, 10)))).build());
+    to.setSpec(
+        NodeWrightSpecs.withPackages(
+                from.getSpec(),
+                packages -> {
+                  packages.computeIfPresent(
+                      name,
+                      (_, of) -> PackageDraft.of(of).uninstall(uninstall, false).definition());
+                  return packages;
+                })
+            .toBuilder()
+            .rollout(
+                new RolloutOptions(
+                    pauseAt,
+                    pick(List.of("Continue", "Stop", "Rollback", "Rollback")),
+                    pick(List.of(1, 10))))
+            .build());
     return to;
   }
 
@@ -80,10 +114,20 @@ final class RollbackGenerator {
     String version = ++major + ".0.0";
     switch (roll(6)) {
       case 0, 1 -> at(now, new UserAction.ChangeVersion(nodeWright, name, version));
-      case 2 -> at(now, new UserAction.UpgradeWithInterrupt(nodeWright, name, version, pick(INTERRUPTS)));
+      case 2 ->
+          at(now, new UserAction.UpgradeWithInterrupt(nodeWright, name, version, pick(INTERRUPTS)));
       case 3 -> {
-        at(now, new UserAction.AddNewPackage(nodeWright, "added" + major, pick(List.of("", "reboot"))));
-        return Optional.of(new Fault.FailingSteps(nodeWright, "added" + major, "config", node(), 1_000, Fault.StepFailure.WORK_FAILS));
+        at(
+            now,
+            new UserAction.AddNewPackage(nodeWright, "added" + major, pick(List.of("", "reboot"))));
+        return Optional.of(
+            new Fault.FailingSteps(
+                nodeWright,
+                "added" + major,
+                "config",
+                node(),
+                1_000,
+                Fault.StepFailure.WORK_FAILS));
       }
       default -> {
         at(now, new UserAction.ChangeConfig(nodeWright, name, "a.conf", "edit " + major));
@@ -93,15 +137,26 @@ final class RollbackGenerator {
     return switch (roll(5)) {
       case 0 -> Optional.empty();
       case 1 -> Optional.of(new Fault.ImageMissing(version));
-      case 2 -> Optional.of(new Fault.FailingSteps(nodeWright, name, "upgrade", node(), 1_000, pick(List.of(Fault.StepFailure.CHECK_FAILS, Fault.StepFailure.HANGS))));
+      case 2 ->
+          Optional.of(
+              new Fault.FailingSteps(
+                  nodeWright,
+                  name,
+                  "upgrade",
+                  node(),
+                  1_000,
+                  pick(List.of(Fault.StepFailure.CHECK_FAILS, Fault.StepFailure.HANGS))));
       default -> Optional.of(new Fault.NodesFail(nodeWright, version, 0.4));
     };
   }
 
   private Optional<Fault> failConfig() {
     String node = node();
-    if (base.maintenance().limits().stream().noneMatch(MaintenanceSetup.MaintenancePolicyPlan::healthCheck)) {
-      return Optional.of(new Fault.FailingSteps(nodeWright, name, "config", node, 1_000, Fault.StepFailure.CHECK_FAILS));
+    if (base.maintenance().limits().stream()
+        .noneMatch(MaintenanceSetup.MaintenancePolicyPlan::healthCheck)) {
+      return Optional.of(
+          new Fault.FailingSteps(
+              nodeWright, name, "config", node, 1_000, Fault.StepFailure.CHECK_FAILS));
     }
     at(now, new UserAction.FailHealthCheck(node, true));
     at(now.plus(between(30, 200)), new UserAction.FailHealthCheck(node, false));
@@ -119,13 +174,18 @@ final class RollbackGenerator {
       case 8 -> new UserAction.AddNode("r" + draws);
       case 9 -> new UserAction.ChangeConfig(nodeWright, name, "b.conf", "edit " + draws);
       case 10 -> new UserAction.LeaderTakeover(between(0, 3), between(0, 3), Duration.ZERO);
-      default -> roll(2) == 0 ? new UserAction.DeleteNodeWright(nodeWright) : new UserAction.SetUninstall(nodeWright, name, true);
+      default ->
+          roll(2) == 0
+              ? new UserAction.DeleteNodeWright(nodeWright)
+              : new UserAction.SetUninstall(nodeWright, name, true);
     };
   }
 
   private void approveFor(Duration period) {
     Duration end = now.plus(period);
-    for (Duration time = now.plus(between(10, 60)); time.compareTo(end) < 0; time = time.plus(between(10, 60))) {
+    for (Duration time = now.plus(between(10, 60));
+        time.compareTo(end) < 0;
+        time = time.plus(between(10, 60))) {
       at(time, new UserAction.Approve(nodeWright));
     }
     now = end;
@@ -148,6 +208,7 @@ final class RollbackGenerator {
   }
 
   private Duration between(int leastSeconds, int mostSeconds) {
-    return random.between(Duration.ofSeconds(leastSeconds), Duration.ofSeconds(mostSeconds), "draw", draws++);
+    return random.between(
+        Duration.ofSeconds(leastSeconds), Duration.ofSeconds(mostSeconds), "draw", draws++);
   }
 }

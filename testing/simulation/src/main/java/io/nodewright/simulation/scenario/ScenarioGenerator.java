@@ -29,8 +29,8 @@ public final class ScenarioGenerator {
   /// One in this many small scenarios is of the kind [ScenarioKind#CHANGES].
   private static final int MOSTLY_CHANGES = 12;
 
-/// One in this many of the other small scenarios is of the kind [ScenarioKind#ROLLBACKS].
-private static final int ROLLBACKS = 20;
+  /// One in this many of the other small scenarios is of the kind [ScenarioKind#ROLLBACKS].
+  private static final int ROLLBACKS = 20;
 
   /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
@@ -52,9 +52,9 @@ private static final int ROLLBACKS = 20;
       return ChangeScenarioGenerator.of(seed, size);
     }
     if (size == ScenarioSize.SMALL && changes.roll(ROLLBACKS, "rollbacks") == 0) {
-return RollbackGenerator.of(seed, size);
-}
-Scenario scenario = ofAnyKind(seed, random, size);
+      return RollbackGenerator.of(seed, size);
+    }
+    Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0
         ? new ChangeSequence(changes, scenario).with(1 + changes.roll(2, "length"))
         : scenario;

@@ -18,8 +18,8 @@ public enum ScenarioKind {
   /// A sequence of edits, downgrades, uninstalls and resets in a small cluster.
   CHANGES("changes"),
 
-/// Changes that fail, with `pauseAt`, `onFailure` and `rollout undo`, in a small cluster.
-ROLLBACKS("rollbacks"),
+  /// Changes that fail, with `pauseAt`, `onFailure` and `rollout undo`, in a small cluster.
+  ROLLBACKS("rollbacks"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -62,7 +62,7 @@ ROLLBACKS("rollbacks"),
           MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
       case CHANGES -> ChangeScenarioGenerator.of(seed, size(seed));
       case ROLLBACKS -> RollbackGenerator.of(seed, size(seed));
-case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
+      case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
 

@@ -15,7 +15,8 @@ public sealed interface UserAction {
   record ChangeVersion(String nodeWright, String name, String version) implements UserAction {}
 
   /// Sets a package's version, and adds an interrupt in the same edit.
-  record UpgradeWithInterrupt(String nodeWright, String name, String version, String interrupt) implements UserAction {}
+  record UpgradeWithInterrupt(String nodeWright, String name, String version, String interrupt)
+      implements UserAction {}
 
   /// Adds a package that can be uninstalled.
   ///

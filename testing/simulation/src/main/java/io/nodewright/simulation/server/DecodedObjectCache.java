@@ -24,14 +24,17 @@ public final class DecodedObjectCache {
                   ? NodeWrightViews.of(stored)
                   : NodeWrightViews.of(stored, known.object, known.view));
   private final SpecHistory specs = new SpecHistory();
-  private final ViewCache<NodeWright, NodeWrightView> inEffect = new ViewCache<>((stored, _) -> specs.inEffect(nodeWrights.of(stored)));
+  private final ViewCache<NodeWright, NodeWrightView> inEffect =
+      new ViewCache<>((stored, _) -> specs.inEffect(nodeWrights.of(stored)));
   private final ViewCache<Job, Optional<JobFacts>> jobs =
       new ViewCache<>((job, _) -> JobViews.of(job));
 
   DecodedObjectCache() {}
 
   /// The decoded NodeWright, with the packages of the revision in effect.
-  public NodeWrightView nodeWright(NodeWright stored) { return inEffect.of(stored); }
+  public NodeWrightView nodeWright(NodeWright stored) {
+    return inEffect.of(stored);
+  }
 
   /// The decoded Job; empty if the operator did not create it.
   public Optional<JobFacts> job(Job stored) {

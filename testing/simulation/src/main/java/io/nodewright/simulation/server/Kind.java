@@ -1,11 +1,11 @@
 package io.nodewright.simulation.server;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
@@ -138,9 +138,24 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           GenerationTracking.NONE);
 
-  public static final Kind<ControllerRevision> CONTROLLER_REVISION = new Kind<>("ControllerRevision", "controllerrevisions.apps", ControllerRevision.class, (meta, old) -> new ControllerRevision(old.getApiVersion(), old.getData(), "ControllerRevision", meta, old.getRevision()), ControllerRevision::getData, _ -> null, (into, _) -> into, GenerationTracking.NONE);
+  public static final Kind<ControllerRevision> CONTROLLER_REVISION =
+      new Kind<>(
+          "ControllerRevision",
+          "controllerrevisions.apps",
+          ControllerRevision.class,
+          (meta, old) ->
+              new ControllerRevision(
+                  old.getApiVersion(),
+                  old.getData(),
+                  "ControllerRevision",
+                  meta,
+                  old.getRevision()),
+          ControllerRevision::getData,
+          _ -> null,
+          (into, _) -> into,
+          GenerationTracking.NONE);
 
-public static final Kind<Lease> LEASE =
+  public static final Kind<Lease> LEASE =
       new Kind<>(
           "Lease",
           "leases.coordination.k8s.io",
@@ -152,7 +167,16 @@ public static final Kind<Lease> LEASE =
           GenerationTracking.NONE);
 
   public static final List<Kind<?>> ALL =
-      List.of(NODE, NODEWRIGHT, DEPLOYMENT_POLICY, MAINTENANCE_POLICY, JOB, POD, CONFIG_MAP, CONTROLLER_REVISION, LEASE);
+      List.of(
+          NODE,
+          NODEWRIGHT,
+          DEPLOYMENT_POLICY,
+          MAINTENANCE_POLICY,
+          JOB,
+          POD,
+          CONFIG_MAP,
+          CONTROLLER_REVISION,
+          LEASE);
 
   private final String name;
   private final String plural;

@@ -1,5 +1,4 @@
 package io.nodewright.simulation.server;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -12,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -137,7 +137,10 @@ record PatchableField<T>(
           all(MAINTENANCE),
           Kind.LEASE,
           all(LEASE),
-          Kind.POD, all(List.<PatchableField<Pod>>of()), Kind.CONTROLLER_REVISION, all(List.<PatchableField<ControllerRevision>>of()));
+          Kind.POD,
+          all(List.<PatchableField<Pod>>of()),
+          Kind.CONTROLLER_REVISION,
+          all(List.<PatchableField<ControllerRevision>>of()));
 
   @SuppressWarnings("unchecked") // each list matches its kind
   static <T extends HasMetadata> List<PatchableField<T>> of(Kind<T> kind) {

@@ -1,25 +1,26 @@
 package io.nodewright.simulation.user;
-import java.util.Optional;
-import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.simulation.server.Kind;
-import java.util.Map;
-import io.nodewright.engine.revision.RevisionView;
-import io.nodewright.simulation.server.ApiClient;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.revision.Revisions;
-import java.util.List;
-import io.nodewright.simulation.server.ObjectPart;
-import tools.jackson.databind.JsonNode;
-import java.util.HashMap;
+
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.nodewright.api.Keys;
 import io.nodewright.api.resource.ControllerRevisions;
-import tools.jackson.databind.json.JsonMapper;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.resource.Statuses;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.server.ApiClient;
+import io.nodewright.simulation.server.Kind;
+import io.nodewright.simulation.server.ObjectPart;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.type.TypeReference;
-import io.nodewright.api.Keys;
-import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The kubectl plugin's `rollout` commands, with the same writes as the plugin. Each returns false
 /// if the plugin would refuse.
@@ -36,20 +37,48 @@ final class RolloutCommands {
       return false;
     }
     List<ControllerRevision> stored = client.list(Kind.CONTROLLER_REVISION);
-    Revisions revisions = Revisions.of(stored.stream().flatMap(each -> ControllerRevisions.view(each).stream()).toList(), name, view.uid());
+    Revisions revisions =
+        Revisions.of(
+            stored.stream().flatMap(each -> ControllerRevisions.view(each).stream()).toList(),
+            name,
+            view.uid());
     Optional<RevisionView> target = view.undoTarget(revisions);
-    target.ifPresent(revision -> client.edit(Kind.NODEWRIGHT, name, ObjectPart.OBJECT, nodeWright -> {
-      JsonNode packages = ControllerRevisions.packages(client.get(Kind.CONTROLLER_REVISION, revision.name()).orElseThrow()).orElseThrow();
-      nodeWright.setSpec(nodeWright.getSpec().toBuilder().packages(JsonMapper.shared().treeToValue(packages, new TypeReference<Map<String, PackageDefinition>>() {})).build());
-      return annotated(nodeWright, Keys.ROLLBACK_TO, revision.id());
-    }));
+    target.ifPresent(
+        revision ->
+            client.edit(
+                Kind.NODEWRIGHT,
+                name,
+                ObjectPart.OBJECT,
+                nodeWright -> {
+                  JsonNode packages =
+                      ControllerRevisions.packages(
+                              client.get(Kind.CONTROLLER_REVISION, revision.name()).orElseThrow())
+                          .orElseThrow();
+                  nodeWright.setSpec(
+                      nodeWright.getSpec().toBuilder()
+                          .packages(
+                              JsonMapper.shared()
+                                  .treeToValue(
+                                      packages,
+                                      new TypeReference<Map<String, PackageDefinition>>() {}))
+                          .build());
+                  return annotated(nodeWright, Keys.ROLLBACK_TO, revision.id());
+                }));
     return target.isPresent();
   }
 
   boolean approve(String name) {
-    String pending = client.get(Kind.NODEWRIGHT, name).map(each -> Statuses.read(each.getStatus()).rollout().pendingApproval()).orElse("");
+    String pending =
+        client
+            .get(Kind.NODEWRIGHT, name)
+            .map(each -> Statuses.read(each.getStatus()).rollout().pendingApproval())
+            .orElse("");
     if (!pending.isEmpty()) {
-      client.edit(Kind.NODEWRIGHT, name, ObjectPart.OBJECT, nodeWright -> annotated(nodeWright, Keys.APPROVED, pending));
+      client.edit(
+          Kind.NODEWRIGHT,
+          name,
+          ObjectPart.OBJECT,
+          nodeWright -> annotated(nodeWright, Keys.APPROVED, pending));
     }
     return !pending.isEmpty();
   }
@@ -59,7 +88,8 @@ final class RolloutCommands {
   }
 
   private static NodeWright annotated(NodeWright nodeWright, String key, String value) {
-    Map<String, String> annotations = new HashMap<>(NullDefaults.map(nodeWright.getMetadata().getAnnotations()));
+    Map<String, String> annotations =
+        new HashMap<>(NullDefaults.map(nodeWright.getMetadata().getAnnotations()));
     annotations.put(key, value);
     nodeWright.getMetadata().setAnnotations(annotations);
     return nodeWright;

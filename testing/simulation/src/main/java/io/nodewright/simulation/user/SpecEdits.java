@@ -1,6 +1,5 @@
 package io.nodewright.simulation.user;
 
-import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
@@ -43,7 +42,11 @@ final class SpecEdits {
 
   /// An uninstalled package keeps its interrupt, because the hosts are audited against it.
   void upgradeWithInterrupt(UserAction.UpgradeWithInterrupt edit) {
-    changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> uninstalled(draft) ? draft : draft.interrupt(edit.interrupt()));
+    changeVersion(
+        edit.nodeWright(),
+        edit.name(),
+        edit.version(),
+        draft -> uninstalled(draft) ? draft : draft.interrupt(edit.interrupt()));
   }
 
   private static boolean uninstalled(PackageDraft draft) {
@@ -51,20 +54,38 @@ final class SpecEdits {
     return uninstall != null && Boolean.TRUE.equals(uninstall.apply());
   }
 
-  private void changeVersion(String nodeWright, String name, String version, UnaryOperator<PackageDraft> also) {
-    packages(nodeWright, packages -> {
-      packages.computeIfPresent(name, (_, of) -> also.apply(PackageDraft.of(of).version(version)).definition());
-      packages.replaceAll((_, of) -> PackageDraft.of(of).dependsOn(edges -> { edges.replace(name, version); return edges; }).definition());
-      return packages;
-    });
+  private void changeVersion(
+      String nodeWright, String name, String version, UnaryOperator<PackageDraft> also) {
+    packages(
+        nodeWright,
+        packages -> {
+          packages.computeIfPresent(
+              name, (_, of) -> also.apply(PackageDraft.of(of).version(version)).definition());
+          packages.replaceAll(
+              (_, of) ->
+                  PackageDraft.of(of)
+                      .dependsOn(
+                          edges -> {
+                            edges.replace(name, version);
+                            return edges;
+                          })
+                      .definition());
+          return packages;
+        });
   }
 
   void addNew(UserAction.AddNewPackage edit) {
-    PackageDraft draft = PackageDraft.of("1.0.0", "example.com/" + edit.name()).uninstall(true, false);
-    packages(edit.nodeWright(), packages -> {
-      packages.putIfAbsent(edit.name(), (edit.interrupt().isEmpty() ? draft : draft.interrupt(edit.interrupt())).definition());
-      return packages;
-    });
+    PackageDraft draft =
+        PackageDraft.of("1.0.0", "example.com/" + edit.name()).uninstall(true, false);
+    packages(
+        edit.nodeWright(),
+        packages -> {
+          packages.putIfAbsent(
+              edit.name(),
+              (edit.interrupt().isEmpty() ? draft : draft.interrupt(edit.interrupt()))
+                  .definition());
+          return packages;
+        });
   }
 
   void changeEnv(UserAction.ChangeEnv edit) {

@@ -22,7 +22,7 @@ public final class UserActionExecutor {
   private final NodeStateCommands records;
   private final NodeWrightCommands commands;
   private final RolloutCommands rollouts;
-private final NodeUserActions nodes;
+  private final NodeUserActions nodes;
   private final OwnedObjectUserActions objects;
   private final OperatorProcesses operators;
   private final FaultCounts counts;
@@ -40,7 +40,7 @@ private final NodeUserActions nodes;
     this.records = new NodeStateCommands(cluster.server().as(PERSON));
     this.commands = new NodeWrightCommands(cluster.server().as(PERSON), records);
     this.rollouts = new RolloutCommands(cluster.server().as(PERSON));
-this.nodes = new NodeUserActions(cluster, machines, queue);
+    this.nodes = new NodeUserActions(cluster, machines, queue);
     this.objects = new OwnedObjectUserActions(cluster.server(), queue);
     this.operators = operators;
     this.counts = counts;
@@ -84,9 +84,10 @@ this.nodes = new NodeUserActions(cluster, machines, queue);
   }
 
   /// Resets rollouts that have stopped since [#recover], and approves those that wait.
-  public void recoverAgain() { commands.recover();
-rollouts.approveAll();
-specs.recover();
+  public void recoverAgain() {
+    commands.recover();
+    rollouts.approveAll();
+    specs.recover();
   }
 
   /// Returns false if the plugin refuses the command.
@@ -94,10 +95,14 @@ specs.recover();
     switch (action) {
       case UserAction.ChangeVersion edit -> specs.changeVersion(edit);
       case UserAction.UpgradeWithInterrupt edit -> specs.upgradeWithInterrupt(edit);
-case UserAction.AddNewPackage edit -> specs.addNew(edit);
-case UserAction.Undo(String name) -> { return rollouts.undo(name); }
-case UserAction.Approve(String name) -> { return rollouts.approve(name); }
-case UserAction.ChangeConfig edit -> config.change(edit);
+      case UserAction.AddNewPackage edit -> specs.addNew(edit);
+      case UserAction.Undo(String name) -> {
+        return rollouts.undo(name);
+      }
+      case UserAction.Approve(String name) -> {
+        return rollouts.approve(name);
+      }
+      case UserAction.ChangeConfig edit -> config.change(edit);
       case UserAction.AddConfigKey edit -> config.add(edit);
       case UserAction.RevertConfig edit -> config.revert(edit);
       case UserAction.ChangeEnv edit -> specs.changeEnv(edit);

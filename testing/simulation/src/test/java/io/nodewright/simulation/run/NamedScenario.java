@@ -198,11 +198,11 @@ enum NamedScenario {
   NODE_DELETED_DURING_ITS_REBOOT(PolicyScenarios.nodeDeletedDuringItsReboot()),
   CONTROL_PLANE_UNDER_A_LARGE_BUDGET(PolicyScenarios.controlPlaneUnderALargeBudget()),
   BARRIER_APPEARS_DURING_A_DRAIN(PolicyScenarios.barrierAppearsDuringADrain()),
-FAILED_VERSION_IS_UNDONE(RollbackScenarios.versionFailsOnTheThirdNode("Stop")),
-FAILED_VERSION_IS_ROLLED_BACK(RollbackScenarios.versionFailsOnTheThirdNode("Rollback")),
-UNHEALTHY_CONFIG_IS_UNDONE(RollbackScenarios.configFailsAHealthCheck("Stop")),
-UNHEALTHY_CONFIG_IS_ROLLED_BACK(RollbackScenarios.configFailsAHealthCheck("Rollback")),
-STATUS_LOST_AROUND_AN_APPROVAL(RollbackScenarios.statusLostAroundAnApproval());
+  FAILED_VERSION_IS_UNDONE(RollbackScenarios.versionFailsOnTheThirdNode("Stop")),
+  FAILED_VERSION_IS_ROLLED_BACK(RollbackScenarios.versionFailsOnTheThirdNode("Rollback")),
+  UNHEALTHY_CONFIG_IS_UNDONE(RollbackScenarios.configFailsAHealthCheck("Stop")),
+  UNHEALTHY_CONFIG_IS_ROLLED_BACK(RollbackScenarios.configFailsAHealthCheck("Rollback")),
+  STATUS_LOST_AROUND_AN_APPROVAL(RollbackScenarios.statusLostAroundAnApproval());
 
   @SuppressWarnings("ImmutableEnumChecker") // only read after construction
   private final ScenarioBuilder builder;

@@ -1,8 +1,10 @@
 package io.nodewright.simulation.run;
-import io.nodewright.simulation.scenario.Fault;
-import io.nodewright.simulation.scenario.UserAction;
-import io.nodewright.simulation.scenario.MaintenanceSetup;
+
 import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
+
+import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.MaintenanceSetup;
+import io.nodewright.simulation.scenario.UserAction;
 
 /// The [NamedScenario]s in which a change fails, and the nodes return to the first revision.
 final class RollbackScenarios {
@@ -10,14 +12,25 @@ final class RollbackScenarios {
 
   /// @param onFailure `Rollback`, or `Stop` to have a user undo the change
   static ScenarioBuilder versionFailsOnTheThirdNode(String onFailure) {
-    return nodes(4).budget(1).rollout(onFailure).aide(draft -> draft.interrupt("reboot")).faultsEndAt(700)
-        .from(0, new Fault.FailingSteps("alpha", "aide", "upgrade", "n2", 1_000, Fault.StepFailure.CHECK_FAILS))
+    return nodes(4)
+        .budget(1)
+        .rollout(onFailure)
+        .aide(draft -> draft.interrupt("reboot"))
+        .faultsEndAt(700)
+        .from(
+            0,
+            new Fault.FailingSteps(
+                "alpha", "aide", "upgrade", "n2", 1_000, Fault.StepFailure.CHECK_FAILS))
         .at(300, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
         .at(690, undoUnless(onFailure));
   }
 
   static ScenarioBuilder configFailsAHealthCheck(String onFailure) {
-    return nodes(3).budget(1).rollout(onFailure).aide(draft -> draft.configInterrupt("a.conf", "reboot")).faultsEndAt(400)
+    return nodes(3)
+        .budget(1)
+        .rollout(onFailure)
+        .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
+        .faultsEndAt(400)
         .policy(new MaintenanceSetup.MaintenancePolicyPlan("all", "", 1, 1, 0, true, true, 15))
         .at(100, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "bad"))
         .at(100, new UserAction.FailHealthCheck("n0", true))
@@ -27,10 +40,16 @@ final class RollbackScenarios {
 
   /// The status is lost while the canary waits, and again just after it is approved.
   static ScenarioBuilder statusLostAroundAnApproval() {
-    return nodes(4).rollout("Stop", 1, 2).at(40, new UserAction.WipeStatus("alpha")).at(60, new UserAction.Approve("alpha")).at(60, new UserAction.WipeStatus("alpha"));
+    return nodes(4)
+        .rollout("Stop", 1, 2)
+        .at(40, new UserAction.WipeStatus("alpha"))
+        .at(60, new UserAction.Approve("alpha"))
+        .at(60, new UserAction.WipeStatus("alpha"));
   }
 
   private static UserAction undoUnless(String onFailure) {
-    return onFailure.equals("Rollback") ? new UserAction.WipeStatus("alpha") : new UserAction.Undo("alpha");
+    return onFailure.equals("Rollback")
+        ? new UserAction.WipeStatus("alpha")
+        : new UserAction.Undo("alpha");
   }
 }

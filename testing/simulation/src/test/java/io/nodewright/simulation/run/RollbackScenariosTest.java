@@ -1,15 +1,17 @@
 package io.nodewright.simulation.run;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.nodewright.simulation.operator.WriteFaultPlan;
+
 import io.nodewright.simulation.mutant.Safeguards;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.Tag;
+import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.operator.WriteFaultPlan.WriteOutcome;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @ParameterizedClass
 @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = ".*_IS_(UNDONE|ROLLED_BACK)")
@@ -24,11 +26,15 @@ record RollbackScenariosTest(NamedScenario named) {
   @Test
   @Tag("slow")
   void soDoesItAfterACrashAtAnyWrite() {
-    LongStream.range(0, run(WriteFaultPlan.none()).writes()).parallel().forEach(write -> {
-      for (WriteOutcome fate : List.of(WriteOutcome.DIES_BEFORE, WriteOutcome.DIES_AFTER)) {
-        assertFirstRevision(run(WriteFaultPlan.hitting(write, fate)), fate + " at write " + write);
-      }
-    });
+    LongStream.range(0, run(WriteFaultPlan.none()).writes())
+        .parallel()
+        .forEach(
+            write -> {
+              for (WriteOutcome fate : List.of(WriteOutcome.DIES_BEFORE, WriteOutcome.DIES_AFTER)) {
+                assertFirstRevision(
+                    run(WriteFaultPlan.hitting(write, fate)), fate + " at write " + write);
+              }
+            });
   }
 
   private ScenarioRun.Outcome run(WriteFaultPlan plan) {
@@ -37,10 +43,16 @@ record RollbackScenariosTest(NamedScenario named) {
 
   private static void assertFirstRevision(ScenarioRun.Outcome outcome, String fault) {
     assertEquals(List.of(), outcome.findings().violations(), fault);
-    outcome.end().facts().forEach((object, state) -> {
-      if (object.startsWith("host ")) {
-        assertTrue(state.contains("version=1.0.0, config={a.conf=first}"), fault + ": " + object + " has " + state);
-      }
-    });
+    outcome
+        .end()
+        .facts()
+        .forEach(
+            (object, state) -> {
+              if (object.startsWith("host ")) {
+                assertTrue(
+                    state.contains("version=1.0.0, config={a.conf=first}"),
+                    fault + ": " + object + " has " + state);
+              }
+            });
   }
 }

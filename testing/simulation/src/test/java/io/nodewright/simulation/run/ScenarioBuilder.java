@@ -1,8 +1,6 @@
 package io.nodewright.simulation.run;
-import io.nodewright.api.v1alpha1.RolloutOptions;
-import java.util.stream.Stream;
-import io.fabric8.kubernetes.api.model.IntOrString;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.nodewright.api.v1alpha1.DefaultCompartment;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
@@ -12,6 +10,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
+import io.nodewright.api.v1alpha1.RolloutOptions;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.scenario.Disturbance;
 import io.nodewright.simulation.scenario.Fault;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Builds a scenario by hand. It starts with the NodeWright `alpha`, whose package `aide` has the
 /// file `a.conf` and can be uninstalled. Nodes are named `n0`, `n1` and so on; times are in
@@ -64,7 +64,13 @@ final class ScenarioBuilder {
   }
 
   ScenarioBuilder rollout(String onFailure, Integer... pauseAt) {
-    return alpha(spec -> spec.toBuilder().rollout(new RolloutOptions(Stream.of(pauseAt).map(IntOrString::new).toList(), onFailure, null)).build());
+    return alpha(
+        spec ->
+            spec.toBuilder()
+                .rollout(
+                    new RolloutOptions(
+                        Stream.of(pauseAt).map(IntOrString::new).toList(), onFailure, null))
+                .build());
   }
 
   /// Adds a DeploymentPolicy that starts one node at a time and stops at the first failure.

@@ -63,7 +63,10 @@ class SeedsTest {
     assertEquals(List.of(), failing(ScenarioKind.CHANGES, FIRST, 15));
   }
 
-@Test void rollbacksSlice() { assertEquals(List.of(), failing(ScenarioKind.ROLLBACKS, FIRST, 15)); }
+  @Test
+  void rollbacksSlice() {
+    assertEquals(List.of(), failing(ScenarioKind.ROLLBACKS, FIRST, 15));
+  }
 
   @Test
   void mostSeedsHaveSeveralNodesAndNodeWrights() {

@@ -154,9 +154,7 @@ final class EndState {
       all.forEach(
           (key, value) -> {
             if (key.startsWith(PREFIX)) {
-              ours.put(
-                  key.substring(PREFIX.length()),
-                  WriteRequest.maskVolatileValues(value));
+              ours.put(key.substring(PREFIX.length()), WriteRequest.maskVolatileValues(value));
             }
           });
     }

@@ -1,5 +1,4 @@
 package io.nodewright.systemtest.kill;
-import java.util.function.BooleanSupplier;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,12 +26,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /// Runs scenarios in a sandbox whose operator can be killed at each of its API writes.
 final class KillDrill implements AutoCloseable {
@@ -51,7 +49,7 @@ final class KillDrill implements AutoCloseable {
   private static final Duration IDLE_TIME = Duration.ofSeconds(5);
 
   /// How long a step may take without another kill.
-private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /// A log of each kill and the writes that were in flight.
   private static final Path KILL_LOG = Path.of("target/kill-drill.txt");
@@ -69,7 +67,9 @@ private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /// @param settings additional environment variables for the operator
   KillDrill(int nodes, Map<String, String> settings) throws IOException {
-    sandbox = TestSandboxes.startForOperator(SandboxOptions.in(folder.path()).withNodes(nodes).withBackOffScale(0.05));
+    sandbox =
+        TestSandboxes.startForOperator(
+            SandboxOptions.in(folder.path()).withNodes(nodes).withBackOffScale(0.05));
     sandbox.images().addAgent(AGENT);
     proxy = new WriteProxy(sandbox.clientConfig(), kills);
     Path kubeconfig = folder.resolve("proxied-kubeconfig");
@@ -77,7 +77,10 @@ private static final Duration TIMEOUT = Duration.ofMinutes(5);
     Map<String, String> environment = new TreeMap<>(settings);
     environment.put("KUBECONFIG", kubeconfig.toString());
     operator = OperatorProcess.start(sandbox, AGENT, environment);
-    NODES.forEach(node -> ConflictRetryingEdits.edit(client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
+    NODES.forEach(
+        node ->
+            ConflictRetryingEdits.edit(
+                client().nodes().withName(node), KillDrill::withoutNodeWrightMetadata));
     TracingPackages packages = new TracingPackages(sandbox, folder);
     for (String version : List.of("1.0.0", "2.0.0")) {
       packages.add("base", version).add("tool", version).add("slow", version);
@@ -146,7 +149,9 @@ private static final Duration TIMEOUT = Duration.ofMinutes(5);
       await("the operator is idle", () -> true);
       unblockUninstall(node);
     }
-    await(step.records().toString(), () -> gone ? resource().get() == null : records().equals(step.records()));
+    await(
+        step.records().toString(),
+        () -> gone ? resource().get() == null : records().equals(step.records()));
   }
 
   /// Restarts the operator after each kill, until the condition holds and the operator is idle.
@@ -161,7 +166,9 @@ private static final Duration TIMEOUT = Duration.ofMinutes(5);
         throw new AssertionError("the operator exited unexpectedly; its log:\n" + logTail());
       }
       if (Instant.now().isAfter(end)) {
-        throw new AssertionError("stuck before %s\n%s\n%s\noperator:\n%s".formatted(what, kills.report(), EndState.of(sandbox), logTail()));
+        throw new AssertionError(
+            "stuck before %s\n%s\n%s\noperator:\n%s"
+                .formatted(what, kills.report(), EndState.of(sandbox), logTail()));
       }
     }
   }

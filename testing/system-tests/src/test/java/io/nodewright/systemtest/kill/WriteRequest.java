@@ -61,12 +61,15 @@ record WriteRequest(String method, String path, String body) {
     fields.put("members", new TreeSet<>(status.at("/nodePriority").propertyNames()).toString());
     fields.put("config", status.at("/configUpdates").toString());
     fields.put("slots", status.at("/slotSummary").asString(""));
-fields.put("generation", status.at("/observedGeneration").toString());
+    fields.put("generation", status.at("/observedGeneration").toString());
     return fields.toString();
   }
 
   /// Masks UIDs, times, durations and resourceVersions.
-  static String maskVolatileValues(String text) { return text.replaceAll(",\\\\?\"(seconds|drain|stages|interrupt)\\\\?\":\\d+", "").replaceAll("interruptID\\\\\":\\\\\"[^\\\\]+", "interruptID").replaceAll("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UID")
+  static String maskVolatileValues(String text) {
+    return text.replaceAll(",\\\\?\"(seconds|drain|stages|interrupt)\\\\?\":\\d+", "")
+        .replaceAll("interruptID\\\\\":\\\\\"[^\\\\]+", "interruptID")
+        .replaceAll("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UID")
         .replaceAll("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z", "TIME")
         .replaceAll("resourceVersion\":\"\\d+", "resourceVersion\":\"V");
   }

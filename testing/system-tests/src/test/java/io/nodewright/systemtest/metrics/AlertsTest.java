@@ -48,7 +48,7 @@ class AlertsTest {
             + "compartment_name=\"gpu\",strategy=\"fixed\"}";
     String lead = "leader_election_master_status{name=\"%s\",pod=\"%s\"}";
     String held = "nodewright_waiting_nodes{nodewright_name=\"tuning\",reason=\"%s\"}";
-String condition = "nodewright_rollout_condition{nodewright_name=\"tuning\",condition=\"%s\"}";
+    String condition = "nodewright_rollout_condition{nodewright_name=\"tuning\",condition=\"%s\"}";
     String ours = "3c22c1ae.nvidia.com";
     return Stream.of(
         row("NodeWrightNodesErroring", nodes.formatted("erroring"), "2x600", "6m", true),
@@ -71,7 +71,7 @@ String condition = "nodewright_rollout_condition{nodewright_name=\"tuning\",cond
         row("NodeWrightRolloutStopped", stop, "1x600", "2m", true),
         row("NodeWrightRolloutStopped", stop, "0x600", "30m", false),
         row("NodeWrightRolledBack", condition.formatted("RolledBack"), "1x600", "2m", true),
-row("NodeWrightRolledBack", condition.formatted("AwaitingApproval"), "1x600", "30m", false),
+        row("NodeWrightRolledBack", condition.formatted("AwaitingApproval"), "1x600", "30m", false),
         row("NodeWrightBlocked", whole.formatted("blocked"), "1x600", "31m", true),
         row("NodeWrightBlocked", whole.formatted("blocked"), "1x600", "29m", false),
         row("NodeWrightBlocked", whole.formatted("paused"), "1x600", "60m", false),

@@ -56,15 +56,24 @@ class GitOpsHealthTest {
   }
 
   @Test
-  void aCanaryThatWaitsForApprovalIsSuspended(@TempDir Path folder) throws IOException, InterruptedException {
-    try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(0).withHollowNodes(2), Map.of())) {
-      cluster.apply("""
+  void aCanaryThatWaitsForApprovalIsSuspended(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    try (RolloutCluster cluster =
+        new RolloutCluster(options -> options.withNodes(0).withHollowNodes(2), Map.of())) {
+      cluster
+          .apply(
+              """
           apiVersion: nodewright.nvidia.com/v1alpha1
           kind: NodeWright
           metadata: {name: nw}
           spec: {rollout: {pauseAt: [1]}, packages: {tune: {version: 1.0.0, image: example/tune}}}
-          """).until("it waits", () -> cluster.condition("nw", "AwaitingApproval").isPresent());
-      assertEquals(List.of("InProgress Suspended"), healthOf(List.of(cluster.client().resources(NodeWright.class).withName("nw").require()), folder));
+          """)
+          .until("it waits", () -> cluster.condition("nw", "AwaitingApproval").isPresent());
+      assertEquals(
+          List.of("InProgress Suspended"),
+          healthOf(
+              List.of(cluster.client().resources(NodeWright.class).withName("nw").require()),
+              folder));
     }
   }
 

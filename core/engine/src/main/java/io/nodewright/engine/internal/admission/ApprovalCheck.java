@@ -1,18 +1,19 @@
 package io.nodewright.engine.internal.admission;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import io.nodewright.engine.internal.facts.PolicyExemption;
-import java.util.Comparator;
-import io.nodewright.engine.internal.facts.DisruptiveWork;
-import java.util.List;
-import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.facts.FailedStages;
-import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.status.Verdict.Reason;
-import io.nodewright.engine.internal.admission.Admission.HoldOption;
+
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission.HoldOption;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// Lets only as many nodes begin a revision as its next `spec.rollout.pauseAt` step allows.
 public final class ApprovalCheck implements AdmissionCheck {
@@ -29,28 +30,46 @@ public final class ApprovalCheck implements AdmissionCheck {
     this.scope = scope;
     int places = Math.max(0, progress.limit() - progress.canaries());
     // Batch members outnumber the places if they were admitted for an earlier revision.
-    scope.nodes().values().stream().filter(node -> node.member() && !passes(node) && mayStart(node, earlier))
-        .sorted(Comparator.comparing((NodeContext node) -> !node.busy()).thenComparing(node -> !RolloutNodes.of(node).disruption().holdsSlot()))
-        .limit(places).forEach(node -> nextCanaries.add(node.name()));
+    scope.nodes().values().stream()
+        .filter(node -> node.member() && !passes(node) && mayStart(node, earlier))
+        .sorted(
+            Comparator.comparing((NodeContext node) -> !node.busy())
+                .thenComparing(node -> !RolloutNodes.of(node).disruption().holdsSlot()))
+        .limit(places)
+        .forEach(node -> nextCanaries.add(node.name()));
     this.free = places - nextCanaries.size();
-    this.hold = hold(scope.context(), progress).with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
+    this.hold =
+        hold(scope.context(), progress).with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
   }
 
   private static Held hold(ReconcileContext context, CanaryProgress progress) {
     if (!progress.reached() || !context.revision().delivered()) {
-      return new Held(Effect.SKIP, Reason.WAITS_FOR_BATCH, "waiting for the first %d node(s), and then for approval".formatted(progress.limit()), "");
+      return new Held(
+          Effect.SKIP,
+          Reason.WAITS_FOR_BATCH,
+          "waiting for the first %d node(s), and then for approval".formatted(progress.limit()),
+          "");
     }
-    return new Held(Effect.SKIP, Reason.APPROVAL, "revision %d has reached %d node(s) and waits for approval".formatted(context.revision().number(), progress.canaries()), "run `kubectl nodewright rollout approve %s`".formatted(context.name()));
+    return new Held(
+        Effect.SKIP,
+        Reason.APPROVAL,
+        "revision %d has reached %d node(s) and waits for approval"
+            .formatted(context.revision().number(), progress.canaries()),
+        "run `kubectl nodewright rollout approve %s`".formatted(context.name()));
   }
 
   private static boolean mayStart(NodeContext node, List<AdmissionCheck> earlier) {
-    return Holds.of(node, earlier).restrict(RolloutNodes.of(node)).eligible() && !FailedStages.anyFailed(node, node.entries());
+    return Holds.of(node, earlier).restrict(RolloutNodes.of(node)).eligible()
+        && !FailedStages.anyFailed(node, node.entries());
   }
 
   /// Whether the node needs no place. A node that an earlier revision left out of service does not
   /// wait either, because it would stay cordoned.
   private static boolean passes(NodeContext node) {
-    return node.stagesEnded() || CanaryProgress.isCanary(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
+    return node.stagesEnded()
+        || CanaryProgress.isCanary(node)
+        || DisruptiveWork.begun(node)
+        || PolicyExemption.applies(node);
   }
 
   @Override
@@ -67,8 +86,18 @@ public final class ApprovalCheck implements AdmissionCheck {
   /// Requests the pods of the nodes that would be exempt if they ran no workloads.
   @Override
   public void request(Batches batches, SlotAndPodWatchRequests requests) {
-    scope.nodes().values().stream().filter(node -> PolicyExemption.candidate(node) && !node.stagesEnded() && !CanaryProgress.isCanary(node) && !node.ignored())
-        .sorted(Comparator.comparing((NodeContext node) -> !node.member()).thenComparing(node -> !node.entries().isEmpty()))
-        .limit(MAX_POD_WATCHES).map(NodeContext::name).forEach(requests.pods()::add);
+    scope.nodes().values().stream()
+        .filter(
+            node ->
+                PolicyExemption.candidate(node)
+                    && !node.stagesEnded()
+                    && !CanaryProgress.isCanary(node)
+                    && !node.ignored())
+        .sorted(
+            Comparator.comparing((NodeContext node) -> !node.member())
+                .thenComparing(node -> !node.entries().isEmpty()))
+        .limit(MAX_POD_WATCHES)
+        .map(NodeContext::name)
+        .forEach(requests.pods()::add);
   }
 }

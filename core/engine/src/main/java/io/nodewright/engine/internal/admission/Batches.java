@@ -76,7 +76,11 @@ public final class Batches {
                 departed,
                 StatusLimit.MAX_MEMBER_BYTES,
                 context.view().deleting(),
-                (compartment, batch) -> check(compartment, batch).isOpen(), checks.nodes().stream().mapToInt(AdmissionCheck::maxJoining).min().orElse(Integer.MAX_VALUE),
+                (compartment, batch) -> check(compartment, batch).isOpen(),
+                checks.nodes().stream()
+                    .mapToInt(AdmissionCheck::maxJoining)
+                    .min()
+                    .orElse(Integer.MAX_VALUE),
                 context.now());
     this.running = nodes.placesOfNames(step.running());
     this.admitted = nodes.placesOfNames(step.admitted());
@@ -217,7 +221,9 @@ public final class Batches {
         new Membership(
             status.nodePriority(), status.nodeOrderOffset(), status.nodeOrder(), batches);
     Membership ordered = context.anyVersionChanged() ? memory.withOrderRestarted() : memory;
-    return (context.anyVersionChanged() && resets(context)) || rollbackBegins(context) ? ordered.withBatchesReset() : ordered;
+    return (context.anyVersionChanged() && resets(context)) || rollbackBegins(context)
+        ? ordered.withBatchesReset()
+        : ordered;
   }
 
   static boolean resets(ReconcileContext context) {
@@ -231,7 +237,8 @@ public final class Batches {
   /// Whether the stored batch state is that of the revision being rolled back. It must not stop the
   /// rollback.
   private static boolean rollbackBegins(ReconcileContext context) {
-    return context.view().rollback().active() && !context.view().status().rollout().revisionId().equals(context.revision().id());
+    return context.view().rollback().active()
+        && !context.view().status().rollout().revisionId().equals(context.revision().id());
   }
 
   /// The batch membership to store. With `resetBatchStateOnCompletion`, batch state is reset once

@@ -100,6 +100,8 @@ public record Holds(List<Held> all, Instant until) {
         node.labels(),
         blocked ? RolloutNode.Outcome.BLOCKED : node.outcome(),
         false,
-        node.work(), node.disruption(), node.urgent());
+        node.work(),
+        node.disruption(),
+        node.urgent());
   }
 }

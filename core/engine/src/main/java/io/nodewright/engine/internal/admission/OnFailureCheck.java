@@ -1,27 +1,28 @@
 package io.nodewright.engine.internal.admission;
-import java.util.function.Predicate;
-import java.time.Instant;
-import io.nodewright.engine.rollout.Compartments;
-import java.util.EnumSet;
-import io.nodewright.engine.internal.facts.NodeFailure;
-import io.nodewright.engine.internal.facts.DisruptiveWork;
-import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.revision.NodeRun;
-import io.nodewright.engine.names.ByName;
-import io.nodewright.engine.rollout.Strategy;
-import java.util.Optional;
-import java.util.ArrayList;
-import io.nodewright.engine.internal.facts.ReconcileContext;
-import java.util.List;
-import io.nodewright.engine.internal.facts.Scope;
-import java.util.SortedMap;
-import io.nodewright.engine.status.Since;
-import io.nodewright.engine.status.Verdict.Reason;
-import io.nodewright.engine.internal.admission.Admission.HoldOption;
+
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission.HoldOption;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeFailure;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
 
 /// Keeps further nodes from starting once one has failed, if `spec.rollout.onFailure` is `Stop` or
 /// `Rollback`. Nodes that have begun continue.
@@ -37,16 +38,30 @@ public final class OnFailureCheck implements AdmissionCheck {
     if (applies(scope.context())) {
       collect(compartments.values().stream().anyMatch(each -> each.batch().shouldStop()));
     }
-    this.result = failures.isEmpty() ? new Admission.Open(nextDue) : new Held(Effect.SKIP, Reason.ROLLOUT_STOPPED, cause(), remedy(), new Since.Unknown(), nextDue, EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON));
+    this.result =
+        failures.isEmpty()
+            ? new Admission.Open(nextDue)
+            : new Held(
+                Effect.SKIP,
+                Reason.ROLLOUT_STOPPED,
+                cause(),
+                remedy(),
+                new Since.Unknown(),
+                nextDue,
+                EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON));
   }
 
   public static boolean applies(ReconcileContext context) {
-    return context.view().spec().rollout().onFailure() != OnFailure.CONTINUE && !context.view().deleting();
+    return context.view().spec().rollout().onFailure() != OnFailure.CONTINUE
+        && !context.view().deleting();
   }
 
   private void collect(boolean thresholdReached) {
     ReconcileContext context = scope.context();
-    Predicate<String> tolerated = thresholdReached || !context.view().stoppedCompartments().isEmpty() ? _ -> false : underThreshold();
+    Predicate<String> tolerated =
+        thresholdReached || !context.view().stoppedCompartments().isEmpty()
+            ? _ -> false
+            : underThreshold();
     List<NodeFailure> retried = new ArrayList<>();
     for (NodeContext node : scope.nodes().values()) {
       for (NodeFailure failure : NodeFailure.of(node)) {
@@ -57,7 +72,14 @@ public final class OnFailureCheck implements AdmissionCheck {
         }
       }
       if (retrying(node) && !tolerated.test(node.name())) {
-        retried.add(new NodeFailure(node.name(), NodeFailure.Kind.FINAL, "", "node " + node.name() + " failed, and its retry has not completed", Instant.EPOCH, Instant.EPOCH));
+        retried.add(
+            new NodeFailure(
+                node.name(),
+                NodeFailure.Kind.FINAL,
+                "",
+                "node " + node.name() + " failed, and its retry has not completed",
+                Instant.EPOCH,
+                Instant.EPOCH));
       }
     }
     failures.addAll(retried);
@@ -67,7 +89,11 @@ public final class OnFailureCheck implements AdmissionCheck {
   /// rollout would resume whenever a failed Job expires.
   private static boolean retrying(NodeContext node) {
     NodeRun last = node.rollout().history().last();
-    return last.running() && last.failed() && last.revisionId().equals(node.context().revision().deliveredId()) && !node.ignored() && !node.complete();
+    return last.running()
+        && last.failed()
+        && last.revisionId().equals(node.context().revision().deliveredId())
+        && !node.ignored()
+        && !node.complete();
   }
 
   /// Tests whether a node's compartment has a `failureThreshold`, which then decides.
@@ -77,7 +103,10 @@ public final class OnFailureCheck implements AdmissionCheck {
     }
     Compartments compartments = Batches.compartments(scope.context(), scope.nodes().size());
     ByName<String> compartmentOf = Batches.compartmentOfEachNode(scope);
-    return node -> Optional.ofNullable(compartments.byName().get(compartmentOf.get(node))).filter(spec -> Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0).isPresent();
+    return node ->
+        Optional.ofNullable(compartments.byName().get(compartmentOf.get(node)))
+            .filter(spec -> Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0)
+            .isPresent();
   }
 
   /// The failures that stop the rollout; none if it is not stopped.
@@ -96,23 +125,38 @@ public final class OnFailureCheck implements AdmissionCheck {
 
   private String remedy() {
     ReconcileContext context = scope.context();
-    boolean undoable = !context.view().rollback().active() && context.revision().stored().rollbackTarget(context.revision().id()).isPresent();
-    return "%sfix the node or the spec, or continue without it with `kubectl nodewright node ignore %s`".formatted(undoable ? "run `kubectl nodewright rollout undo " + context.name() + "`, " : "", failures.getFirst().node());
+    boolean undoable =
+        !context.view().rollback().active()
+            && context.revision().stored().rollbackTarget(context.revision().id()).isPresent();
+    return "%sfix the node or the spec, or continue without it with `kubectl nodewright node ignore %s`"
+        .formatted(
+            undoable ? "run `kubectl nodewright rollout undo " + context.name() + "`, " : "",
+            failures.getFirst().node());
   }
 
   @Override
   public Admission check(NodeContext node) {
-    return result instanceof Held && (begun(node) || exempt(node)) ? new Admission.Open(nextDue) : result;
+    return result instanceof Held && (begun(node) || exempt(node))
+        ? new Admission.Open(nextDue)
+        : result;
   }
 
   private static boolean begun(NodeContext node) {
     NodeRun last = node.rollout().history().last();
-    return node.stagesEnded() || node.unfinishedJob() || DisruptiveWork.begun(node) || (last.running() && (last.failed() || (!last.packages().isEmpty() && last.revisionId().equals(node.context().revision().deliveredId()))));
+    return node.stagesEnded()
+        || node.unfinishedJob()
+        || DisruptiveWork.begun(node)
+        || (last.running()
+            && (last.failed()
+                || (!last.packages().isEmpty()
+                    && last.revisionId().equals(node.context().revision().deliveredId()))));
   }
 
   /// A revision that has completed is known to work, so one broken host must not keep new nodes out
   /// of service.
   private static boolean exempt(NodeContext node) {
-    return node.context().revision().state().completed() > 0 && node.entries().isEmpty() && node.cleared().isEmpty();
+    return node.context().revision().state().completed() > 0
+        && node.entries().isEmpty()
+        && node.cleared().isEmpty();
   }
 }

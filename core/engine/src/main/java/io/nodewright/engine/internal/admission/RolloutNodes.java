@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal.admission;
-import io.nodewright.engine.revision.NodeRun;
 
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -7,6 +6,7 @@ import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.rollout.Disruption;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.RolloutNode.Outcome;
@@ -22,8 +22,15 @@ public final class RolloutNodes {
   /// Converts the node, ignoring its holds. [Holds#restrict] applies them afterwards.
   public static RolloutNode of(NodeContext node) {
     NodeRun last = node.rollout().history().last();
-    boolean failedBeforeRollback = node.context().view().rollback().active() && last.running() && last.failed();
-    return new RolloutNode(node.node().labels(), outcome(node), true, work(node), disruption(node), failedBeforeRollback);
+    boolean failedBeforeRollback =
+        node.context().view().rollback().active() && last.running() && last.failed();
+    return new RolloutNode(
+        node.node().labels(),
+        outcome(node),
+        true,
+        work(node),
+        disruption(node),
+        failedBeforeRollback);
   }
 
   /// Whether the node has no cordon or Job from this NodeWright, and is neither done nor failed.

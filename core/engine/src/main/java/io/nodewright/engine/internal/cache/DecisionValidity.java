@@ -29,14 +29,16 @@ public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant dea
                 var busyNodes,
                 var pods,
                 var emittedEvents,
-                var maintenancePolicies, var revisions)
+                var maintenancePolicies,
+                var revisions)
         && same(snapshot.nodeWrights(), nodeWrights)
         && same(snapshot.nodes(), nodes)
         && same(snapshot.jobs(), jobs)
         && same(snapshot.policies(), policies)
         && same(snapshot.maintenancePolicies(), maintenancePolicies)
         && same(snapshot.configMaps(), configMaps)
-        && same(snapshot.metadata(), metadata) && same(snapshot.revisions(), revisions)
+        && same(snapshot.metadata(), metadata)
+        && same(snapshot.revisions(), revisions)
         && snapshot.settings().equals(settings)
         && snapshot.refusals().equals(refusals)
         && snapshot.busyNodes().equals(busyNodes)

@@ -1,15 +1,15 @@
 package io.nodewright.engine.internal.checks;
-import io.nodewright.engine.internal.admission.OnFailureCheck;
-import io.nodewright.engine.internal.admission.CanaryProgress;
-import io.nodewright.engine.internal.admission.ApprovalCheck;
 
 import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.ApprovalCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
+import io.nodewright.engine.internal.admission.CanaryProgress;
 import io.nodewright.engine.internal.admission.FailureThresholdCheck;
+import io.nodewright.engine.internal.admission.OnFailureCheck;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -55,7 +55,8 @@ public final class AdmissionChecks {
     if (OnFailureCheck.applies(context)) {
       all.add(new OnFailureCheck(scope, context.view().status().compartments()));
     }
-    CanaryProgress.of(scope).ifPresent(progress -> all.add(new ApprovalCheck(scope, progress, List.copyOf(all))));
+    CanaryProgress.of(scope)
+        .ifPresent(progress -> all.add(new ApprovalCheck(scope, progress, List.copyOf(all))));
     if (!MaintenanceCheck.applies(context)) {
       return all;
     }

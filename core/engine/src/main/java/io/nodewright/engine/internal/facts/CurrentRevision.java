@@ -1,27 +1,31 @@
 package io.nodewright.engine.internal.facts;
-import io.nodewright.engine.revision.RevisionState;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import java.util.SortedMap;
-import java.time.Instant;
-import java.util.TreeMap;
+
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.revision.Rollback;
-import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.revision.Rollback;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The revision in effect for a NodeWright, which may not be stored yet.
 ///
 /// @param deliveredId the revision that a stage would run now. It differs from `id` until a
 ///   `configMap` edit has been delivered.
 /// @param state its current rollout
-public record CurrentRevision(String id, String deliveredId, RevisionState state, Revisions stored) {
-  static CurrentRevision of(Revisions stored, NodeWrightView view, PackageTargets targets, Instant now) {
+public record CurrentRevision(
+    String id, String deliveredId, RevisionState state, Revisions stored) {
+  static CurrentRevision of(
+      Revisions stored, NodeWrightView view, PackageTargets targets, Instant now) {
     String id = RevisionId.of(view.spec().packages());
     SortedMap<String, PackageSpec> delivered = new TreeMap<>(view.spec().packages());
-    delivered.replaceAll((name, spec) -> {
-      SortedMap<String, String> data = targets.delivered().getOrDefault(name, spec).configMap();
-      return data.equals(spec.configMap()) ? spec : spec.withConfigMap(data);
-    });
+    delivered.replaceAll(
+        (name, spec) -> {
+          SortedMap<String, String> data = targets.delivered().getOrDefault(name, spec).configMap();
+          return data.equals(spec.configMap()) ? spec : spec.withConfigMap(data);
+        });
     return new CurrentRevision(id, RevisionId.of(delivered), stored.rollout(id, now), stored);
   }
 

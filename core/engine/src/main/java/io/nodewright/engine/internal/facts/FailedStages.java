@@ -57,7 +57,9 @@ public final class FailedStages {
 
   /// Whether this package makes [#anyFailed] true.
   static boolean counts(NodeContext node, PackageSpec spec, PackageRecord entry) {
-    return failedJobKept(node, entry) && !entry.configOutdated(spec) && (!node.context().uninstalls(spec) || entry.inUninstallCycle());
+    return failedJobKept(node, entry)
+        && !entry.configOutdated(spec)
+        && (!node.context().uninstalls(spec) || entry.inUninstallCycle());
   }
 
   /// Whether the stage has a failed Job that will be kept. Deleting the Job would retry the stage.

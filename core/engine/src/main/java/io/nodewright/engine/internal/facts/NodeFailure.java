@@ -1,23 +1,25 @@
 package io.nodewright.engine.internal.facts;
-import java.util.ArrayList;
-import io.nodewright.engine.lifecycle.PackageRecord;
+
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
-import java.util.List;
-import java.util.stream.Stream;
-import java.time.Instant;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.lifecycle.PullFailure;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.PullFailure;
 import io.nodewright.engine.maintenance.HealthVerification;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A failed stage or health check on one node, which `spec.rollout.onFailure` reacts to.
 ///
 /// @param packageName empty for a health check
 /// @param since when the failed stage or check began
 /// @param due when it starts to count as a failure
-public record NodeFailure(String node, Kind kind, String packageName, String cause, Instant since, Instant due) {
+public record NodeFailure(
+    String node, Kind kind, String packageName, String cause, Instant since, Instant due) {
   /// The limit on a quoted error message, in characters.
   private static final int MAX_QUOTED = 400;
 
@@ -30,7 +32,9 @@ public record NodeFailure(String node, Kind kind, String packageName, String cau
 
   /// The node's failures, including those that are not due yet. An ignored node has none.
   public static List<NodeFailure> of(NodeContext node) {
-    if ((node.ownJobs().isEmpty() && node.node().verifications().isEmpty()) || node.ignored() || node.reboot().due()) {
+    if ((node.ownJobs().isEmpty() && node.node().verifications().isEmpty())
+        || node.ignored()
+        || node.reboot().due()) {
       return List.of();
     }
     List<NodeFailure> failures = new ArrayList<>();
@@ -38,7 +42,9 @@ public record NodeFailure(String node, Kind kind, String packageName, String cau
       ofJob(node, job).ifPresent(failures::add);
     }
     if (node.stagesEnded()) {
-      node.health().awaited().forEach((policy, each) -> ofCheck(node, policy, each).ifPresent(failures::add));
+      node.health()
+          .awaited()
+          .forEach((policy, each) -> ofCheck(node, policy, each).ifPresent(failures::add));
     }
     return failures;
   }
@@ -52,25 +58,52 @@ public record NodeFailure(String node, Kind kind, String packageName, String cau
     PackageRef ref = job.key().ref();
     PackageSpec spec = node.packages().get(ref.name());
     PackageRecord entry = node.entries().get(ref);
-    if (spec == null || entry == null || !spec.ref().equals(ref) || !entry.openAt(job.key().stage())) {
+    if (spec == null
+        || entry == null
+        || !spec.ref().equals(ref)
+        || !entry.openAt(job.key().stage())) {
       return Optional.empty();
     }
     if (FailedStages.counts(node, spec, entry)) {
       String error = Evidence.of(job, node.context().now()).cause();
-      String cause = "stage %s of %s failed on node %s%s".formatted(entry.stage().word(), ref.shown(), node.name(), quoted(error));
-      return Optional.of(new NodeFailure(node.name(), Kind.FINAL, ref.name(), cause, job.created(), Instant.EPOCH));
+      String cause =
+          "stage %s of %s failed on node %s%s"
+              .formatted(entry.stage().word(), ref.shown(), node.name(), quoted(error));
+      return Optional.of(
+          new NodeFailure(
+              node.name(), Kind.FINAL, ref.name(), cause, job.created(), Instant.EPOCH));
     }
-    return PullFailure.of(job).filter(_ -> job.active() && !job.deleting() && node.keeps(job)).map(pull -> new NodeFailure(node.name(), Kind.PERSISTENT, ref.name(), "node %s cannot pull image %s".formatted(node.name(), pull.image()), job.created(), pull.since().plus(NodeHealth.FAILING_GRACE)));
+    return PullFailure.of(job)
+        .filter(_ -> job.active() && !job.deleting() && node.keeps(job))
+        .map(
+            pull ->
+                new NodeFailure(
+                    node.name(),
+                    Kind.PERSISTENT,
+                    ref.name(),
+                    "node %s cannot pull image %s".formatted(node.name(), pull.image()),
+                    job.created(),
+                    pull.since().plus(NodeHealth.FAILING_GRACE)));
   }
 
-  private static Optional<NodeFailure> ofCheck(NodeContext node, String policy, HealthVerification check) {
+  private static Optional<NodeFailure> ofCheck(
+      NodeContext node, String policy, HealthVerification check) {
     boolean timedOut = check.state() == HealthVerification.State.TIMED_OUT;
     boolean awaitsTimeout = !timedOut && check.terms().holdBatch();
     if (!check.failing() || awaitsTimeout) {
       return Optional.empty();
     }
-    String cause = "node %s fails a health check of MaintenancePolicy %s%s".formatted(node.name(), policy, quoted(check.failure()));
-    return Optional.of(new NodeFailure(node.name(), timedOut ? Kind.FINAL : Kind.PERSISTENT, "", cause, check.since(), timedOut ? Instant.EPOCH : check.since().plus(NodeHealth.FAILING_GRACE)));
+    String cause =
+        "node %s fails a health check of MaintenancePolicy %s%s"
+            .formatted(node.name(), policy, quoted(check.failure()));
+    return Optional.of(
+        new NodeFailure(
+            node.name(),
+            timedOut ? Kind.FINAL : Kind.PERSISTENT,
+            "",
+            cause,
+            check.since(),
+            timedOut ? Instant.EPOCH : check.since().plus(NodeHealth.FAILING_GRACE)));
   }
 
   private static String quoted(String error) {

@@ -66,11 +66,20 @@ public record NodePackages(
     for (PackageSpec spec : targets.delivered().values()) {
       entries.computeIfPresent(spec.ref(), (_, entry) -> adopt(entry, spec, targets, managed));
       PackageRecord kept = cleared.get(spec.name());
-      if (kept != null && selected && (targets.uninstalls(spec) || targets.undo(spec, kept.version()).isPresent())) {
+      if (kept != null
+          && selected
+          && (targets.uninstalls(spec) || targets.undo(spec, kept.version()).isPresent())) {
         cleared.remove(spec.name());
         entries.put(kept.ref(), kept.movedTo(Stage.UNINSTALL, spec.at(kept.version())));
       } else if (kept != null) {
-        changedKeys.put(spec.name(), List.copyOf(kept.owedKeys(spec, kept.ref().equals(spec.ref()) || !targets.rollback().active() ? List.of() : kept.keysOwedBy(spec))));
+        changedKeys.put(
+            spec.name(),
+            List.copyOf(
+                kept.owedKeys(
+                    spec,
+                    kept.ref().equals(spec.ref()) || !targets.rollback().active()
+                        ? List.of()
+                        : kept.keysOwedBy(spec))));
       }
       PackageSpec target = target(spec, entries, targets);
       specs = target == spec ? specs : PackageTargets.with(specs, target);
@@ -164,7 +173,11 @@ public record NodePackages(
       if (uninstalls) {
         return targets.asInstalled(delivered, entry.version());
       }
-      return targets.undo(delivered, entry.version()).filter(_ -> !entry.at(Stage.UNINSTALL, StageState.COMPLETE)).map(uninstall -> RollbackTargets.drainingFor(delivered, entry, uninstall)).orElse(delivered);
+      return targets
+          .undo(delivered, entry.version())
+          .filter(_ -> !entry.at(Stage.UNINSTALL, StageState.COMPLETE))
+          .map(uninstall -> RollbackTargets.drainingFor(delivered, entry, uninstall))
+          .orElse(delivered);
     }
     // If a config edit is reverted in mid-rollout, nodes that have not applied it yet skip it.
     PackageSpec wanted = targets.wanted().getOrDefault(delivered.name(), delivered);

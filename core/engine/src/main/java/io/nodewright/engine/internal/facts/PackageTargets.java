@@ -1,15 +1,15 @@
 package io.nodewright.engine.internal.facts;
-import io.nodewright.engine.revision.Rollback;
-import java.util.Optional;
 
 import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,7 +26,8 @@ public record PackageTargets(
     SortedMap<String, PackageSpec> delivered,
     SortedMap<PackageRef, SortedMap<String, String>> configData,
     SortedMap<String, List<String>> inheritedKeys,
-    boolean deleting, Rollback rollback) {
+    boolean deleting,
+    Rollback rollback) {
 
   public static PackageTargets of(FleetSnapshot snapshot, NodeWrightView view) {
     SortedMap<PackageRef, SortedMap<String, String>> data = new TreeMap<>();
@@ -35,7 +36,8 @@ public record PackageTargets(
         data.put(map.ref(), map.data());
       }
     }
-    SortedMap<String, PackageSpec> wanted = RollbackTargets.packages(view.spec().packages(), view.rollback());
+    SortedMap<String, PackageSpec> wanted =
+        RollbackTargets.packages(view.spec().packages(), view.rollback());
     SortedMap<String, PackageSpec> delivered = wanted;
     for (PackageSpec spec : wanted.values()) {
       SortedMap<String, String> stored = data.get(spec.ref());
@@ -43,7 +45,8 @@ public record PackageTargets(
         delivered = with(delivered, spec.withConfigMap(stored));
       }
     }
-    return new PackageTargets(wanted, delivered, data, inheritedKeys(view), view.deleting(), view.rollback());
+    return new PackageTargets(
+        wanted, delivered, data, inheritedKeys(view), view.deleting(), view.rollback());
   }
 
   /// Whether Jobs may mount the ConfigMap. The ConfigMap of an earlier package version may lack an
@@ -66,7 +69,9 @@ public record PackageTargets(
 
   /// The uninstall with which a rollback to `spec` begins on a host that has `version`, if any.
   public Optional<PackageSpec> undo(PackageSpec spec, InstalledVersion version) {
-    return deleting || uninstalls(spec) ? Optional.empty() : RollbackTargets.uninstall(spec, version, rollback).map(this::withStoredConfig);
+    return deleting || uninstalls(spec)
+        ? Optional.empty()
+        : RollbackTargets.uninstall(spec, version, rollback).map(this::withStoredConfig);
   }
 
   private PackageSpec withStoredConfig(PackageSpec spec) {

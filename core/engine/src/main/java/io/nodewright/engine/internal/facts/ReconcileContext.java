@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal.facts;
-import io.nodewright.engine.revision.RevisionView;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
@@ -12,6 +11,7 @@ import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.rollout.TaintTolerance;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
@@ -45,7 +45,7 @@ public final class ReconcileContext {
   private final boolean anyVersionChanged;
 
   private final String packagesFingerprint;
-private final CurrentRevision revision;
+  private final CurrentRevision revision;
   private final SortedSet<String> staleMetadata = new TreeSet<>();
   private final SortedSet<String> refusedOn = new TreeSet<>();
 
@@ -62,7 +62,7 @@ private final CurrentRevision revision;
     this.taintRules = new RuntimeTaintRules(snapshot);
     this.anyVersionChanged = anyVersionChanged(view);
     this.targets = PackageTargets.of(snapshot, view);
-this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, now);
+    this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, now);
     this.packagesFingerprint =
         PackagesFingerprint.of(view.spec().packages().values(), snapshot.settings().agentImage());
     for (MetadataView map : snapshot.metadata().values()) {
@@ -71,7 +71,8 @@ this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, no
       }
     }
     for (Refusal refusal : snapshot.refusals().values()) {
-      if (refusal.key().nodeWright().equals(view.name()) && !refusal.key().equals(RevisionView.refusalKey(view.name()))) {
+      if (refusal.key().nodeWright().equals(view.name())
+          && !refusal.key().equals(RevisionView.refusalKey(view.name()))) {
         refusedOn.add(refusal.key().node());
       }
     }
@@ -83,7 +84,8 @@ this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, no
     }
   }
 
-  private static boolean mayInterrupt(PackageTargets targets) { for (PackageSpec spec : targets.wanted().values()) {
+  private static boolean mayInterrupt(PackageTargets targets) {
+    for (PackageSpec spec : targets.wanted().values()) {
       if (spec.interrupt() instanceof Interrupt.Of || !spec.configInterrupts().isEmpty()) {
         return true;
       }
@@ -132,7 +134,9 @@ this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, no
     return targets;
   }
 
-public CurrentRevision revision() { return revision; }
+  public CurrentRevision revision() {
+    return revision;
+  }
 
   /// Whether any package's version has changed since the status was last written.
   public boolean anyVersionChanged() {

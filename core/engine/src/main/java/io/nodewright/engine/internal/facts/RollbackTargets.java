@@ -1,22 +1,23 @@
 package io.nodewright.engine.internal.facts;
-import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.engine.revision.Rollback;
-import java.util.Map;
-import java.util.TreeMap;
-import io.nodewright.engine.lifecycle.ConfigKeyPattern;
-import io.nodewright.engine.lifecycle.Version;
-import io.nodewright.engine.interrupt.OwedInterrupt;
-import io.nodewright.engine.lifecycle.PackageRef;
-import java.util.Optional;
-import io.nodewright.engine.lifecycle.PackageRecord;
+
 import io.nodewright.engine.interrupt.Merge;
+import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.NextStage;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Version;
+import io.nodewright.engine.revision.Rollback;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.lifecycle.NextStage;
-import java.util.HashSet;
+import java.util.TreeMap;
 
 /// What a rollback adds to the desired state of a NodeWright's packages.
 final class RollbackTargets {
@@ -25,7 +26,8 @@ final class RollbackTargets {
   /// The earlier revision's packages, plus uninstalls of the packages that were added since. They
   /// also get the interrupts of the abandoned revisions, because undoing a change takes effect in
   /// the same way as making it.
-  static SortedMap<String, PackageSpec> packages(SortedMap<String, PackageSpec> earlier, Rollback rollback) {
+  static SortedMap<String, PackageSpec> packages(
+      SortedMap<String, PackageSpec> earlier, Rollback rollback) {
     if (rollback.abandoned().isEmpty()) {
       return earlier;
     }
@@ -35,7 +37,9 @@ final class RollbackTargets {
       if (earlier.containsKey(abandoned.name())) {
         all.computeIfPresent(abandoned.name(), (_, spec) -> withInterruptsOf(abandoned, spec));
       } else if (seen.add(abandoned.name()) && abandoned.uninstallEnabled()) {
-        all.put(abandoned.name(), abandoned.toBuilder().uninstallApply(true).undo(PackageSpec.Undo.REMOVE).build());
+        all.put(
+            abandoned.name(),
+            abandoned.toBuilder().uninstallApply(true).undo(PackageSpec.Undo.REMOVE).build());
       }
     }
     return all;
@@ -43,11 +47,17 @@ final class RollbackTargets {
 
   private static PackageSpec withInterruptsOf(PackageSpec abandoned, PackageSpec spec) {
     SortedMap<String, Interrupt.Of> interrupts = new TreeMap<>(spec.configInterrupts());
-    abandoned.configInterrupts().forEach((key, interrupt) -> interrupts.merge(key, interrupt, RollbackTargets::merge));
-    if (!abandoned.ref().equals(spec.ref()) && abandoned.interrupt() instanceof Interrupt.Of interrupt) {
-      interrupts.merge(ConfigKeyPattern.ofVersion(abandoned.ref().version()), interrupt, RollbackTargets::merge);
+    abandoned
+        .configInterrupts()
+        .forEach((key, interrupt) -> interrupts.merge(key, interrupt, RollbackTargets::merge));
+    if (!abandoned.ref().equals(spec.ref())
+        && abandoned.interrupt() instanceof Interrupt.Of interrupt) {
+      interrupts.merge(
+          ConfigKeyPattern.ofVersion(abandoned.ref().version()), interrupt, RollbackTargets::merge);
     }
-    return interrupts.equals(spec.configInterrupts()) ? spec : spec.withConfigInterrupts(interrupts);
+    return interrupts.equals(spec.configInterrupts())
+        ? spec
+        : spec.withConfigInterrupts(interrupts);
   }
 
   private static Interrupt.Of merge(Interrupt.Of one, Interrupt.Of other) {
@@ -56,18 +66,30 @@ final class RollbackTargets {
 
   /// The uninstall that takes a newer version off a host before `earlier` is installed. Empty if
   /// the version is not newer, or has no uninstall.
-  static Optional<PackageSpec> uninstall(PackageSpec earlier, InstalledVersion version, Rollback rollback) {
-    if (!rollback.active() || !version.present() || !Version.lower(earlier.ref().version(), version.version())) {
+  static Optional<PackageSpec> uninstall(
+      PackageSpec earlier, InstalledVersion version, Rollback rollback) {
+    if (!rollback.active()
+        || !version.present()
+        || !Version.lower(earlier.ref().version(), version.version())) {
       return Optional.empty();
     }
-    return Optional.of(rollback.definition(new PackageRef(earlier.name(), version.version())).orElse(earlier))
+    return Optional.of(
+            rollback.definition(new PackageRef(earlier.name(), version.version())).orElse(earlier))
         .filter(PackageSpec::uninstallEnabled)
-        .map(spec -> spec.at(version).toBuilder().uninstallApply(true).undo(PackageSpec.Undo.REPLACE).build());
+        .map(
+            spec ->
+                spec.at(version).toBuilder()
+                    .uninstallApply(true)
+                    .undo(PackageSpec.Undo.REPLACE)
+                    .build());
   }
 
   /// Gives `uninstall` the interrupt that the install of `earlier` will owe. The node then waits
   /// for its window and drain before the uninstall, rather than with neither version installed.
   static PackageSpec drainingFor(PackageSpec earlier, PackageRecord entry, PackageSpec uninstall) {
-    return NextStage.of(earlier, Map.of(entry.ref(), entry), false, false, List.of()) instanceof NextStage.Begin(PackageRecord install) ? uninstall.toBuilder().interrupt(OwedInterrupt.of(earlier, install, List.of())).build() : uninstall;
+    return NextStage.of(earlier, Map.of(entry.ref(), entry), false, false, List.of())
+            instanceof NextStage.Begin(PackageRecord install)
+        ? uninstall.toBuilder().interrupt(OwedInterrupt.of(earlier, install, List.of())).build()
+        : uninstall;
   }
 }

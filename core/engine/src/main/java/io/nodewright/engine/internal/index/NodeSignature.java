@@ -32,20 +32,22 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
         && record.stateText().equals(other.stateText())
         && record.managed().text().equals(other.managed().text())
         && record.rollout().value().disrupting() == other.rollout().value().disrupting()
-        && record.rollout().value().history().last().running() == other.rollout().value().history().last().running()
-&& record.rollout().value().orderKept() == other.rollout().value().orderKept()
+        && record.rollout().value().history().last().running()
+            == other.rollout().value().history().last().running()
+        && record.rollout().value().orderKept() == other.rollout().value().orderKept()
         && record.rollout().value().drain().equals(other.rollout().value().drain())
         && record.rollout().value().bootId().isEmpty()
             == other.rollout().value().bootId().isEmpty();
   }
 
-  /// Whether the state annotation is readable and no cordon, drain, reboot or unfinished run is recorded, so that
-  /// nodes with this signature can share a plan.
+  /// Whether the state annotation is readable and no cordon, drain, reboot or unfinished run is
+  /// recorded, so that nodes with this signature can share a plan.
   public boolean shareable() {
     return record.state() instanceof NodeState.Known
         && !record.cordons()
         && !record.rollout().value().disrupting()
-        && !record.rollout().value().orderKept() && !record.rollout().value().history().last().running()
+        && !record.rollout().value().orderKept()
+        && !record.rollout().value().history().last().running()
         && record.rollout().value().drain().equals(DrainRecord.NONE)
         && record.drainStartText().equals(NodeRecord.ABSENT)
         && record.drainBlockedText().equals(NodeRecord.ABSENT)

@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal.plan;
-import io.nodewright.engine.internal.plan.node.HistoryUpdate;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -17,6 +16,7 @@ import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
+import io.nodewright.engine.internal.plan.node.HistoryUpdate;
 import io.nodewright.engine.internal.plan.node.NodeStatuses;
 import io.nodewright.engine.internal.plan.node.RebootReset;
 import io.nodewright.engine.internal.plan.node.RolloutRecordUpdate;
@@ -79,7 +79,11 @@ public final class NodePlanner {
       NodeStatuses.conditions(node, work, progress.complete(), work.entries(), admission);
     }
     HealthCheckPlanner.run(node, work);
-    HistoryUpdate.run(node, work, admission.holds().isOpen(), progress.settled() && !HealthCheckPlanner.pending(node, work));
+    HistoryUpdate.run(
+        node,
+        work,
+        admission.holds().isOpen(),
+        progress.settled() && !HealthCheckPlanner.pending(node, work));
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
     // Don't write the status if the node just joined a batch: the next reconcile will patch it.
     if (!admission.admittedNow() && !reset) {

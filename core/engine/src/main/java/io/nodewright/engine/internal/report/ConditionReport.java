@@ -50,19 +50,22 @@ final class ConditionReport {
   /// @param status the NodeWright's overall status
   /// @param complete the nodes on which every package is complete
   /// @param applied the message for the latest stage start; empty if none started in this reconcile
-  
+
   Conditions all(
       Status status,
       ByName<Status> statuses,
       List<String> complete,
       Optional<String> applied,
-      
       Optional<DeletionHold> deletionBlocked) {
     Conditions conditions =
         new Conditions(
             context.view().status().conditions(), context.view().generation(), context.now());
     String ready = Texts.ready(complete, statuses);
-    RolloutReport.rolledBack(context).ifPresentOrElse(wait -> conditions.set("Ready", false, wait.reason().word(), wait.message() + ". " + ready), () -> conditions.set("Ready", status == Status.COMPLETE, readyReason(status), ready));
+    RolloutReport.rolledBack(context)
+        .ifPresentOrElse(
+            wait ->
+                conditions.set("Ready", false, wait.reason().word(), wait.message() + ". " + ready),
+            () -> conditions.set("Ready", status == Status.COMPLETE, readyReason(status), ready));
     transition(conditions, status, ready);
     blocked(conditions);
     drainBlocked(conditions);
@@ -77,7 +80,7 @@ final class ConditionReport {
           "DeploymentPolicyNotFound",
           "DeploymentPolicy \"" + context.view().spec().deploymentPolicy() + "\" not found");
     }
-    
+
     uninstall(conditions);
     malformed(conditions);
     deletionBlocked.ifPresent(

@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.report;
-import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -35,7 +35,7 @@ final class ConfigUpdates {
               keys.computeIfAbsent(
                   spec.name(), name -> new TreeSet<>(before.getOrDefault(name, List.of())));
           changed.addAll(entry.pending().changedKeys());
-changed.removeIf(ConfigKeyPattern::isOfVersion);
+          changed.removeIf(ConfigKeyPattern::isOfVersion);
           if (digests.add(spec.name() + " " + entry.configDigest())) {
             changed.addAll(spec.checksum().changedSince(entry.configDigest()));
           }

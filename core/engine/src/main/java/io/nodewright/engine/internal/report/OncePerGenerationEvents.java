@@ -34,7 +34,9 @@ final class OncePerGenerationEvents {
       configDelivery
           .held(spec)
           .ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
-      if (context.uninstalls(spec) && !context.view().deleting() && spec.undo() == PackageSpec.Undo.NONE) {
+      if (context.uninstalls(spec)
+          && !context.view().deleting()
+          && spec.undo() == PackageSpec.Undo.NONE) {
         uninstall(spec, events);
       }
     }

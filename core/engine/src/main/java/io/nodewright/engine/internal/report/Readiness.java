@@ -84,7 +84,8 @@ final class Readiness {
     if (rolledBack.isPresent()) {
       return rolledBack.map(wait -> new Stall(wait.reason().word(), HeldNodes.describe(wait)));
     }
-    if (status == Status.IN_PROGRESS || held.isEmpty()
+    if (status == Status.IN_PROGRESS
+        || held.isEmpty()
         || configDelivery.delivering()
         || !step.admitted().isEmpty()
         || step.running().stream().anyMatch(node -> nodes.get(node) != Status.ERRORING)) {

@@ -1,30 +1,31 @@
 package io.nodewright.engine.internal.report;
-import io.nodewright.engine.snapshot.Refusal;
-import io.nodewright.engine.snapshot.NodeView;
-import io.nodewright.engine.revision.RevisionView;
-import java.time.Instant;
-import io.nodewright.engine.internal.plan.NodePlans;
-import io.nodewright.engine.revision.PauseStep;
-import io.nodewright.engine.revision.AutomaticRollback;
-import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.internal.plan.NodePlan;
-import java.time.temporal.ChronoUnit;
+
 import io.nodewright.engine.action.Action;
-import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.admission.CanaryProgress;
-import java.util.Optional;
-import java.util.ArrayList;
-import io.nodewright.engine.revision.RevisionState;
-import java.util.Set;
-import io.nodewright.engine.status.Status;
-import io.nodewright.engine.internal.facts.ReconcileContext;
-import java.util.List;
-import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.facts.CurrentRevision;
-import io.nodewright.engine.lifecycle.PackageSpec;
-import java.util.HashSet;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.NodePlan;
+import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.AutomaticRollback;
+import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.PauseStep;
+import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionState.Result;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Status;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /// Stores the revision in effect, records how each rollout ended, and prunes old revisions.
 public final class RevisionActions {
@@ -44,7 +45,9 @@ public final class RevisionActions {
   public static List<Action> of(Scope scope, NodePlans plans) {
     ReconcileContext context = scope.context();
     Refusal refusal = context.snapshot().refusals().get(RevisionView.refusalKey(context.name()));
-    if (context.view().deleting() || context.specProblem().isPresent() || (refusal != null && refusal.retryAt().isAfter(context.now()))) {
+    if (context.view().deleting()
+        || context.specProblem().isPresent()
+        || (refusal != null && refusal.retryAt().isAfter(context.now()))) {
       return List.of();
     }
     RevisionActions revisions = new RevisionActions(scope);
@@ -59,7 +62,11 @@ public final class RevisionActions {
     for (RevisionView each : all) {
       if (!each.id().equals(current.id())) {
         boolean undone = each.equals(all.getFirst()) && context.view().rollback().active();
-        update(each, undone || each.state().result() == Result.PROGRESSING ? ended(each, undone) : each.state());
+        update(
+            each,
+            undone || each.state().result() == Result.PROGRESSING
+                ? ended(each, undone)
+                : each.state());
       }
     }
   }
@@ -69,26 +76,53 @@ public final class RevisionActions {
     if (state.result() == Result.ROLLED_BACK) {
       return state;
     }
-    List<NodeRun> runs = scope.nodes().values().stream().flatMap(node -> node.rollout().history().find(revision.id(), state.started().minusSeconds(1)).stream()).toList();
+    List<NodeRun> runs =
+        scope.nodes().values().stream()
+            .flatMap(
+                node ->
+                    node
+                        .rollout()
+                        .history()
+                        .find(revision.id(), state.started().minusSeconds(1))
+                        .stream())
+            .toList();
     AutomaticRollback automatic = context.view().annotations().automatic();
-    return state.toBuilder().ended(now()).result(undone ? Result.ROLLED_BACK : Result.SUPERSEDED).nodes(runs.size()).failedNodes((int) runs.stream().filter(NodeRun::failing).count())
-        .completed(undone ? 0 : state.completed()).cause(automatic.from().equals(revision.id()) ? automatic.cause() : "").build();
+    return state.toBuilder()
+        .ended(now())
+        .result(undone ? Result.ROLLED_BACK : Result.SUPERSEDED)
+        .nodes(runs.size())
+        .failedNodes((int) runs.stream().filter(NodeRun::failing).count())
+        .completed(undone ? 0 : state.completed())
+        .cause(automatic.from().equals(revision.id()) ? automatic.cause() : "")
+        .build();
   }
 
   private void updateCurrent(NodePlans plans) {
     RevisionState state = current.state();
     int complete = current.complete() ? 0 : completedOn(plans);
     if (complete > 0) {
-      state = state.toBuilder().result(Result.COMPLETE).ended(now()).nodes(complete).completed(state.sequence()).build();
+      state =
+          state.toBuilder()
+              .result(Result.COMPLETE)
+              .ended(now())
+              .nodes(complete)
+              .completed(state.sequence())
+              .build();
     }
-    String approved = CanaryProgress.approved(context).map(PauseStep::text).orElse(state.approved());
+    String approved =
+        CanaryProgress.approved(context).map(PauseStep::text).orElse(state.approved());
     RevisionState next = state.toBuilder().approved(approved).build();
     Optional<RevisionView> stored = current.stored().find(current.id());
     stored.ifPresentOrElse(each -> update(each, next), () -> create(next));
     if (!approved.equals(state.approved())) {
-      actions.add(context.event(EventType.ROLLOUT_APPROVED, "Revision %d was approved at the pauseAt step %s".formatted(current.number(), approved)));
+      actions.add(
+          context.event(
+              EventType.ROLLOUT_APPROVED,
+              "Revision %d was approved at the pauseAt step %s"
+                  .formatted(current.number(), approved)));
     }
-    if (context.view().rollback().active() && stored.filter(each -> each.state().sequence() == next.sequence()).isEmpty()) {
+    if (context.view().rollback().active()
+        && stored.filter(each -> each.state().sequence() == next.sequence()).isEmpty()) {
       announceRollback();
     }
   }
@@ -119,11 +153,25 @@ public final class RevisionActions {
 
   private void announceRollback() {
     if (!context.view().rollback().automatic()) {
-      actions.add(context.event(EventType.ROLLBACK_STARTED, "Rolling back to revision " + current.number()));
+      actions.add(
+          context.event(
+              EventType.ROLLBACK_STARTED, "Rolling back to revision " + current.number()));
     }
-    context.view().rollback().abandoned().stream().map(PackageSpec::name).distinct().filter(name -> !context.packages().containsKey(name))
-        .filter(name -> scope.representatives().values().stream().anyMatch(node -> CurrentRecords.named(node.entries(), name).isPresent()))
-        .forEach(name -> actions.add(context.event(EventType.PACKAGE_NOT_REMOVED, "Package [%s] is not part of revision %d, but its changes stay on the hosts because it does not have uninstall.enabled".formatted(name, current.number()))));
+    context.view().rollback().abandoned().stream()
+        .map(PackageSpec::name)
+        .distinct()
+        .filter(name -> !context.packages().containsKey(name))
+        .filter(
+            name ->
+                scope.representatives().values().stream()
+                    .anyMatch(node -> CurrentRecords.named(node.entries(), name).isPresent()))
+        .forEach(
+            name ->
+                actions.add(
+                    context.event(
+                        EventType.PACKAGE_NOT_REMOVED,
+                        "Package [%s] is not part of revision %d, but its changes stay on the hosts because it does not have uninstall.enabled"
+                            .formatted(name, current.number()))));
   }
 
   private void update(RevisionView revision, RevisionState state) {
@@ -139,14 +187,18 @@ public final class RevisionActions {
     if (excess <= 0 || !actions.isEmpty()) {
       return;
     }
-    Set<String> needed = new HashSet<>(List.of(current.id(), context.view().annotations().automatic().from()));
+    Set<String> needed =
+        new HashSet<>(List.of(current.id(), context.view().annotations().automatic().from()));
     current.stored().rollbackTarget(current.id()).ifPresent(each -> needed.add(each.id()));
     for (NodeView node : context.snapshot().nodes().values()) {
       needed.addAll(node.record(context.name()).rollout().value().history().revisionsOnHost());
     }
     // The highest number stays, so that it is not given to another revision.
     long highest = all.stream().mapToLong(RevisionView::number).max().orElseThrow();
-    all.reversed().stream().filter(each -> !needed.contains(each.id()) && each.number() < highest).limit(excess).forEach(each -> actions.add(new Action.DeleteRevision(each)));
+    all.reversed().stream()
+        .filter(each -> !needed.contains(each.id()) && each.number() < highest)
+        .limit(excess)
+        .forEach(each -> actions.add(new Action.DeleteRevision(each)));
   }
 
   private Instant now() {

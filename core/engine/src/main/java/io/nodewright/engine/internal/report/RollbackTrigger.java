@@ -1,18 +1,19 @@
 package io.nodewright.engine.internal.report;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.NodeFailure;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.revision.AutomaticRollback;
-import java.util.Objects;
+import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.internal.facts.ReconcileContext;
-import java.util.List;
-import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.facts.CurrentRevision;
 import java.time.Duration;
-import io.nodewright.engine.action.Action;
-import io.nodewright.engine.revision.NodeRun;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Decides when `onFailure: Rollback` takes effect, by writing the annotation `rolled-back`, and
@@ -40,33 +41,50 @@ final class RollbackTrigger {
     if (view.rollback().automatic() || view.deleting() || context.specProblem().isPresent()) {
       return List.of();
     }
-    Optional<RevisionView> target = current.stored().rollbackTarget(current.id()).filter(_ -> armed());
-    Optional<NodeFailure> cause = target.flatMap(earlier -> failures.stream().filter(each -> causedSince(earlier, each)).findFirst());
+    Optional<RevisionView> target =
+        current.stored().rollbackTarget(current.id()).filter(_ -> armed());
+    Optional<NodeFailure> cause =
+        target.flatMap(
+            earlier -> failures.stream().filter(each -> causedSince(earlier, each)).findFirst());
     if (target.isPresent() && cause.isPresent()) {
-      AutomaticRollback rollback = new AutomaticRollback(current.id(), target.get().id(), cause.get().cause());
-      return List.of(new Action.RecordRollback(view, rollback), context.event(EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored())));
+      AutomaticRollback rollback =
+          new AutomaticRollback(current.id(), target.get().id(), cause.get().cause());
+      return List.of(
+          new Action.RecordRollback(view, rollback),
+          context.event(
+              EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored())));
     }
     // If the spec was reverted, the rollback continues, but the failed revision may be tried again.
-    AutomaticRollback left = stored.to().equals(current.id()) ? new AutomaticRollback("", stored.to(), "") : AutomaticRollback.NONE;
+    AutomaticRollback left =
+        stored.to().equals(current.id())
+            ? new AutomaticRollback("", stored.to(), "")
+            : AutomaticRollback.NONE;
     return left.equals(stored) ? List.of() : List.of(new Action.RecordRollback(view, left));
   }
 
   private boolean armed() {
-    return context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK && !context.suspended() && current.delivered() && !current.restores(context.view().rollback());
+    return context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK
+        && !context.suspended()
+        && current.delivered()
+        && !current.restores(context.view().rollback());
   }
 
   /// Whether the changes since `earlier` can have caused the failure. Once the revision has
   /// completed, that is true only of a node that fails while it soaks. One broken host that joins
   /// later must not roll back the fleet.
   private boolean causedSince(RevisionView earlier, NodeFailure failure) {
-    NodeRun run = scope.nodes().value(scope.nodes().place(failure.node())).rollout().history().last();
-    if (!run.revisionId().equals(current.id()) || failure.since().isBefore(run.started().minus(CLOCK_SKEW))) {
+    NodeRun run =
+        scope.nodes().value(scope.nodes().place(failure.node())).rollout().history().last();
+    if (!run.revisionId().equals(current.id())
+        || failure.since().isBefore(run.started().minus(CLOCK_SKEW))) {
       return false;
     }
     String name = failure.packageName();
     if (name.isEmpty()) {
       return !current.complete() || !run.started().isAfter(current.state().ended());
     }
-    return !current.complete() && !Objects.equals(earlier.packages().get(name), context.view().spec().packages().get(name));
+    return !current.complete()
+        && !Objects.equals(
+            earlier.packages().get(name), context.view().spec().packages().get(name));
   }
 }

@@ -1,20 +1,21 @@
 package io.nodewright.engine.internal.report;
-import io.nodewright.engine.internal.facts.NodeFailure;
-import io.nodewright.engine.revision.AutomaticRollback;
-import io.nodewright.engine.internal.admission.OnFailureCheck;
-import io.nodewright.engine.internal.facts.ReconcileContext;
-import java.util.List;
-import io.nodewright.engine.internal.facts.Scope;
-import java.util.SortedMap;
-import io.nodewright.engine.status.Conditions;
-import io.nodewright.engine.revision.RolloutStatus;
-import io.nodewright.engine.status.WaitSummary;
+
 import io.nodewright.engine.internal.admission.CanaryProgress;
-import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.internal.admission.OnFailureCheck;
+import io.nodewright.engine.internal.facts.NodeFailure;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.Revisions;
-import java.util.Optional;
-import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.WaitSummary;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /// The part of the status that reports revisions, approvals, and what `onFailure` has done.
 public final class RolloutReport {
@@ -24,11 +25,20 @@ public final class RolloutReport {
   private final String pendingApproval;
 
   /// @param compartments their state after this reconcile
-  RolloutReport(Scope scope, SortedMap<String, CompartmentStatus> compartments, List<WaitSummary> waits) {
+  RolloutReport(
+      Scope scope, SortedMap<String, CompartmentStatus> compartments, List<WaitSummary> waits) {
     this.context = scope.context();
     this.stop = new OnFailureCheck(scope, compartments);
-    this.awaited = waits.stream().map(WaitSummary::first).filter(wait -> wait.reason() == Reason.APPROVAL).findFirst();
-    this.pendingApproval = awaited.flatMap(_ -> CanaryProgress.of(scope)).map(progress -> progress.approval().text()).orElse("");
+    this.awaited =
+        waits.stream()
+            .map(WaitSummary::first)
+            .filter(wait -> wait.reason() == Reason.APPROVAL)
+            .findFirst();
+    this.pendingApproval =
+        awaited
+            .flatMap(_ -> CanaryProgress.of(scope))
+            .map(progress -> progress.approval().text())
+            .orElse("");
   }
 
   RolloutStatus status() {
@@ -45,8 +55,21 @@ public final class RolloutReport {
   }
 
   void addTo(Conditions conditions) {
-    awaited.ifPresent(wait -> conditions.set(RolloutStatus.AWAITING_APPROVAL, true, "PauseAt", wait.message() + "; " + wait.remedy()));
-    rolledBack(context).ifPresent(wait -> conditions.set(RolloutStatus.ROLLED_BACK, true, "NodeFailed", wait.message() + "; " + wait.remedy()));
+    awaited.ifPresent(
+        wait ->
+            conditions.set(
+                RolloutStatus.AWAITING_APPROVAL,
+                true,
+                "PauseAt",
+                wait.message() + "; " + wait.remedy()));
+    rolledBack(context)
+        .ifPresent(
+            wait ->
+                conditions.set(
+                    RolloutStatus.ROLLED_BACK,
+                    true,
+                    "NodeFailed",
+                    wait.message() + "; " + wait.remedy()));
   }
 
   /// The wait reason of a NodeWright whose spec the operator has rolled back.
@@ -54,11 +77,19 @@ public final class RolloutReport {
     if (!context.view().rollback().automatic() || context.view().deleting()) {
       return Optional.empty();
     }
-    return Optional.of(Verdict.onAllNodes("", Reason.ROLLED_BACK, rolledBack(context.view().annotations().automatic(), context.revision().stored()), "change spec.packages, or revert it with `kubectl nodewright rollout undo %s`".formatted(context.name())));
+    return Optional.of(
+        Verdict.onAllNodes(
+            "",
+            Reason.ROLLED_BACK,
+            rolledBack(context.view().annotations().automatic(), context.revision().stored()),
+            "change spec.packages, or revert it with `kubectl nodewright rollout undo %s`"
+                .formatted(context.name())));
   }
 
   static String rolledBack(AutomaticRollback rollback, Revisions revisions) {
-    return "revision %s was rolled back to revision %s because %s".formatted(name(rollback.from(), revisions), name(rollback.to(), revisions), rollback.cause());
+    return "revision %s was rolled back to revision %s because %s"
+        .formatted(
+            name(rollback.from(), revisions), name(rollback.to(), revisions), rollback.cause());
   }
 
   private static String name(String id, Revisions revisions) {

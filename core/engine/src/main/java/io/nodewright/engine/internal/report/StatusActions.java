@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal.report;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
@@ -11,6 +10,7 @@ import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.HeldNodes;
@@ -145,8 +145,9 @@ public final class StatusActions {
           switch (condition.type()) {
             case BudgetMessages.CONDITION ->
                 context.event(EventType.BUDGET_EXHAUSTED, condition.reason(), condition.message());
-            case RolloutStatus.STOPPED -> context.event(EventType.ROLLOUT_STOPPED, condition.message());
-case UnsupportedNodes.CONDITION ->
+            case RolloutStatus.STOPPED ->
+                context.event(EventType.ROLLOUT_STOPPED, condition.message());
+            case UnsupportedNodes.CONDITION ->
                 context.event(EventType.UNSUPPORTED_NODES, condition.message());
             default -> context.event(EventType.DELETION_BLOCKED, condition.message());
           });

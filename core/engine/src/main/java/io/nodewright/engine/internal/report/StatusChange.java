@@ -1,7 +1,7 @@
 package io.nodewright.engine.internal.report;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.internal.admission.BudgetMessages;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
@@ -21,7 +21,8 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
     return !before.present()
         || before.status() != after.status()
         || before.observedGeneration() != after.observedGeneration()
-        || after.changesScheduling(before) || !before.rollout().equals(after.rollout())
+        || after.changesScheduling(before)
+        || !before.rollout().equals(after.rollout())
         || bootIdsMatter(reapplyOnReboot)
         || !newWaits().isEmpty()
         || !conditionKeys(before).equals(conditionKeys(after));
@@ -67,7 +68,9 @@ record StatusChange(PublishedStatus before, PublishedStatus after) {
         .filter(
             condition ->
                 condition.type().equals(BudgetMessages.CONDITION)
-                    || condition.type().equals("DeletionBlocked") || (condition.type().equals(RolloutStatus.STOPPED) && condition.reason().equals("NodeFailed"))
+                    || condition.type().equals("DeletionBlocked")
+                    || (condition.type().equals(RolloutStatus.STOPPED)
+                        && condition.reason().equals("NodeFailed"))
                     || condition.type().equals(UnsupportedNodes.CONDITION))
         .filter(condition -> !conditionKeys(before).contains(conditionKey(condition)))
         .toList();

@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal.report;
-import io.nodewright.engine.revision.RolloutStatus;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Batches;
@@ -17,6 +16,7 @@ import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.ordering.OrderGate;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.rollout.Membership;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.status.Conditions;
@@ -64,12 +64,18 @@ public final class StatusReport {
   public PublishedStatus publish(List<Verdict> verdicts, List<Action> actions) {
     StatusActions writes = new StatusActions(scope, actions);
     NodeTotals nodes = totals();
-    Membership membership = rollout.membership(nodes.settled() && !context.view().paused() && !context.policyMissing());
+    Membership membership =
+        rollout.membership(nodes.settled() && !context.view().paused() && !context.policyMissing());
     BatchReport batches = new BatchReport(context, rollout);
     SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
-    List<WaitSummary> waits = HeldNodes.of(context.view().status()).summarize(verdicts, context.now());
-    Derived derived = new Derived(nodes, membership, compartments, waits, new RolloutReport(scope, compartments, waits));
-    PublishedStatus status = assemble(derived, batches.stopped(compartments, plans), writes.applied(planned.individual()));
+    List<WaitSummary> waits =
+        HeldNodes.of(context.view().status()).summarize(verdicts, context.now());
+    Derived derived =
+        new Derived(
+            nodes, membership, compartments, waits, new RolloutReport(scope, compartments, waits));
+    PublishedStatus status =
+        assemble(
+            derived, batches.stopped(compartments, plans), writes.applied(planned.individual()));
     PublishedStatus stored = StatusTruncation.apply(context, status);
     List<Action> rollback = new RollbackTrigger(scope).actions(derived.revision().failures());
     if (rollback.isEmpty()) {
@@ -116,7 +122,12 @@ public final class StatusReport {
       int inProgress,
       boolean settled) {}
 
-  private record Derived(NodeTotals nodes, Membership membership, SortedMap<String, CompartmentStatus> compartments, List<WaitSummary> waits, RolloutReport revision) {}
+  private record Derived(
+      NodeTotals nodes,
+      Membership membership,
+      SortedMap<String, CompartmentStatus> compartments,
+      List<WaitSummary> waits,
+      RolloutReport revision) {}
 
   /// @param threshold why a `failureThreshold` has stopped the rollout; empty if none has
   private PublishedStatus assemble(Derived derived, String threshold, Optional<String> applied) {
@@ -124,18 +135,47 @@ public final class StatusReport {
     Membership membership = derived.membership();
     Readiness readiness = new Readiness(context, scope, configDelivery);
     Status status = readiness.status(nodes.rollUp());
-    Conditions conditions = new ConditionReport(context, scope, planned.individual()).all(status, nodes.statuses(), nodes.complete(), applied, new DeletionReadiness(scope).hold());
+    Conditions conditions =
+        new ConditionReport(context, scope, planned.individual())
+            .all(
+                status,
+                nodes.statuses(),
+                nodes.complete(),
+                applied,
+                new DeletionReadiness(scope).hold());
     String stopped = threshold.isEmpty() ? derived.revision().stopped() : threshold;
     if (!stopped.isEmpty() && !context.view().deleting()) {
-      conditions.set(RolloutStatus.STOPPED, true, threshold.isEmpty() ? "NodeFailed" : "FailureThreshold", stopped);
+      conditions.set(
+          RolloutStatus.STOPPED,
+          true,
+          threshold.isEmpty() ? "NodeFailed" : "FailureThreshold",
+          stopped);
     }
     derived.revision().addTo(conditions);
     PackageConditions.addTo(conditions, context, planned.individual());
     BudgetMessages.addTo(conditions, rollout.step().holds());
     String held = HeldNodes.setCondition(conditions, derived.waits());
-    Optional<Readiness.Stall> stall = readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
+    Optional<Readiness.Stall> stall =
+        readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
     readiness.addTo(conditions, stall);
-    return new PublishedStatus(status, true, readiness.observedGeneration(status, stall.isPresent()), nodes.statuses(), nodes.states(), nodes.inProgress(), nodes.complete().size() + "/" + plans.size(), packageList(), conditions.all(), membership.pickedAt(), membership.orderOffset(), nodeOrder(membership), bootIds(), ConfigUpdates.of(scope), derived.compartments(), derived.waits(), derived.revision().status());
+    return new PublishedStatus(
+        status,
+        true,
+        readiness.observedGeneration(status, stall.isPresent()),
+        nodes.statuses(),
+        nodes.states(),
+        nodes.inProgress(),
+        nodes.complete().size() + "/" + plans.size(),
+        packageList(),
+        conditions.all(),
+        membership.pickedAt(),
+        membership.orderOffset(),
+        nodeOrder(membership),
+        bootIds(),
+        ConfigUpdates.of(scope),
+        derived.compartments(),
+        derived.waits(),
+        derived.revision().status());
   }
 
   private Status status(EnumSet<Status> ofNodes, boolean everyNodeComplete) {
@@ -180,7 +220,8 @@ public final class StatusReport {
 
   private String packageList() {
     List<String> items = new ArrayList<>();
-    for (PackageSpec spec : context.view().spec().packages().values()) { items.add(spec.ref().shown());
+    for (PackageSpec spec : context.view().spec().packages().values()) {
+      items.add(spec.ref().shown());
     }
     items.sort(Comparator.naturalOrder());
     return String.join(",", items);

@@ -1,5 +1,4 @@
 package io.nodewright.engine.internal.plan.cleanup;
-import io.nodewright.engine.internal.plan.node.HistoryUpdate;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
@@ -14,6 +13,7 @@ import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.job.JobResumption;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
+import io.nodewright.engine.internal.plan.node.HistoryUpdate;
 import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
 import io.nodewright.engine.internal.plan.stage.JobResultRecorder;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
@@ -186,7 +186,10 @@ public final class NodeCleanup {
       work.edit(new NodeEdit.Remove(keys));
     }
     if (!keys.contains(NodeEdit.Key.ROLLOUT)) {
-      work.put(HistoryUpdate.released(work.rollout(), node).withDisrupting(false).withDrain(DrainRecord.NONE));
+      work.put(
+          HistoryUpdate.released(work.rollout(), node)
+              .withDisrupting(false)
+              .withDrain(DrainRecord.NONE));
     }
     HealthCheckPlanner.leave(node, work);
     if (node.node().conditionsOf(context.name()).present()) {

@@ -76,7 +76,10 @@ public final class OwnedConfigMaps {
     Action create = new Action.CreateConfigMap(context.view(), spec);
     if (existing == null) {
       Optional<Action> warning =
-          context.wants(spec.ref()) ? configNotKnown(spec) : configLost(spec).filter(_ -> context.view().rollback().definition(spec.ref()).isEmpty());
+          context.wants(spec.ref())
+              ? configNotKnown(spec)
+              : configLost(spec)
+                  .filter(_ -> context.view().rollback().definition(spec.ref()).isEmpty());
       return Stream.concat(warning.stream(), Stream.of(create)).toList();
     }
     return existing.ownerUid().isEmpty() && !existing.deleting() ? List.of(create) : List.of();
@@ -117,7 +120,8 @@ public final class OwnedConfigMaps {
                 : List.of(entry.version(), entry.pending().replaces())) {
           if (each.present() && !each.version().equals(spec.ref().version())) {
             versions.computeIfAbsent(
-                new PackageRef(spec.name(), each.version()), _ -> context.targets().undo(spec, each).orElseGet(() -> spec.at(each)));
+                new PackageRef(spec.name(), each.version()),
+                _ -> context.targets().undo(spec, each).orElseGet(() -> spec.at(each)));
           }
         }
       }

@@ -37,7 +37,10 @@ public final class ConfigDelivery {
       if (marked || !delivered.checksum().equals(spec.checksum())) {
         steps.put(
             spec.name(),
-            hold(spec).orElseGet(() -> ConfigStep.of(delivered, scope.representatives(), marked || immediate())));
+            hold(spec)
+                .orElseGet(
+                    () ->
+                        ConfigStep.of(delivered, scope.representatives(), marked || immediate())));
       }
     }
   }

@@ -81,7 +81,8 @@ sealed interface ConfigStep {
   /// A rollback's uninstall of another version does not count: it has its own ConfigMap, and the
   /// install that follows it needs the new data.
   private static boolean uninstalls(PackageSpec delivered, PackageRecord entry, NodeContext node) {
-    return entry.inUninstallCycle() && node.context().targets().undo(delivered, entry.version()).isEmpty();
+    return entry.inUninstallCycle()
+        && node.context().targets().undo(delivered, entry.version()).isEmpty();
   }
 
   private static boolean writing(NodeContext node) {

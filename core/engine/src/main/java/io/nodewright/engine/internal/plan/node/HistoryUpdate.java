@@ -1,24 +1,25 @@
 package io.nodewright.engine.internal.plan.node;
-import io.nodewright.engine.revision.NodeRunBuilder;
-import java.time.Instant;
-import io.nodewright.engine.internal.facts.NodeFailure;
-import io.nodewright.engine.revision.NodeHistory;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.internal.admission.OnFailureCheck;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.internal.facts.NodeFailure;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import io.nodewright.engine.action.Action;
+import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.NodeRun;
-import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.revision.NodeRunBuilder;
+import io.nodewright.engine.snapshot.RolloutRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import io.nodewright.engine.drain.DrainStart;
-import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import java.util.List;
-import io.nodewright.engine.snapshot.RolloutRecord;
 
 /// Keeps a node's [NodeHistory]. It changes only when the node is patched for another reason, with
 /// few exceptions, so it adds almost no writes.
@@ -38,12 +39,16 @@ public final class HistoryUpdate {
     Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
     List<Action> actions = mayStart || history.last().running() ? work.actions() : List.of();
     if (history.last().running()) {
-      history = history.withLast(withDrain(withFinishedJobs(history.last(), node), node, actions, now));
+      history =
+          history.withLast(withDrain(withFinishedJobs(history.last(), node), node, actions, now));
     }
     List<JobKey> started = started(actions);
     boolean continues = history.last().running() && history.last().revisionId().equals(revision);
     if (!continues && (!started.isEmpty() || (mayStart && node.drain().needed()))) {
-      history = history.withLast(history.last().end(NodeRun.Result.SUPERSEDED, now)).plus(NodeRun.starting(revision, now));
+      history =
+          history
+              .withLast(history.last().end(NodeRun.Result.SUPERSEDED, now))
+              .plus(NodeRun.starting(revision, now));
     }
     NodeRun run = history.last();
     for (JobKey key : started) {
@@ -55,18 +60,31 @@ public final class HistoryUpdate {
   /// Ends the run of a node that the NodeWright releases.
   public static RolloutRecord released(RolloutRecord record, NodeContext node) {
     NodeRun last = record.history().last();
-    return record.withHistory(record.history().withLast(last.end(NodeRun.Result.SUPERSEDED, node.context().now().truncatedTo(ChronoUnit.SECONDS))));
+    return record.withHistory(
+        record
+            .history()
+            .withLast(
+                last.end(
+                    NodeRun.Result.SUPERSEDED,
+                    node.context().now().truncatedTo(ChronoUnit.SECONDS))));
   }
 
   private static NodeRun withResult(NodeRun run, NodeContext node, boolean done, Instant now) {
     boolean current = run.revisionId().equals(node.context().revision().deliveredId());
     if (done) {
       // An edit that gives this node nothing more to do does not undo the run's success.
-      return run.end(current || (!run.failed() && !node.context().view().rollback().active()) ? NodeRun.Result.COMPLETE : NodeRun.Result.SUPERSEDED, now);
+      return run.end(
+          current || (!run.failed() && !node.context().view().rollback().active())
+              ? NodeRun.Result.COMPLETE
+              : NodeRun.Result.SUPERSEDED,
+          now);
     }
     // Without onFailure, nothing requeues the node when a persistent failure becomes due.
     boolean persistentCounts = OnFailureCheck.applies(node.context());
-    boolean failed = current && NodeFailure.due(node).anyMatch(each -> persistentCounts || each.kind() == NodeFailure.Kind.FINAL);
+    boolean failed =
+        current
+            && NodeFailure.due(node)
+                .anyMatch(each -> persistentCounts || each.kind() == NodeFailure.Kind.FINAL);
     return failed ? run.toBuilder().failed(true).result(NodeRun.Result.RUNNING).build() : run;
   }
 
@@ -76,7 +94,12 @@ public final class HistoryUpdate {
       if (action instanceof Action.CreateStageJob(var job)) {
         keys.add(job.key());
       } else if (action instanceof Action.CreateInterruptJob(var job)) {
-        job.covers().forEach(ref -> keys.add(new JobKey(job.key().nodeWright(), ref, job.key().stage(), job.key().node())));
+        job.covers()
+            .forEach(
+                ref ->
+                    keys.add(
+                        new JobKey(
+                            job.key().nodeWright(), ref, job.key().stage(), job.key().node())));
       }
     }
     return keys;
@@ -86,12 +109,20 @@ public final class HistoryUpdate {
   /// so parallel Jobs and repeated reconciles are counted once.
   private static NodeRun withFinishedJobs(NodeRun run, NodeContext node) {
     NodeRun counted = run;
-    for (JobFacts job : node.ownJobs().stream().filter(JobFacts::awaitsProcessing).sorted(Comparator.comparing(JobFacts::created)).toList()) {
+    for (JobFacts job :
+        node.ownJobs().stream()
+            .filter(JobFacts::awaitsProcessing)
+            .sorted(Comparator.comparing(JobFacts::created))
+            .toList()) {
       Instant end = finishedAt(job).truncatedTo(ChronoUnit.SECONDS);
       if (end.isAfter(counted.updated())) {
         Duration took = uncounted(counted, job.created(), end);
         NodeRunBuilder next = counted.toBuilder().updated(end);
-        counted = (job.key().stage().isInterrupt() ? next.interrupt(counted.interrupt().plus(took)) : next.stages(counted.stages().plus(took))).build();
+        counted =
+            (job.key().stage().isInterrupt()
+                    ? next.interrupt(counted.interrupt().plus(took))
+                    : next.stages(counted.stages().plus(took)))
+                .build();
       }
     }
     return counted;
@@ -106,17 +137,31 @@ public final class HistoryUpdate {
   }
 
   /// Adds the time of a drain that ends, or is suspended, in this reconcile.
-  private static NodeRun withDrain(NodeRun run, NodeContext node, List<Action> actions, Instant now) {
-    return DrainStart.read(node.record().drainStartText()).filter(_ -> actions.stream().anyMatch(HistoryUpdate::endsDrain))
-        .map(start -> run.toBuilder().drain(run.drain().plus(uncounted(run, start, now))).updated(now).build()).orElse(run);
+  private static NodeRun withDrain(
+      NodeRun run, NodeContext node, List<Action> actions, Instant now) {
+    return DrainStart.read(node.record().drainStartText())
+        .filter(_ -> actions.stream().anyMatch(HistoryUpdate::endsDrain))
+        .map(
+            start ->
+                run.toBuilder()
+                    .drain(run.drain().plus(uncounted(run, start, now)))
+                    .updated(now)
+                    .build())
+        .orElse(run);
   }
 
   private static boolean endsDrain(Action action) {
-    return action instanceof Action.PatchNode patch && patch.edits().stream().anyMatch(edit -> edit instanceof NodeEdit.Remove(var keys) && keys.contains(NodeEdit.Key.DRAIN_START));
+    return action instanceof Action.PatchNode patch
+        && patch.edits().stream()
+            .anyMatch(
+                edit ->
+                    edit instanceof NodeEdit.Remove(var keys)
+                        && keys.contains(NodeEdit.Key.DRAIN_START));
   }
 
   private static Duration uncounted(NodeRun run, Instant from, Instant to) {
-    Instant start = from.isAfter(run.updated()) ? from.truncatedTo(ChronoUnit.SECONDS) : run.updated();
+    Instant start =
+        from.isAfter(run.updated()) ? from.truncatedTo(ChronoUnit.SECONDS) : run.updated();
     return to.isAfter(start) ? Duration.between(start, to) : Duration.ZERO;
   }
 }

@@ -1,17 +1,18 @@
 package io.nodewright.engine.internal.plan.stage;
-import io.nodewright.engine.lifecycle.PackageRecord;
+
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
-import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.lifecycle.PullFailure;
-import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.JobResult;
-import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.lifecycle.Attempt;
-import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.PullFailure;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
 import java.util.Optional;
 
 /// Ends the uninstall with which a rollback takes a package version off a host.
@@ -26,38 +27,60 @@ final class RollbackResults {
     if (spec == null || entry == null || !entry.openAt(job.key().stage())) {
       return Optional.empty();
     }
-    boolean succeeded = entry.stage() == Stage.UNINSTALL && job.phase() instanceof JobPhase.Complete && !job.processed();
+    boolean succeeded =
+        entry.stage() == Stage.UNINSTALL
+            && job.phase() instanceof JobPhase.Complete
+            && !job.processed();
     if (spec.undo() == PackageSpec.Undo.NONE) {
       // If an edit has ended the rollback in the meantime, its version is installed next instead.
-      return succeeded && !spec.ref().equals(ref) ? Optional.of(JobResult.put(entry.with(StageState.COMPLETE, 0))) : Optional.empty();
+      return succeeded && !spec.ref().equals(ref)
+          ? Optional.of(JobResult.put(entry.with(StageState.COMPLETE, 0)))
+          : Optional.empty();
     }
     if (entry.installing() && neverStarted(job)) {
-      work.emit(EventType.UNINSTALL_SKIPPED, "Package [%s] is not uninstalled from node [%s], because its image could not be pulled".formatted(ref.shown(), node.name()));
+      work.emit(
+          EventType.UNINSTALL_SKIPPED,
+          "Package [%s] is not uninstalled from node [%s], because its image could not be pulled"
+              .formatted(ref.shown(), node.name()));
       return Optional.of(uninstalled(entry.movedTo(Stage.UNINSTALL, spec), spec, node, work));
-}
-return succeeded && spec.undo() == PackageSpec.Undo.REPLACE ? Optional.of(uninstalled(entry, spec, node, work)) : Optional.empty();
+    }
+    return succeeded && spec.undo() == PackageSpec.Undo.REPLACE
+        ? Optional.of(uninstalled(entry, spec, node, work))
+        : Optional.empty();
   }
 
   /// If an earlier version is installed next, the record stays, so that the install inherits the
   /// config digest and the owed interrupts.
-  private static JobResult uninstalled(PackageRecord entry, PackageSpec spec, NodeContext node, NodePlanBuilder work) {
+  private static JobResult uninstalled(
+      PackageRecord entry, PackageSpec spec, NodeContext node, NodePlanBuilder work) {
     PackageSpec wanted = node.context().packages().getOrDefault(spec.name(), spec);
-    boolean installsNext = spec.undo() == PackageSpec.Undo.REPLACE && node.context().targets().undo(wanted, entry.installed()).isEmpty();
-    return installsNext ? JobResult.put(entry.with(StageState.COMPLETE, 0)) : JobResult.uninstalled(entry, work.entries(), false);
+    boolean installsNext =
+        spec.undo() == PackageSpec.Undo.REPLACE
+            && node.context().targets().undo(wanted, entry.installed()).isEmpty();
+    return installsNext
+        ? JobResult.put(entry.with(StageState.COMPLETE, 0))
+        : JobResult.uninstalled(entry, work.entries(), false);
   }
 
   /// Whether the Job gave up on, or still waits for, the package's image, which its first container
   /// runs. An uninstall would need the same image.
   private static boolean neverStarted(JobFacts job) {
     boolean stuck = PullFailure.of(job).isPresent() || job.phase() instanceof JobPhase.Failed;
-    return stuck && !job.attempts().isEmpty() && job.attempts().stream().allMatch(attempt -> !attempt.containers().isEmpty() && attempt.containers().stream().noneMatch(RollbackResults::started));
+    return stuck
+        && !job.attempts().isEmpty()
+        && job.attempts().stream()
+            .allMatch(
+                attempt ->
+                    !attempt.containers().isEmpty()
+                        && attempt.containers().stream().noneMatch(RollbackResults::started));
   }
 
   private static boolean started(Attempt.Container container) {
     return switch (container.state()) {
       case Attempt.ContainerState.Waiting _ -> container.restarts() > 0;
       case Attempt.ContainerState.Running _ -> true;
-      case Attempt.ContainerState.Terminated ended -> !ended.reason().equals("ContainerStatusUnknown");
+      case Attempt.ContainerState.Terminated ended ->
+          !ended.reason().equals("ContainerStatusUnknown");
     };
   }
 }

@@ -239,7 +239,8 @@ public final class StageStarter {
             .backoffLimit(context.settings().backoffLimit())
             .additionalTolerations(context.view().spec().additionalTolerations())
             .configKeys(context.deliveredKeys(spec))
-            .heldConfig(!spec.checksum().equals(wanted.checksum()) || context.view().rollback().automatic())
+            .heldConfig(
+                !spec.checksum().equals(wanted.checksum()) || context.view().rollback().automatic())
             .ignoreMarkers(ignoresMarkers(spec, record))
             .build());
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));

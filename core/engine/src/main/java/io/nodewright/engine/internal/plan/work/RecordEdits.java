@@ -81,7 +81,8 @@ final class RecordEdits {
       PackageRecord entry, NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     String name = entry.ref().name();
     boolean abandoned =
-        node.entries().containsKey(entry.ref()) && (entry.state() != StageState.COMPLETE || entry.inUninstallCycle());
+        node.entries().containsKey(entry.ref())
+            && (entry.state() != StageState.COMPLETE || entry.inUninstallCycle());
     return CurrentRecords.named(current, name)
         .map(now -> now.sequence() > 0 && !abandoned)
         .orElseGet(() -> CurrentRecords.named(node.entries(), name).isEmpty());
