@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,7 +101,7 @@ class RolloutCommandsTest {
             .readTree(succeeds("rollout history app -o json"))
             .valueStream()
             .filter(row -> row.at("/packages/0").stringValue().equals("app:2.0.0"))
-            .findFirst()
+            .max(Comparator.comparing(row -> row.path("started").stringValue()))
             .orElseThrow();
     assertEquals(
         "RolledBack 3 1",
@@ -135,12 +136,12 @@ class RolloutCommandsTest {
 
     apply(canary);
     awaitApproval("/1");
+    long canaryRevision = status().rollout().revision();
     assertContains(
         succeeds("explain app"), "1/4 nodes complete", "kubectl nodewright rollout approve app");
     assertContains(succeeds("rollout history app"), "AwaitingApproval");
     assertContains(
-        succeeds("rollout history app --revision " + status().rollout().revision()),
-        "+  stageTimeout: \"5m\"");
+        succeeds("rollout history app --revision " + canaryRevision), "+  stageTimeout: \"5m\"");
     assertContains(fails("rollout approve app --revision 1"), "not 1");
     assertContains(succeeds("rollout approve app"), "approved at the pauseAt step 1");
     awaitApproval("/50%");
@@ -164,20 +165,13 @@ class RolloutCommandsTest {
     apply(manifest);
     succeeds("wait app --timeout 5m");
 
-    apply(manifest("1.0.0", false, "revisionHistoryLimit: 1", REBOOT));
+    apply(manifest("1.0.0", false, "revisionHistoryLimit: 1", REBOOT + ", stageTimeout: 9m"));
     Await.until(
-        "older revisions are pruned",
+        "the canary's revision is pruned",
         Duration.ofMinutes(1),
-        () ->
-            sandbox
-                    .client()
-                    .apps()
-                    .controllerRevisions()
-                    .inNamespace(OperatorProcess.NAMESPACE)
-                    .list()
-                    .getItems()
-                    .size()
-                == 1);
+        () -> run("rollout history app --revision " + canaryRevision).code() == 1);
+    apply(manifest("1.0.0", false, "", REBOOT));
+    succeeds("wait app --timeout 5m");
   }
 
   @Test
@@ -236,9 +230,9 @@ class RolloutCommandsTest {
             "--filename=" + file));
   }
 
-private String rejection(String manifest) {
-return assertThrows(IOException.class, () -> apply(manifest)).toString();
-}
+  private String rejection(String manifest) {
+    return assertThrows(IOException.class, () -> apply(manifest)).toString();
+  }
 
   private String succeeds(String command) {
     CommandResult result = run(command);

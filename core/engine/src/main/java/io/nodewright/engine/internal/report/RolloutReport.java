@@ -49,9 +49,10 @@ public final class RolloutReport {
     return stop.failures();
   }
 
-  /// Why `onFailure` has stopped the rollout; empty if it has not.
+  /// Why `onFailure` has stopped the rollout; empty if it has not. Until a config edit is
+  /// delivered, the failures are those of the revision that it replaces.
   String stopped() {
-    return stop.message();
+    return context.revision().delivered() ? stop.message() : "";
   }
 
   void addTo(Conditions conditions) {
