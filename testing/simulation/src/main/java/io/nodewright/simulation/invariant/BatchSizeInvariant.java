@@ -92,7 +92,10 @@ final class BatchSizeInvariant implements Invariant {
       }
       population++;
       unprocessed += isUnprocessed(context, view, node) ? 1 : 0;
-      if (members.containsKey(name) && !old.containsKey(name) && !inProgress(context, view, node)) {
+      if (members.containsKey(name)
+          && !old.containsKey(name)
+          && !inProgress(context, view, node)
+          && !restoredAsFailed(view, node)) {
         admitted.add(name);
       } else if (old.containsKey(name) && runs(context, view, node)) {
         running.add(name);
@@ -154,6 +157,15 @@ final class BatchSizeInvariant implements Invariant {
                         && job.key().nodeWright().equals(view.name()))
         || state.entries(node, view.name()).values().stream()
             .anyMatch(entry -> entry.state().open());
+  }
+
+  /// Whether the node is a failed member of an earlier batch, restored after the status was lost.
+  private static boolean restoredAsFailed(NodeWrightView view, Node node) {
+    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
+    return "erroring".equals(annotations.get(Keys.status(view.name())))
+        && view.status().compartments().values().stream()
+            .noneMatch(
+                each -> each.batch().currentBatchNodes().contains(node.getMetadata().getName()));
   }
 
   /// Whether a member delays the next batch: it is not excluded, blocked, complete or failed.

@@ -114,14 +114,17 @@ class RolloutObjectsTest {
     return pod.getMetadata().getOwnerReferences().getFirst().getName();
   }
 
-  /// NodeWright's labels and annotations, one per line, with UIDs and timestamps masked.
+  /// NodeWright's labels and annotations, one per line. Masks UIDs, timestamps, and the durations
+  /// and order of stages.
   private static String ours(ObjectMeta meta) {
     StringBuilder text = new StringBuilder();
     append(text, "label", meta.getLabels());
     append(text, "annotation", meta.getAnnotations());
     return text.toString()
         .replaceAll("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UID")
-        .replaceAll("bootstrappedAt: \\d{4}-\\S+Z", "bootstrappedAt: TIME");
+        .replaceAll("bootstrappedAt: \\d{4}-\\S+Z", "bootstrappedAt: TIME")
+        .replaceAll("\"started\":\"[^\"]+\"", "\"started\":TIME")
+        .replaceAll("(\"result\":\"Complete\"),.*\\}\\]", "$1,STAGES}]");
   }
 
   private static void append(StringBuilder text, String kind, Map<String, String> entries) {
