@@ -11,13 +11,13 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Version;
 import io.nodewright.engine.revision.Rollback;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// What a rollback adds to the desired state of a NodeWright's packages.
 final class RollbackTargets {
@@ -32,7 +32,7 @@ final class RollbackTargets {
       return earlier;
     }
     SortedMap<String, PackageSpec> all = new TreeMap<>(earlier);
-    Set<String> seen = new HashSet<>();
+    Set<String> seen = new TreeSet<>();
     for (PackageSpec abandoned : rollback.abandoned()) {
       if (earlier.containsKey(abandoned.name())) {
         all.computeIfPresent(abandoned.name(), (_, spec) -> withInterruptsOf(abandoned, spec));

@@ -22,10 +22,10 @@ import io.nodewright.engine.status.Status;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Stores the revision in effect, records how each rollout ended, and prunes old revisions.
 public final class RevisionActions {
@@ -188,7 +188,7 @@ public final class RevisionActions {
       return;
     }
     Set<String> needed =
-        new HashSet<>(List.of(current.id(), context.view().annotations().automatic().from()));
+        new TreeSet<>(List.of(current.id(), context.view().annotations().automatic().from()));
     current.stored().rollbackTarget(current.id()).ifPresent(each -> needed.add(each.id()));
     for (NodeView node : context.snapshot().nodes().values()) {
       needed.addAll(node.record(context.name()).rollout().value().history().revisionsOnHost());
