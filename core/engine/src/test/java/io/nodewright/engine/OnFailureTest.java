@@ -67,6 +67,20 @@ class OnFailureTest extends RevisionFixture {
   }
 
   @Test
+  void aConfigEditThatFixesTheFailureIsNeverReportedAsStopped() {
+    Function<String, Fixtures.NodeWrightBuilder> config =
+        value -> spec(app("1.0.0").config("a", value)).onFailure(OnFailure.STOP);
+    install(config.apply("good"));
+    edit(config.apply("bad"));
+    fail("n1");
+    assertFalse(message("RolloutStopped").isEmpty());
+
+    fleet.edit("nw", config.apply("fixed")).reconcile("nw");
+    assertEquals("", message("RolloutStopped"));
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
+  }
+
+  @Test
   void ignoringTheFailedNodeResumesTheRollout() {
     install(stopping("1.0.0"));
     edit(stopping("2.0.0"));

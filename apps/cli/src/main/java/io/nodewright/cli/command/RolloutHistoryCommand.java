@@ -84,12 +84,12 @@ final class RolloutHistoryCommand implements Callable<Integer> {
             nodeWright,
             stored.revisions(),
             inProgress ? session.nodes().list().byName().values() : List.of());
-    chosen.ifPresentOrElse(
-        each -> showRevision(rows.row(each), each, stored),
-        () ->
-            print(
-                rows.rows(),
-                RevisionRows.table(rows.rows(), session.format() == OutputFormat.WIDE)));
+    if (chosen.isPresent()) {
+      showRevision(rows.row(chosen.get()), chosen.get(), stored);
+    } else {
+      List<RevisionRows.Row> all = rows.rows();
+      print(all, RevisionRows.table(all, session.format() == OutputFormat.WIDE));
+    }
     return 0;
   }
 

@@ -6,7 +6,6 @@ import io.nodewright.api.Names;
 import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.drain.DrainStart;
@@ -16,7 +15,6 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
-import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -24,6 +22,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -58,29 +57,27 @@ final class BatchSizeInvariant implements Invariant {
         || Objects.equals(before.getStatus(), after.getStatus())) {
       return;
     }
-    Map<String, String> members = NullDefaults.map(status(after).nodePriority());
-    Map<String, String> old =
-        before.getStatus() == null ? Map.of() : NullDefaults.map(before.getStatus().nodePriority());
     NodeWrightView view = context.state().nodeWrights().get(change.name());
-    if (view == null || old.keySet().containsAll(members.keySet())) {
+    if (view == null || members(before).containsAll(members(after))) {
       return;
     }
     ExpectedCompartments compartments = new ExpectedCompartments(context.state(), after, before);
     for (String compartment : compartments.names()) {
-      check(context, view, after, compartments, compartment, old, members, findings);
+      check(context, view, before, after, compartments, compartment, findings);
     }
   }
 
   private void check(
       CheckContext context,
       NodeWrightView view,
+      NodeWright before,
       NodeWright after,
       ExpectedCompartments compartments,
       String compartment,
-      Map<String, String> old,
-      Map<String, String> members,
       Findings findings) {
     ClusterState state = context.state();
+    Set<String> old = members(before);
+    Set<String> members = members(after);
     SortedSet<String> admitted = new TreeSet<>();
     SortedSet<String> running = new TreeSet<>();
     int population = 0;
@@ -92,12 +89,12 @@ final class BatchSizeInvariant implements Invariant {
       }
       population++;
       unprocessed += isUnprocessed(context, view, node) ? 1 : 0;
-      if (members.containsKey(name)
-          && !old.containsKey(name)
+      if (members.contains(name)
+          && !old.contains(name)
           && !inProgress(context, view, node)
-          && !restoredAsFailed(view, node)) {
+          && !restoredAsFailed(before, view, node)) {
         admitted.add(name);
-      } else if (old.containsKey(name) && runs(context, view, node)) {
+      } else if (old.contains(name) && runs(context, view, node)) {
         running.add(name);
       }
     }
@@ -112,6 +109,9 @@ final class BatchSizeInvariant implements Invariant {
       return;
     }
     findings.checked(id());
+    if (admitted.stream().allMatch(name -> overtakesHeldMembers(state, view, name))) {
+      running.removeIf(name -> !inProgress(context, view, node(state, name)));
+    }
     int size = compartments.size(compartment, population, unprocessed);
     boolean early = !running.isEmpty() && !compartments.allAtOnce(population);
     if (early || admitted.size() > size) {
@@ -136,8 +136,8 @@ final class BatchSizeInvariant implements Invariant {
     return context.mayBeUnknown(context.state().lastTouched("Node"));
   }
 
-  /// Whether the NodeWright already has a cordon, drain, unfinished Job or stage, or pending health
-  /// check on the node. Such a node is resuming work, so it does not count against the batch size.
+  /// Whether the NodeWright already has a cordon, unfinished Job or stage, or pending health check
+  /// on the node. Such a node is resuming work, so it does not count against the batch size.
   private static boolean inProgress(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
@@ -147,8 +147,6 @@ final class BatchSizeInvariant implements Invariant {
                 .anyMatch(each -> each.awaitedBy(view.name()))
         || NullDefaults.map(node.getMetadata().getAnnotations())
             .containsKey(Keys.cordon(view.name()))
-        || NullDefaults.map(node.getMetadata().getAnnotations())
-            .containsKey(Keys.drainStart(view.name()))
         || state.jobs().stream()
             .anyMatch(
                 job ->
@@ -160,12 +158,11 @@ final class BatchSizeInvariant implements Invariant {
   }
 
   /// Whether the node is a failed member of an earlier batch, restored after the status was lost.
-  private static boolean restoredAsFailed(NodeWrightView view, Node node) {
+  private static boolean restoredAsFailed(NodeWright before, NodeWrightView view, Node node) {
     Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
     return "erroring".equals(annotations.get(Keys.status(view.name())))
-        && view.status().compartments().values().stream()
-            .noneMatch(
-                each -> each.batch().currentBatchNodes().contains(node.getMetadata().getName()));
+        && (before.getStatus() == null
+            || NullDefaults.map(before.getStatus().compartmentStatuses()).isEmpty());
   }
 
   /// Whether a member delays the next batch: it is not excluded, blocked, complete or failed.
@@ -178,8 +175,7 @@ final class BatchSizeInvariant implements Invariant {
             || (context.possible(TrackedFlag.lost(name)) && !begun(state, view, node))
             || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
-            || mayAwaitMaintenance(state, view, node)
-            || mayAwaitApprovalOrFix(context, view, node);
+            || mayAwaitMaintenance(state, view, node);
     boolean failedPermanently =
         state.entries(node, view.name()).values().stream()
             .anyMatch(
@@ -201,14 +197,12 @@ final class BatchSizeInvariant implements Invariant {
         && context.known(TrackedFlag.incomplete(view.name(), name));
   }
 
-  /// Whether `spec.rollout` may hold a member that has not begun. A new node joins a batch without
-  /// approval, but waits for it if its taint is removed before it starts.
-  private static boolean mayAwaitApprovalOrFix(
-      CheckContext context, NodeWrightView view, Node node) {
-    RolloutSettings rollout = view.spec().rollout();
-    return (!rollout.pauseAt().isEmpty()
-            || rollout.onFailure() != RolloutSettings.OnFailure.CONTINUE)
-        && !inProgress(context, view, node);
+  /// Whether the node is new, and so may start while `spec.rollout` holds members that have not
+  /// begun.
+  private static boolean overtakesHeldMembers(
+      ClusterState state, NodeWrightView view, String name) {
+    return view.spec().rollout().mayHalt()
+        && state.entries(node(state, name), view.name()).isEmpty();
   }
 
   /// Whether a MaintenancePolicy selects the node but has not given it a `Working` slot for this
@@ -292,7 +286,13 @@ final class BatchSizeInvariant implements Invariant {
                         && job.key().nodeWright().equals(view.name()));
   }
 
-  private static NodeWrightStatus status(NodeWright of) {
-    return java.util.Objects.requireNonNull(of.getStatus());
+  private static Set<String> members(NodeWright of) {
+    return of.getStatus() == null
+        ? Set.of()
+        : NullDefaults.map(of.getStatus().nodePriority()).keySet();
+  }
+
+  private static Node node(ClusterState state, String name) {
+    return Objects.requireNonNull(state.nodes().get(name));
   }
 }

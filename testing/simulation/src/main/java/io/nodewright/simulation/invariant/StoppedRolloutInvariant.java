@@ -8,6 +8,7 @@ import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.HashMap;
@@ -19,10 +20,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Invariant `V-stop`: a compartment stops only at its policy's failure threshold, and then no node
-/// joins a batch in it. It stays stopped until a rollback, or until a user resets it or changes the
-/// policy. With `resetBatchStateOnCompletion`, a new package version or a completed rollout also
-/// ends the stop. The `RolloutStopped` condition names each stopped compartment and the command to
-/// resume it.
+/// joins a batch in it. It stays stopped until a rollback begins, or until a user resets it or
+/// changes the policy. With `resetBatchStateOnCompletion`, a new package version or a completed
+/// rollout also ends the stop. The `RolloutStopped` condition names each stopped compartment and
+/// the command to resume it.
 final class StoppedRolloutInvariant implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";
@@ -79,6 +80,7 @@ final class StoppedRolloutInvariant implements Invariant {
       if (!now.contains(each)
           && sure
           && !deleted
+          && !rollbackBegins(context, before, after)
           && !mayResume(context, compartments, each, after)) {
         findings.violated(
             id(), context.at(), "%s resumes compartment %s without a reset".formatted(name, each));
@@ -147,6 +149,13 @@ final class StoppedRolloutInvariant implements Invariant {
     }
   }
 
+  private static boolean rollbackBegins(CheckContext context, NodeWright before, NodeWright after) {
+    NodeWrightView old = context.state().views().nodeWright(before);
+    NodeWrightView now = context.state().views().nodeWright(after);
+    return now.rollback().active()
+        && !now.status().rollout().revisionId().equals(old.status().rollout().revisionId());
+  }
+
   private boolean mayResume(
       CheckContext context,
       ExpectedCompartments compartments,
@@ -157,9 +166,6 @@ final class StoppedRolloutInvariant implements Invariant {
         || !stop.policy.equals(NullDefaults.text(after.getSpec().deploymentPolicy()))
         || !compartments.names().contains(compartment)
         || compartments.withoutStrategy(compartment)) {
-      return true;
-    }
-    if (context.state().views().nodeWright(after).rollback().active()) {
       return true;
     }
     boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());

@@ -34,7 +34,8 @@ public final class SimulateMain {
         --seed S      print the timeline of one seed
         --without ..  omit these disturbances from that seed
         --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), both,
-                      budgets, maintenance or changes (edits, rollbacks, resets, lost statuses)
+                      budgets, maintenance, changes (edits, downgrades, resets, lost statuses)
+                      or rollbacks (approvals, onFailure, undo)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
 
