@@ -3,6 +3,9 @@ package io.nodewright.agent;
 import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.host.HostRoot;
+import io.nodewright.agent.host.PackageDirectory;
+import io.nodewright.agent.inspect.InspectionReport;
+import io.nodewright.agent.inspect.Inspector;
 import io.nodewright.agent.process.Capabilities;
 import io.nodewright.agent.process.StopSignal;
 import io.nodewright.agent.report.AgentFailure;
@@ -60,6 +63,8 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
               "unknown mode \"%s\": nothing to do (supported: %s)".formatted(word, Mode.allIds()));
           yield EXIT_OK;
         }
+        case Invocation.Inspect inspect ->
+            inspect(inspect, environment, new Streams(stdout, stderr), messages);
         case Invocation.Run run -> {
           run(run, environment, new Streams(stdout, stderr), messages);
           yield EXIT_OK;
@@ -91,9 +96,39 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
     if (stop.raised()) {
       throw AgentFailure.of("stopped by a signal before anything was done");
     }
-    HostRoot root = new HostRoot(Path.of(run.root()));
-    requireHost(root, run, settings);
-    new RunSequence(this, run, settings, root, environment, streams, messages).execute();
+    HostRoot root = requireHost(run.root(), settings);
+    new RunSequence(
+            this,
+            run,
+            new PackageOnHost(root, run.copy(), settings, environment, streams, messages))
+        .execute();
+  }
+
+  /// Only an invalid package fails the container. Any other result is an answer, which running
+  /// again would not change.
+  private int inspect(
+      Invocation.Inspect inspect,
+      Map<String, String> environment,
+      Streams streams,
+      AgentLog messages)
+      throws AgentFailure {
+    InspectionReport report;
+    try {
+      AgentSettings settings = AgentSettings.from(environment);
+      HostRoot root = requireHost(inspect.root(), settings);
+      PackageOnHost host =
+          new PackageOnHost(root, inspect.copy(), settings, environment, streams, messages);
+      new PackageDirectory(root, inspect.copy())
+          .prepare(Path.of(settings.dataDir()), container.nodeFiles());
+      report =
+          new Inspector(host.readConfig(), host.stepContext(), messages, stop)
+              .run(inspect.inspection(), inspect.stages());
+    } catch (AgentFailure e) {
+      report = InspectionReport.error(inspect.inspection(), List.of(e.text()));
+    }
+    messages.terminationMessage(report.text());
+    print(streams.stdout(), "\n" + report.text()); // a step's last line may lack its line break
+    return report.result() == InspectionReport.Result.INVALID ? EXIT_FAILURE : EXIT_OK;
   }
 
   private static int validate(Invocation.Validate validate, OutputStream stdout)
@@ -121,18 +156,19 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
     }
   }
 
-  private static void requireHost(HostRoot root, Invocation.Run run, AgentSettings settings)
-      throws AgentFailure {
+  private static HostRoot requireHost(String path, AgentSettings settings) throws AgentFailure {
+    HostRoot root = new HostRoot(Path.of(path));
     if (!root.isDirectory()) {
-      throw AgentFailure.of("ROOT \"" + run.root() + "\" is not a directory");
+      throw AgentFailure.of("ROOT \"" + path + "\" is not a directory");
     }
     settings.requireAbsoluteDataDirectory();
     boolean changesRoot = settings.rootMode() == HostAccessMode.CHROOT && !root.isContainerRoot();
     if (changesRoot && !Capabilities.mayChangeRoot()) {
       throw AgentFailure.of(
           "changing root into \"%s\" needs CAP_SYS_CHROOT (run the agent privileged, as uid 0)"
-              .formatted(run.root()));
+              .formatted(path));
     }
+    return root;
   }
 
   private static void print(OutputStream stdout, String text) throws AgentFailure {

@@ -1,6 +1,8 @@
 package io.nodewright.agent;
 
 import io.nodewright.agent.config.Mode;
+import io.nodewright.agent.inspect.Inspection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,11 +32,24 @@ public sealed interface Invocation {
   record Run(Mode mode, String root, String copy, String data, boolean shortForm)
       implements Invocation {}
 
+  /// Inspect the host without changing it.
+  ///
+  /// @param stages the stages whose steps to consider
+  record Inspect(Inspection inspection, String root, String copy, List<Mode> stages)
+      implements Invocation {
+    public Inspect {
+      stages = List.copyOf(stages);
+    }
+  }
+
   String USAGE =
       """
       usage: agent MODE [ROOT] COPY [DATA]
         agent MODE ROOT COPY               agent MODE COPY             (ROOT = /root)
         agent interrupt ROOT COPY DATA     agent interrupt COPY DATA   (ROOT = /root)
+        agent preflight ROOT COPY [STAGES]
+        agent needs-interrupt ROOT COPY
+        agent recheck ROOT COPY [STAGES]
         agent --version
         agent validate PATH [--strict] [--json]""";
 
@@ -52,11 +67,33 @@ public sealed interface Invocation {
     if (count < 2 || count > 4) {
       return new UsageError("2, 3 or 4 arguments are needed, not " + count);
     }
+    Optional<Inspection> inspection = Inspection.of(arguments.getFirst());
+    if (inspection.isPresent()) {
+      return inspect(inspection.get(), arguments.subList(1, count));
+    }
     Optional<Mode> mode = Mode.of(arguments.getFirst());
     if (mode.isEmpty()) {
       return new UnknownMode(arguments.getFirst());
     }
     return checked(positioned(mode.get(), arguments, hostMount), count);
+  }
+
+  private static Invocation inspect(Inspection inspection, List<String> words) {
+    if (words.size() < 2 || !words.get(0).startsWith("/") || !words.get(1).startsWith("/")) {
+      return new UsageError(inspection.id() + " needs the absolute paths ROOT and COPY");
+    }
+    if (words.size() == 2) {
+      return new Inspect(inspection, words.get(0), words.get(1), Inspection.DEFAULT_STAGES);
+    }
+    List<Mode> stages = new ArrayList<>();
+    for (String word : words.get(2).split(",", -1)) {
+      Optional<Mode> stage = Mode.of(word).filter(inspection.stages()::contains);
+      if (stage.isEmpty()) {
+        return new UsageError("%s does not take the stage \"%s\"".formatted(inspection.id(), word));
+      }
+      stages.add(stage.get());
+    }
+    return new Inspect(inspection, words.get(0), words.get(1), stages);
   }
 
   private static Invocation validate(List<String> words) {

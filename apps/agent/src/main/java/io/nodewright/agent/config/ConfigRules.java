@@ -42,7 +42,7 @@ final class ConfigRules {
 
   private static void upgradeSteps(Mode mode, List<Step> steps, Findings findings) {
     for (int i = 0; i < steps.size(); i++) {
-      String at = JsonPointer.item(JsonPointer.field("/modes", mode.id()), i);
+      String at = JsonPointer.item(JsonPointer.field("/" + mode.field(), mode.id()), i);
       Step step = steps.get(i);
       if (step.upgradeStep() && !mode.upgrades()) {
         findings.error(

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The agent's first argument: a package stage to run, or the check of a stage.
+/// A list of steps in config.json: a stage, the check of a stage, or `needs-interrupt`.
 public enum Mode {
   UNINSTALL("uninstall"),
   UNINSTALL_CHECK("uninstall-check"),
@@ -16,7 +16,8 @@ public enum Mode {
   CONFIG_CHECK("config-check"),
   INTERRUPT("interrupt"),
   POST_INTERRUPT("post-interrupt"),
-  POST_INTERRUPT_CHECK("post-interrupt-check");
+  POST_INTERRUPT_CHECK("post-interrupt-check"),
+  NEEDS_INTERRUPT("needs-interrupt");
 
   private final String id;
 
@@ -52,7 +53,7 @@ public enum Mode {
   public boolean isCheck() {
     return switch (this) {
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK, POST_INTERRUPT_CHECK -> true;
-      case UNINSTALL, UPGRADE, APPLY, CONFIG, INTERRUPT, POST_INTERRUPT -> false;
+      case UNINSTALL, UPGRADE, APPLY, CONFIG, INTERRUPT, POST_INTERRUPT, NEEDS_INTERRUPT -> false;
     };
   }
 
@@ -66,8 +67,19 @@ public enum Mode {
       case CONFIG -> Optional.of(CONFIG_CHECK);
       case POST_INTERRUPT -> Optional.of(POST_INTERRUPT_CHECK);
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK -> Optional.empty();
-      case INTERRUPT, POST_INTERRUPT_CHECK -> Optional.empty();
+      case INTERRUPT, POST_INTERRUPT_CHECK, NEEDS_INTERRUPT -> Optional.empty();
     };
+  }
+
+  /// Whether released agents and upstream's reject the mode, so that it belongs in
+  /// `optional_modes`.
+  public boolean optional() {
+    return this == NEEDS_INTERRUPT;
+  }
+
+  /// The top-level field of config.json that holds its steps.
+  public String field() {
+    return optional() ? SchemaV1.OPTIONAL_MODES : "modes";
   }
 
   /// Whether the package is being removed, in which case its config files and `root_dir` are

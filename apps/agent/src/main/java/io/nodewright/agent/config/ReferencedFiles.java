@@ -36,9 +36,12 @@ public record ReferencedFiles(
     List<FileReference> steps = new ArrayList<>();
     boolean every = modes.fields().keySet().stream().allMatch(word -> Mode.of(word).isPresent());
     for (Mode mode : Mode.values()) {
-      Json items = modes.fields().get(mode.id());
+      Json items =
+          document.fields().get(mode.field()) instanceof Json.Obj holder
+              ? holder.fields().get(mode.id())
+              : null;
       if (items != null) {
-        every &= steps(JsonPointer.field("/modes", mode.id()), items, steps);
+        every &= steps(JsonPointer.field("/" + mode.field(), mode.id()), items, steps);
       }
     }
     return new ReferencedFiles(steps, expected, every);

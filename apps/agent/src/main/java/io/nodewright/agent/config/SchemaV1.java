@@ -19,8 +19,11 @@ final class SchemaV1 {
       List.of(
           "schema_version", "package_name", "package_version", "expected_config_files", "modes");
 
-  // Packaging tools write this field; the agent ignores it.
-  private static final List<String> OPTIONAL = List.of("root_dir");
+  /// Holds the modes that an agent need not know. Earlier agents ignore the whole field.
+  static final String OPTIONAL_MODES = "optional_modes";
+
+  // Packaging tools write root_dir; the agent ignores it.
+  private static final List<String> OPTIONAL = List.of("root_dir", OPTIONAL_MODES);
 
   private static final List<String> STEP_REQUIRED =
       List.of("name", "path", "arguments", "returncodes", "on_host", "idempotence", "upgrade_step");
@@ -43,10 +46,7 @@ final class SchemaV1 {
     FieldReader fields = new FieldReader(document, "", findings);
     fields.expectFields(REQUIRED, OPTIONAL);
     return new PackageConfig(
-        name(fields),
-        version(fields),
-        fields.texts("expected_config_files"),
-        modes(fields.object("modes"), findings));
+        name(fields), version(fields), fields.texts("expected_config_files"), modes(fields));
   }
 
   private static String name(FieldReader fields) {
@@ -77,10 +77,11 @@ final class SchemaV1 {
     return version;
   }
 
-  private static Map<Mode, List<Step>> modes(Json.Obj modes, Findings findings) {
-    FieldReader fields = new FieldReader(modes, "/modes", findings);
+  private static Map<Mode, List<Step>> modes(FieldReader document) {
+    Findings findings = document.findings();
     Map<Mode, List<Step>> steps = new EnumMap<>(Mode.class);
-    for (String word : modes.fields().keySet()) {
+    FieldReader modes = new FieldReader(document.object("modes"), "/modes", findings);
+    for (String word : modes.object().fields().keySet()) {
       Optional<Mode> mode = Mode.of(word);
       if (mode.isEmpty()) {
         findings.error(FindingCode.UNKNOWN_MODE, "/modes", "unknown mode \"" + word + "\"", word);
@@ -90,17 +91,55 @@ final class SchemaV1 {
         findings.warn(
             FindingCode.INTERRUPT_STEPS, "/modes", "steps of mode \"interrupt\" are never run");
       }
-      List<Json> items = fields.items(word);
-      List<Step> read = new ArrayList<>();
-      for (int i = 0; i < items.size(); i++) {
-        String at = JsonPointer.item(JsonPointer.field("/modes", word), i);
-        if (items.get(i) instanceof Json.Obj step) {
-          read.add(step(new FieldReader(step, at, findings)));
-        } else {
-          findings.error(FindingCode.WRONG_TYPE, at, "object expected", "object");
-        }
+      if (mode.get().optional()) {
+        findings.error(
+            FindingCode.MISPLACED_MODE,
+            "/modes",
+            "mode \"" + word + "\" belongs in optional_modes; here, earlier agents would reject it",
+            word);
       }
-      steps.put(mode.get(), read);
+      steps.put(mode.get(), steps(modes, word));
+    }
+    optionalModes(
+        new FieldReader(document.object(OPTIONAL_MODES), "/" + OPTIONAL_MODES, findings), steps);
+    return steps;
+  }
+
+  private static void optionalModes(FieldReader modes, Map<Mode, List<Step>> steps) {
+    for (String word : modes.object().fields().keySet()) {
+      Optional<Mode> mode = Mode.of(word);
+      if (mode.isEmpty()) {
+        modes
+            .findings()
+            .warn(
+                FindingCode.UNKNOWN_MODE,
+                modes.pointer(),
+                "unknown mode \"" + word + "\", ignored",
+                word);
+      } else if (mode.get().optional()) {
+        steps.put(mode.get(), steps(modes, word));
+      } else {
+        modes
+            .findings()
+            .error(
+                FindingCode.MISPLACED_MODE,
+                modes.pointer(),
+                "mode \"" + word + "\" belongs in modes",
+                word);
+      }
+    }
+  }
+
+  private static List<Step> steps(FieldReader modes, String word) {
+    List<Json> items = modes.items(word);
+    List<Step> steps = new ArrayList<>();
+    for (int i = 0; i < items.size(); i++) {
+      String at = JsonPointer.item(JsonPointer.field(modes.pointer(), word), i);
+      if (items.get(i) instanceof Json.Obj step) {
+        steps.add(step(new FieldReader(step, at, modes.findings())));
+      } else {
+        modes.findings().error(FindingCode.WRONG_TYPE, at, "object expected", "object");
+      }
     }
     return steps;
   }

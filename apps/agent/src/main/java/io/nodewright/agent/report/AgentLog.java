@@ -46,15 +46,20 @@ public final class AgentLog {
   /// Logs the cause of a failed run, and writes it to the container's termination log.
   public void failed(AgentFailure failure) {
     line("ERROR", failure.text(), failure.details());
+    StringBuilder cause = new StringBuilder(LineEscaper.of(failure.text()));
+    append(cause, failure.details());
+    terminationMessage(cause.toString());
+  }
+
+  /// Sets the message that the kubelet copies to the container's status.
+  public void terminationMessage(String text) {
     if (!Files.exists(terminationLog)) {
       return;
     }
-    StringBuilder cause = new StringBuilder(LineEscaper.of(failure.text()));
-    append(cause, failure.details());
     try {
       Files.write(
           terminationLog,
-          cut(cause.toString()),
+          cut(text),
           StandardOpenOption.WRITE,
           StandardOpenOption.TRUNCATE_EXISTING);
     } catch (IOException e) {

@@ -11,7 +11,6 @@ import io.nodewright.agent.report.FailurePhase;
 import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.LogField;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +33,7 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
   /// @throws StepFailedException if the step fails
   /// @throws AgentFailure if its log or completion marker cannot be written
   void run(Step step, SuccessRecorder record) throws AgentFailure, StepFailedException {
-    printHeader(step);
+    StepHeader.print(stepRun.context().stdout(), mode, step, stepRun.versions());
     switch (stepRun.prepare(step)) {
       case StepRun.Prepared.CannotStart(var outcome) ->
           throw failed(step, outcome, new StepLog.Disabled()); // never started, so no log
@@ -62,17 +61,6 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
       throw FailurePhase.LOG.failure(
           "old logs of step \"%s\" cannot be removed: %s"
               .formatted(step.path(), IoErrorMessages.of(e)));
-    }
-  }
-
-  private void printHeader(Step step) throws AgentFailure {
-    byte[] header = StepHeader.of(mode, step, stepRun.versions()).getBytes(StandardCharsets.UTF_8);
-    try {
-      stepRun.context().stdout().write(header);
-      stepRun.context().stdout().flush();
-    } catch (IOException e) {
-      throw AgentFailure.ofStep(
-          step.path(), "output cannot be written: " + IoErrorMessages.of(e), List.of());
     }
   }
 

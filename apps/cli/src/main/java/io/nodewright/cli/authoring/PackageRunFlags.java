@@ -26,7 +26,14 @@ final class PackageRunFlags {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final Set<String> STAGES =
       new TreeSet<>(
-          List.of("apply", "config", "interrupt", "post-interrupt", "upgrade", "uninstall"));
+          List.of(
+              "apply",
+              "config",
+              "needs-interrupt",
+              "interrupt",
+              "post-interrupt",
+              "upgrade",
+              "uninstall"));
 
   @Option(
       names = "--config",
@@ -84,6 +91,11 @@ final class PackageRunFlags {
   private List<String> stages = new ArrayList<>();
 
   @Option(
+      names = "--recheck",
+      description = "After the install, verify that the checks pass again and change nothing.")
+  private boolean recheck;
+
+  @Option(
       names = "--seed",
       paramLabel = "<folder>",
       description = "Copy this directory's files to the trial host's / first; repeatable.")
@@ -102,6 +114,10 @@ final class PackageRunFlags {
         throw new IllegalArgumentException(
             "invalid stage \"%s\": expected one of %s".formatted(stage, String.join(", ", STAGES)));
       }
+    }
+    if (recheck && !stages.isEmpty() && !stages.contains("apply") && !stages.contains("config")) {
+      throw new IllegalArgumentException(
+          "--recheck needs an install: add apply or config to --stage");
     }
     SortedMap<String, String> first = keys("--config", config, configFiles);
     SortedMap<String, String> changed = keys("--change", change, changeFiles);
@@ -125,6 +141,7 @@ final class PackageRunFlags {
         pairs("--env", environment),
         SkeletonInterrupt.parse(interrupt).agentPayload(),
         new TreeSet<>(stages),
+        recheck,
         TIMEOUT,
         seeds);
   }

@@ -35,6 +35,7 @@ final class SuggestedFixes {
           "package_version",
           "expected_config_files",
           "modes",
+          "optional_modes",
           "root_dir",
           "name",
           "path",
@@ -76,6 +77,9 @@ final class SuggestedFixes {
       case PACKAGE_VERSION -> "write three numbers without leading zeros, such as 1.0.0";
       case CONFIG_KEY -> "use a valid ConfigMap key, without a path";
       case UNKNOWN_MODE -> likely(subject, MODES) + "the modes are " + Mode.allIds();
+      case MISPLACED_MODE ->
+          "move it to \"%s\": {\"%s\": […]}"
+              .formatted(Mode.of(subject).orElseThrow().field(), subject);
       case NO_STEPS -> "add steps, starting with \"apply\" and \"apply-check\"";
       case INTERRUPT_STEPS -> "remove them; interrupts are declared in the NodeWright";
       case MISSING_CHECK_MODE ->

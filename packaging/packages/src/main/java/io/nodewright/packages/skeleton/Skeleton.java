@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 ///
 /// @param name the package name, which also appears in host paths
 /// @param version such as `1.0.0`
-/// @param interrupt the interrupt in the README's example NodeWright
+/// @param interrupt the interrupt in the README's example NodeWright; with one, the package also
+///   gets a `needs-interrupt` step
 public record Skeleton(
     String name, String version, Set<SkeletonStage> stages, SkeletonInterrupt interrupt) {
 
@@ -84,7 +85,14 @@ public record Skeleton(
         files.put(script, template(script));
       }
     }
+    if (interrupts()) {
+      files.put("skyhook_dir/needs_interrupt.sh", template("skyhook_dir/needs_interrupt.sh"));
+    }
     return files;
+  }
+
+  private boolean interrupts() {
+    return !(interrupt instanceof SkeletonInterrupt.None);
   }
 
   /// Writes the package.
@@ -117,10 +125,17 @@ public record Skeleton(
   private String configJson() {
     List<String> modes = new ArrayList<>();
     for (SkeletonStage stage : stages) {
-      modes.add(mode(stage.id(), stage.script(), stage));
-      modes.add(mode(stage.id() + "-check", stage.script() + "_check", stage));
+      boolean upgrade = stage == SkeletonStage.UPGRADE;
+      modes.add(mode(stage.id(), stage.script(), upgrade));
+      modes.add(mode(stage.id() + "-check", stage.script() + "_check", upgrade));
     }
     String expected = stages.contains(SkeletonStage.CONFIG) ? "\"settings\"" : "";
+    String optional =
+        interrupts()
+            ? ",\n  \"optional_modes\": {\n"
+                + mode("needs-interrupt", "needs_interrupt", false)
+                + "\n  }"
+            : "";
     return """
     {
       "schema_version": "v1",
@@ -129,13 +144,13 @@ public record Skeleton(
       "expected_config_files": [%s],
       "modes": {
     %s
-      }
+      }%s
     }
     """
-        .formatted(name, version, expected, String.join(",\n", modes));
+        .formatted(name, version, expected, String.join(",\n", modes), optional);
   }
 
-  private static String mode(String mode, String script, SkeletonStage stage) {
+  private static String mode(String mode, String script, boolean upgrade) {
     return """
         "%s": [
           {
@@ -149,7 +164,7 @@ public record Skeleton(
           }
         ]\
     """
-        .formatted(mode, script.replace('_', '-'), script, stage == SkeletonStage.UPGRADE);
+        .formatted(mode, script.replace('_', '-'), script, upgrade);
   }
 
   private String readme(String folder) {

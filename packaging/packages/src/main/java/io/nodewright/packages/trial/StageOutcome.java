@@ -6,7 +6,8 @@ import java.util.List;
 ///
 /// @param stage its display name, such as `config change`
 /// @param calls the invocations of stubbed programs, such as `systemctl daemon-reload`
-/// @param message why the stage failed or was skipped, with any step output; empty if it passed
+/// @param message why the stage failed or was skipped, with any step output. If it passed, the
+///   result of an inspection, or empty.
 public record StageOutcome(
     String stage, Verdict verdict, List<FileChange> changes, List<String> calls, String message) {
 

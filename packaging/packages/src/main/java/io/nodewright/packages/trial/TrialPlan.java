@@ -19,6 +19,7 @@ import java.util.TreeSet;
 /// @param environment the package's `env` in the NodeWright
 /// @param interrupt the JSON payload that the operator would pass to the agent; empty for none
 /// @param stages the names of the stages to run; empty for all
+/// @param recheck whether to look for drift once the package is installed
 /// @param timeout the time limit for each run of the agent
 /// @param seeds directories whose files are copied to the host before the first stage
 public record TrialPlan(
@@ -30,6 +31,7 @@ public record TrialPlan(
     SortedMap<String, String> environment,
     String interrupt,
     Set<String> stages,
+    boolean recheck,
     Duration timeout,
     List<Path> seeds) {
 

@@ -1,11 +1,14 @@
 package io.nodewright.packages.trial;
 
+import io.nodewright.agent.inspect.Inspection;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Runs a package through its lifecycle on a disposable local host, stage by stage, as the operator
 /// would. Implements `kubectl nodewright package run`.
@@ -57,11 +60,13 @@ public final class TrialRun {
   private boolean runLifecycle(TrialStages on) throws IOException {
     HostSnapshot before = on.tree();
     on.install(plan.underTest());
-    if (!(runStage("apply", on.stage("apply", "apply"))
-        && runStage("config", on.stage("config", "config")))) {
+    if (!(askInterrupt(on, "needs-interrupt")
+        && runStage("apply", on.stage("apply", "apply"))
+        && runStage("config", on.stage("config", "config"))
+        && askInterrupt(on, "needs-interrupt again"))) {
       return false;
     }
-    if (!interrupted(on)) {
+    if (!(interrupted(on) && rechecked(on))) {
       return false;
     }
     if (!(runStage("apply", on.again("apply again", "apply"))
@@ -83,6 +88,24 @@ public final class TrialRun {
       skip("upgrade", "upgrade", "pass an older version with --upgrade-from FOLDER");
     }
     return runStage("uninstall", on.uninstall("uninstall", before));
+  }
+
+  private boolean askInterrupt(TrialStages on, String name) throws IOException {
+    return !on.has("needs-interrupt")
+        || runStage("needs-interrupt", on.inspect(name, Inspection.NEEDS_INTERRUPT));
+  }
+
+  /// Only on request, because the checks of other packages may have side effects.
+  private boolean rechecked(TrialStages on) throws IOException {
+    if (!plan.recheck()) {
+      return true;
+    }
+    String stages =
+        Stream.of("apply", "config", "post-interrupt")
+            .filter(plan::wants)
+            .filter(stage -> !stage.equals("post-interrupt") || !plan.interrupt().isEmpty())
+            .collect(Collectors.joining(","));
+    return report(on.inspect("recheck", Inspection.RECHECK, stages).run());
   }
 
   private boolean interrupted(TrialStages on) throws IOException {
@@ -124,10 +147,10 @@ public final class TrialRun {
   ///
   /// @return whether to continue
   private boolean runStage(String stage, TrialStages.StageTask work) throws IOException {
-    if (!plan.wants(stage)) {
-      return true;
-    }
-    StageOutcome outcome = work.run();
+    return !plan.wants(stage) || report(work.run());
+  }
+
+  private boolean report(StageOutcome outcome) {
     listener.accept(outcome);
     good &= outcome.good();
     return outcome.shouldContinue();

@@ -1,6 +1,8 @@
 package io.nodewright.packages.trial;
 
 import io.nodewright.agent.config.Mode;
+import io.nodewright.agent.inspect.Inspection;
+import io.nodewright.agent.inspect.InspectionReport;
 import io.nodewright.packages.PackageFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +11,7 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -107,6 +110,39 @@ final class TrialStages {
       StringBuilder text = new StringBuilder("uninstall did not restore the host:\n");
       left.forEach(change -> text.append(change.line()).append('\n'));
       return notClean(outcome, text.toString());
+    };
+  }
+
+  /// Runs an inspection, and verifies that it changes nothing, has no error and finds no drift.
+  StageTask inspect(String name, Inspection inspection, String... stages) {
+    return () -> {
+      HostSnapshot before = tree();
+      List<String> arguments =
+          new ArrayList<>(List.of(inspection.id(), "/root", installed().copy()));
+      arguments.addAll(List.of(stages));
+      TrialHost.CommandResult result = agent(arguments);
+      List<FileChange> changes = before.changesTo(tree());
+      Optional<InspectionReport> report = InspectionReport.parse(result.stdout());
+      if (report.isEmpty()
+          || report.get().failed()
+          || report.get().result() == InspectionReport.Result.DRIFTED) {
+        String why =
+            report
+                .map(each -> String.join("\n", each.details()))
+                .orElseGet(() -> failureOutput(result));
+        return new StageOutcome(name, StageOutcome.Verdict.FAILED, changes, host.calls(), why);
+      }
+      StageOutcome outcome =
+          new StageOutcome(
+              name,
+              StageOutcome.Verdict.PASSED,
+              changes,
+              host.calls(),
+              report.get().result().word());
+      return changes.isEmpty()
+          ? outcome
+          : notClean(
+              outcome, "these steps run on a node that is in service, and must change nothing");
     };
   }
 

@@ -33,6 +33,7 @@ class TrialRunTest {
 
   @TempDir Path folder;
   private final List<StageOutcome> outcomes = new ArrayList<>();
+  private boolean recheck;
 
   @BeforeEach
   void aPackage() throws IOException {
@@ -72,6 +73,7 @@ class TrialRunTest {
                   new TreeMap<>(NONE),
                   SkeletonInterrupt.parse("reboot").agentPayload(),
                   Set.of(stages),
+                  recheck,
                   Duration.ofMinutes(1),
                   List.of()),
               outcomes::add)
@@ -118,6 +120,53 @@ class TrialRunTest {
     assertEquals(List.of("~ /etc/demo/settings  content changed"), changes("config change"));
     assertEquals(List.of("reboot"), outcome("interrupt").calls());
     assertTrue(changes("uninstall").contains("- /etc/demo/"), changes("uninstall")::toString);
+  }
+
+  @Test
+  void asksTheGeneratedNeedsInterruptStepBeforeAndAfterConfig() throws IOException {
+    withNeedsInterrupt();
+    recheck = true;
+
+    assertTrue(run(List.of(), NONE), outcomes::toString);
+    assertEquals("needs-interrupt", outcomes.getFirst().stage());
+    assertEquals("interrupt", outcome("needs-interrupt").message());
+    assertEquals("interrupt", outcome("needs-interrupt again").message());
+    assertEquals("clean", outcome("recheck").message());
+  }
+
+  @Test
+  void theGeneratedStepAnswersLiveForFilesFromBeforeTheBoot() throws IOException {
+    withNeedsInterrupt();
+    append("config.sh", "touch -d 2001-01-01 /etc/demo/*\n");
+
+    run(List.of(), NONE, "apply", "config", "needs-interrupt");
+    assertEquals("live", outcome("needs-interrupt again").message());
+  }
+
+  @Test
+  void anInvalidAnswerFails() throws IOException {
+    withNeedsInterrupt();
+    append("needs_interrupt.sh", "echo maybe\n");
+
+    assertFalse(run(List.of(), NONE));
+    assertTrue(outcomes.getLast().message().contains("not \"maybe\""), outcomes::toString);
+  }
+
+  @Test
+  void aCheckWithASideEffectIsNotCleanInARecheck() throws IOException {
+    append("config_check.sh", "echo checked >> /etc/demo/checks\n");
+    recheck = true;
+
+    assertFalse(run(List.of(), NONE, "apply", "config"));
+    assertEquals(StageOutcome.Verdict.NOT_CLEAN, outcome("recheck").verdict());
+    assertEquals(List.of("~ /etc/demo/checks  content changed"), changes("recheck"));
+  }
+
+  private void withNeedsInterrupt() throws IOException {
+    Files.move(folder.resolve("demo"), folder.resolve("without"));
+    new Skeleton(
+            "demo", "1.0.0", EnumSet.allOf(SkeletonStage.class), new SkeletonInterrupt.Reboot())
+        .write(folder.resolve("demo"));
   }
 
   @Test

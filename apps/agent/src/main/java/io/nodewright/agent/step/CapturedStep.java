@@ -1,0 +1,79 @@
+package io.nodewright.agent.step;
+
+import io.nodewright.agent.config.Mode;
+import io.nodewright.agent.config.Step;
+import io.nodewright.agent.process.SignalName;
+import io.nodewright.agent.record.StepLog;
+import io.nodewright.agent.report.AgentFailure;
+import io.nodewright.agent.report.AgentLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A step that has run without a completion marker or a host log, and the end of its output.
+///
+/// @param lastStdoutLine the last line that is not blank, stripped; empty if there is none
+/// @param output the last lines of stdout and stderr
+public record CapturedStep(
+    Step step, StepOutcome outcome, String lastStdoutLine, List<String> output) {
+
+  public CapturedStep {
+    output = List.copyOf(output);
+  }
+
+  /// Runs the step, and forwards its output as a stage does.
+  ///
+  /// @throws AgentFailure if stdout cannot be written
+  public static CapturedStep run(Mode mode, Step step, StepContext context, AgentLog messages)
+      throws AgentFailure {
+    OutputTail stdout = new OutputTail();
+    OutputTail both = new OutputTail();
+    StepHeader.print(context.stdout(), mode, step, new PackageVersionsForStep.None());
+    StepRun run =
+        stepRun(
+            context.withOutput(
+                stdout.recording(both.recording(context.stdout())),
+                both.recording(context.stderr())),
+            messages);
+    StepOutcome outcome =
+        switch (run.prepare(step)) {
+          case StepRun.Prepared.CannotStart(var notStarted) -> notStarted;
+          case StepRun.Prepared.Ready ready -> run.run(step, ready, new StepLog.Disabled());
+        };
+    List<String> printed = stdout.lines();
+    return new CapturedStep(
+        step, outcome, printed.isEmpty() ? "" : printed.getLast(), both.lines());
+  }
+
+  /// Why the step could not start, as far as that is known without starting it.
+  public static Optional<String> whyNotRunnable(Step step, StepContext context, AgentLog messages) {
+    return stepRun(context, messages).prepare(step)
+            instanceof StepRun.Prepared.CannotStart(var outcome)
+        ? Optional.of(outcome.cause())
+        : Optional.empty();
+  }
+
+  private static StepRun stepRun(StepContext context, AgentLog messages) {
+    return new StepRun(context, new PackageVersionsForStep.None(), messages);
+  }
+
+  public boolean succeeded() {
+    return outcome.success(step);
+  }
+
+  /// The end of the step's output, followed by how it ended.
+  public List<String> describe() {
+    String name = "step \"" + step.path() + "\"";
+    List<String> lines = new ArrayList<>(output);
+    lines.add(
+        switch (outcome) {
+          case StepOutcome.Exited(int code) -> name + " exited with " + code;
+          case StepOutcome.Killed(int signal) -> name + " was killed by " + SignalName.of(signal);
+          case StepOutcome.NotStarted(String cause) ->
+              AgentFailure.ofStep(step.path(), cause, List.of()).text();
+          case StepOutcome.OutputLost(String cause) ->
+              name + ": output cannot be forwarded: " + cause;
+        });
+    return lines;
+  }
+}
