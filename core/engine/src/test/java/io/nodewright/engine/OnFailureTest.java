@@ -15,11 +15,13 @@ import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -215,9 +217,10 @@ class OnFailureTest extends RevisionFixture {
     assertEquals(List.of("n1"), reached());
   }
 
-  @Test
-  void aPolicysThresholdDecidesAndDoesNotStopTheRollback() {
-    Strategy strategy = new Strategy.Fixed(1, new Strategy.Thresholds(100, 2, 100));
+  /// Installs 1.0.0 under a DeploymentPolicy, and edits it to 2.0.0.
+  private void upgradeUnderPolicy(int failureThreshold, int safetyLimit) {
+    Strategy strategy =
+        new Strategy.Fixed(1, new Strategy.Thresholds(100, failureThreshold, safetyLimit));
     fleet.policy(
         new PolicyView(
             "policy",
@@ -229,6 +232,26 @@ class OnFailureTest extends RevisionFixture {
         version -> rollingBack(app(version)).budget(new Budget.Unset()).policy("policy");
     install(governed.apply("1.0.0"));
     edit(governed.apply("2.0.0"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, 2, true", "100, 4, true", "50, 3, false"})
+  void aBatchThatBeganBelowTheSafetyLimitRollsBack(
+      int safetyLimit, int failing, boolean rollsBack) {
+    upgradeUnderPolicy(1, safetyLimit);
+    IntStream.range(1, failing).forEach(each -> fleet.runNodeToCompletion("n" + each));
+    fail("n" + failing).runToCompletion();
+
+    assertEquals(rollsBack, !message("RolledBack").isEmpty());
+    assertEquals(rollsBack, fleet.cordoned().isEmpty());
+    assertEquals(
+        rollsBack ? "" : "FailureTolerated",
+        fleet.condition("nw", "RolloutStopped").map(Condition::reason).orElse(""));
+  }
+
+  @Test
+  void aPolicysThresholdDecidesAndDoesNotStopTheRollback() {
+    upgradeUnderPolicy(2, 100);
     assertEquals(List.of("n2"), fail("n1").nodesWithRunningJobs());
     assertEquals("", message("RolledBack"));
 

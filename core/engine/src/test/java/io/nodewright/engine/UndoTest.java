@@ -4,12 +4,14 @@ import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,6 +21,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UndoTest extends RevisionFixture {
   private static final List<String> REPLACED =
@@ -73,6 +77,53 @@ class UndoTest extends RevisionFixture {
     undo(spec(aPackage("app", "1.0.0"))).runToCompletion();
     assertEquals(List.of("n3", "n2", "n1"), reached(), "n3 was in the running batch");
     assertEquals(List.of("apply app:1.0.0", "config app:1.0.0"), ran("n1"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEditDuringTheRollbackKeepsItsUninstallsAndInterrupt(boolean keepsAnnotation) {
+    install(spec(aPackage("app", "1.0.0")));
+    edit(spec(app("2.0.0")).with(aPackage("extra", "1.0.0").uninstall(true, false)))
+        .runNodeToCompletion("n1")
+        .ignore("n1", true);
+    undo(spec(aPackage("app", "1.0.0"))).runToCompletion();
+
+    if (!keepsAnnotation) {
+      fleet.annotate("nw", _ -> RevisionAnnotations.NONE);
+    }
+    fleet.allActions().clear();
+    edit(spec(aPackage("app", "1.0.0").config("a", "1"))).runToCompletion();
+    fleet.ignore("n1", false).runToCompletion();
+
+    assertTrue(ran("n1").contains("uninstall extra:1.0.0"), ran("n1")::toString);
+    assertEquals(REPLACED, ran("n1").stream().filter(each -> !each.contains("extra")).toList());
+    assertEquals(List.of("config app:1.0.0"), ran("n4"));
+    assertEquals(Set.of(PackageRef.parse("app|1.0.0")), fleet.entries("n1", "nw").keySet());
+    assertEquals(Status.COMPLETE, fleet.published("nw").status());
+  }
+
+  @Test
+  void aLaterRevisionWithoutAnUninstallDecidesWhenThePackageIsDropped() {
+    install(spec(app("1.0.0")));
+    edit(spec(app("1.0.0")).with(aPackage("extra", "1.0.0").uninstall(true, false)))
+        .runNodeToCompletion("n1");
+    undo(spec(app("1.0.0"))).runToCompletion();
+    edit(spec(app("1.0.0")).with(aPackage("extra", "1.0.0")))
+        .runToCompletion()
+        .allActions()
+        .clear();
+
+    edit(spec(app("1.0.0").config("a", "1"))).runToCompletion();
+    assertEquals(List.of("config app:1.0.0"), ran("n1"));
+  }
+
+  @Test
+  void aFailedUninstallNamesTheWayOut() {
+    failOnSecondNode();
+    undo(spec(app("1.0.0")));
+    fail("n2");
+
+    assertTrue(message("NodesHeld").contains("--abandon-uninstall"), message("NodesHeld"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.nodewright.cli.console.JsonYamlPrinter;
 import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.cli.plan.Plan;
 import io.nodewright.cli.plan.PlanInput;
 import io.nodewright.cli.plan.PlanText;
 import io.nodewright.cli.plan.Planner;
@@ -117,10 +118,19 @@ final class RolloutUndoCommand implements Callable<Integer> {
             new TreeSet<>(),
             new TreeSet<>());
     try {
-      lines.addAll(
-          PlanText.lines(
-              Planner.plan(session.api(), session.operators(), input, Instant.now()),
-              session.format()));
+      Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());
+      List<String> others =
+          plan.rollouts().stream()
+              .map(Plan.Rollout::nodeWright)
+              .filter(name -> !name.equals(edit.current().view().name()))
+              .toList();
+      if (!others.isEmpty()) {
+        lines.add(
+            "The totals include the pending work of other NodeWrights: "
+                + String.join(", ", others)
+                + ".");
+      }
+      lines.addAll(PlanText.lines(plan, session.format()));
     } catch (ApiFailure e) {
       lines.add("The plan cannot be shown: " + e.line()); // that must not prevent an urgent undo
     }

@@ -73,7 +73,8 @@ final class RiskWarnings {
     if (revisions.rollout(id, Instant.EPOCH).result() == RevisionState.Result.COMPLETE) {
       return risks;
     }
-    for (PackageSpec undone : view.rollback().abandoned()) {
+    for (PackageSpec undone :
+        view.rollback().active() ? view.rollback().abandoned() : List.<PackageSpec>of()) {
       PackageSpec earlier = packages.get(undone.name());
       if (!undone.uninstallEnabled()
           && (earlier == null || Version.lower(earlier.ref().version(), undone.ref().version()))) {

@@ -38,8 +38,11 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
         .orElseThrow(
             () ->
                 new Failure(
-                    "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
-                        .formatted(nodeWright.name())));
+                    !nodeWright.annotations().automatic().from().isEmpty()
+                        ? "the revision that nodewright \"%s\" was rolled back to no longer exists; restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"
+                            .formatted(nodeWright.name())
+                        : "no earlier revision of nodewright \"%1$s\" has completed; choose one with --to-revision, or see kubectl nodewright rollout history %1$s"
+                            .formatted(nodeWright.name())));
   }
 
   /// Whether the edit would change nothing that matters.
@@ -48,7 +51,9 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
     boolean complete =
         revisions.rollout(target.id(), Instant.EPOCH).result() == RevisionState.Result.COMPLETE;
     return RevisionId.of(view.spec().packages()).equals(target.id())
-        && (complete || view.annotations().declaresRollbackTo(target.id()));
+        && (complete
+            || revisions.all().size() == 1
+            || view.annotations().declaresRollbackTo(target.id()));
   }
 
   /// The NodeWright after the edit, without its status and other live state.

@@ -1,12 +1,17 @@
 package io.nodewright.engine.revision;
 
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Version;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
 
 /// The stored revisions of one NodeWright.
 ///
@@ -78,6 +83,34 @@ public record Revisions(List<RevisionView> all) {
         .completed(stored.completed())
         .baseline(baseline)
         .build();
+  }
+
+  public boolean anyRolledBack() {
+    return all.stream().anyMatch(each -> each.state().result() == RevisionState.Result.ROLLED_BACK);
+  }
+
+  /// The package versions that a rollback has yet to undo if a host still has them, latest first.
+  /// Only a rollback can downgrade or drop a package with `uninstall.enabled` without uninstalling
+  /// it first, so this holds even if the operator never saw the rollback.
+  public List<PackageSpec> leftToUndo(SortedMap<String, PackageSpec> wanted) {
+    List<PackageSpec> left = new ArrayList<>();
+    Set<String> seen = new TreeSet<>();
+    for (RevisionView revision : all) {
+      boolean rolledBack = revision.state().result() == RevisionState.Result.ROLLED_BACK;
+      for (PackageSpec spec : revision.packages().values()) {
+        PackageSpec now = wanted.get(spec.name());
+        boolean latest = seen.add(now == null ? spec.name() : spec.ref().key());
+        boolean owesUninstall = spec.uninstallEnabled() && !spec.uninstallApply();
+        if (latest
+            && (now == null
+                ? owesUninstall
+                : Version.lower(now.ref().version(), spec.ref().version())
+                    && (owesUninstall || rolledBack))) {
+          left.add(spec);
+        }
+      }
+    }
+    return left;
   }
 
   /// The packages of the revisions that a rollback to revision `id` undoes, latest first.

@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /// Whether a NodeWright's nodes are returning to an earlier revision, and what they must undo.
 ///
-/// @param abandoned the packages of the revisions to undo, latest first
+/// @param abandoned the packages of the revisions to undo, latest first. With [Kind#NONE], those
+///   that an earlier rollback may not have removed from every host.
 public record Rollback(Kind kind, List<PackageSpec> abandoned) {
   public static final Rollback NONE = new Rollback(Kind.NONE, List.of());
 
@@ -25,6 +26,11 @@ public record Rollback(Kind kind, List<PackageSpec> abandoned) {
 
   public boolean active() {
     return kind != Kind.NONE;
+  }
+
+  /// Whether hosts may have to undo a version, in a rollback or after an edit has ended one.
+  public boolean undoes() {
+    return active() || !abandoned.isEmpty();
   }
 
   public boolean automatic() {

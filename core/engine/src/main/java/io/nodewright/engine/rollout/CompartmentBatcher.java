@@ -20,6 +20,7 @@ final class CompartmentBatcher {
   private final MutableMembership members;
   private final CompartmentBudget slots;
   private final Tally tally;
+  private final boolean safetyLimitAtStart;
   private final SortedSet<String> running = new TreeSet<>();
   private final SortedSet<String> picked = new TreeSet<>();
   private final List<BatchNews> events = new ArrayList<>();
@@ -41,7 +42,9 @@ final class CompartmentBatcher {
       ByName<RolloutNode> scope,
       BitSet population,
       MutableMembership members,
-      CompartmentBudget slots) {
+      CompartmentBudget slots,
+      boolean safetyLimitAtStart) {
+    this.safetyLimitAtStart = safetyLimitAtStart;
     this.spec = spec;
     this.scope = scope;
     this.population = population;
@@ -157,7 +160,7 @@ final class CompartmentBatcher {
                 batch.blocked(),
                 tally.nodes(),
                 tally.erroring(),
-                tally.progress()));
+                safetyLimitAtStart ? tally.progressWithout(batch) : tally.progress()));
     events.addAll(evaluation.events());
     return evaluation.state();
   }
@@ -202,6 +205,10 @@ final class CompartmentBatcher {
     /// The percentage of the compartment's nodes that are complete or failed.
     int progress() {
       return nodes == 0 ? 0 : (complete + erroring) * 100 / nodes;
+    }
+
+    int progressWithout(Tally batch) {
+      return new Tally(nodes, complete - batch.complete, erroring - batch.erroring, 0).progress();
     }
   }
 

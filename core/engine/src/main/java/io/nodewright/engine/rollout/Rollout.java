@@ -23,7 +23,7 @@ public final class Rollout {
   private final ByName<RolloutNode> scope;
   private final Selection selection;
   private final boolean ignoreStops;
-  private final BiPredicate<String, BatchState> admits;
+  private final Controls controls;
 
   private final MutableMembership members;
   private final SortedMap<String, BatchState> batches = new TreeMap<>();
@@ -41,9 +41,9 @@ public final class Rollout {
       List<String> departed,
       long maxMemberBytes,
       boolean ignoreStops,
-      BiPredicate<String, BatchState> admits,
+      Controls controls,
       Instant now) {
-    this.admits = admits;
+    this.controls = controls;
     this.departed = departed;
     this.compartments = compartments;
     this.scope = scope;
@@ -108,16 +108,20 @@ public final class Rollout {
         departed,
         maxMemberBytes,
         ignoreStops,
-        (_, batch) -> ignoreStops || !batch.shouldStop(),
-        Integer.MAX_VALUE,
+        new Controls((_, batch) -> ignoreStops || !batch.shouldStop(), Integer.MAX_VALUE, false),
         now);
   }
 
-  /// Runs the algorithm once, letting the caller decide whether more nodes may join a compartment's
-  /// batch.
+  /// How the caller restricts a rollout beyond its budgets and strategies.
   ///
   /// @param admits tests a compartment's name and its state after the last batch was evaluated
   /// @param maxJoining how many nodes may join in all compartments together
+  /// @param safetyLimitAtStart whether a failed batch stops its compartment if it began below the
+  ///   `safetyLimit`, rather than only if it ends below it
+  public record Controls(
+      BiPredicate<String, BatchState> admits, int maxJoining, boolean safetyLimitAtStart) {}
+
+  /// Runs the algorithm once, with the caller's restrictions.
   public static RolloutStep step(
       Membership membership,
       Compartments compartments,
@@ -126,8 +130,7 @@ public final class Rollout {
       List<String> departed,
       long maxMemberBytes,
       boolean ignoreStops,
-      BiPredicate<String, BatchState> admits,
-      int maxJoining,
+      Controls controls,
       Instant now) {
     return new Rollout(
             membership,
@@ -137,19 +140,19 @@ public final class Rollout {
             departed,
             maxMemberBytes,
             ignoreStops,
-            admits,
+            controls,
             now)
-        .run(membership, maxJoining);
+        .run(membership);
   }
 
-  private RolloutStep run(Membership membership, int maxJoining) {
+  private RolloutStep run(Membership membership) {
     members.drop();
     ByName<String> compartmentOf =
         compartments.assign(scope, selection, currentCompartments(membership));
     members.adoptWorking();
     SortedMap<String, BitSet> populations = populations(compartmentOf);
     List<CompartmentSpec> specs = new ArrayList<>(compartments.byName().values());
-    if (maxJoining < Integer.MAX_VALUE) {
+    if (controls.maxJoining() < Integer.MAX_VALUE) {
       // Named compartments get the few places first, because one of them may hold the canaries.
       specs.sort(Comparator.comparing(spec -> spec.name().equals(CompartmentSpec.DEFAULT)));
     }
@@ -158,7 +161,7 @@ public final class Rollout {
           spec,
           populations.getOrDefault(spec.name(), new BitSet()),
           membership,
-          maxJoining - admitted.size());
+          controls.maxJoining() - admitted.size());
     }
     membership.batches().keySet().stream()
         .filter(name -> !compartments.byName().containsKey(name))
@@ -179,11 +182,12 @@ public final class Rollout {
         !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
     CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
     CompartmentBatcher.Result result =
-        new CompartmentBatcher(spec, scope, population, members, slots)
+        new CompartmentBatcher(
+                spec, scope, population, members, slots, controls.safetyLimitAtStart())
             .run(
                 stored,
                 compartments.allAtOnce(),
-                batch -> admits.test(spec.name(), batch),
+                batch -> controls.admits().test(spec.name(), batch),
                 maxJoining);
     running.addAll(result.running());
     admitted.addAll(result.picked());

@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -164,7 +165,9 @@ public record FleetSnapshot(
 
   /// This snapshot with [NodeWrightView#inEffect] applied to each NodeWright.
   public FleetSnapshot inEffect() {
-    if (nodeWrights.values().stream().noneMatch(NodeWrightView::mayRollBack)) {
+    if (nodeWrights.values().stream().noneMatch(NodeWrightView::mayRollBack)
+        && revisions.values().stream()
+            .noneMatch(each -> each.state().result() == RevisionState.Result.ROLLED_BACK)) {
       return this;
     }
     SortedMap<String, NodeWrightView> views = new TreeMap<>(nodeWrights);

@@ -129,7 +129,7 @@ public record NodeWrightView(
     return new Place(spec.priority(), name);
   }
 
-  /// Whether an annotation may declare a rollback. If not, [#inEffect] changes nothing.
+  /// Whether an annotation may declare a rollback.
   public boolean mayRollBack() {
     return !annotations.rollbackTo().isEmpty() || !annotations.automatic().to().isEmpty();
   }
@@ -137,10 +137,10 @@ public record NodeWrightView(
   /// This NodeWright with the revision that its nodes should have. After a rollback by `onFailure`,
   /// the result has an earlier revision's packages in place of the spec's.
   public NodeWrightView inEffect(Collection<RevisionView> stored) {
-    if (!mayRollBack() || rollback.active()) {
+    Revisions revisions = Revisions.of(stored, name, uid);
+    if (rollback.undoes() || !(mayRollBack() || revisions.anyRolledBack())) {
       return this;
     }
-    Revisions revisions = Revisions.of(stored, name, uid);
     String id = RevisionId.of(spec.packages());
     if (annotations.automatic().from().equals(id)) {
       return revisions
@@ -148,11 +148,20 @@ public record NodeWrightView(
           .map(target -> returningTo(target, revisions))
           .orElseGet(this::withoutRollbackTarget);
     }
-    return annotations.declaresRollbackTo(id)
-        ? toBuilder()
-            .rollback(new Rollback(Rollback.Kind.REQUESTED, revisions.abandonedFor(id)))
-            .build()
-        : this;
+    Rollback undo =
+        annotations.declaresRollbackTo(id)
+            ? new Rollback(Rollback.Kind.REQUESTED, abandoned(id, spec.packages(), revisions))
+            : new Rollback(Rollback.Kind.NONE, revisions.leftToUndo(spec.packages()));
+    return undo.undoes() ? toBuilder().rollback(undo).build() : this;
+  }
+
+  private static List<PackageSpec> abandoned(
+      String id, SortedMap<String, PackageSpec> packages, Revisions revisions) {
+    List<PackageSpec> all = new ArrayList<>(revisions.abandonedFor(id));
+    revisions.leftToUndo(packages).stream()
+        .filter(each -> !all.contains(each))
+        .forEachOrdered(all::add);
+    return all;
   }
 
   /// The revision that `rollout undo` returns to by default. It is the spec's own revision if that
@@ -175,7 +184,7 @@ public record NodeWrightView(
 
   private NodeWrightView returningTo(RevisionView target, Revisions revisions) {
     List<PackageSpec> abandoned = new ArrayList<>(spec.packages().values());
-    abandoned.addAll(revisions.abandonedFor(target.id()));
+    abandoned.addAll(abandoned(target.id(), target.packages(), revisions));
     return toBuilder()
         .spec(spec.toBuilder().packages(target.packages()).build())
         .rollback(new Rollback(Rollback.Kind.AUTOMATIC, abandoned))

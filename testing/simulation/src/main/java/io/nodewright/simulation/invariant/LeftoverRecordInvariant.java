@@ -59,7 +59,7 @@ final class LeftoverRecordInvariant implements Invariant {
   private static boolean uninstalls(
       NodeWrightView nodeWright, PackageSpec spec, PackageRecordChange entry) {
     return ClusterState.uninstallRequested(nodeWright, spec)
-        || (nodeWright.rollback().active()
+        || (nodeWright.rollback().undoes()
             && entry.after().stream().anyMatch(PackageRecord::inUninstallCycle))
         || entry.before().getFirst().inUninstallCycle();
   }

@@ -59,6 +59,11 @@ final class RollbackGenerator {
       approveFor(between(5, 150));
       if (roll(3) > 0) {
         at(now, new UserAction.Undo(nodeWright));
+        if (random.roll(3, "edit in rollback", changes) == 0) {
+          at(
+              now.plusSeconds(3),
+              new UserAction.ChangeConfig(nodeWright, name, "b.conf", "after undo " + major));
+        }
       }
       now = now.plus(between(0, pick(List.of(15, 200))));
       fault.ifPresent(

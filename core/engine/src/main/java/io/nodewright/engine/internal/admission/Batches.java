@@ -76,11 +76,7 @@ public final class Batches {
                 departed,
                 StatusLimit.MAX_MEMBER_BYTES,
                 context.view().deleting(),
-                (compartment, batch) -> check(compartment, batch).isOpen(),
-                checks.nodes().stream()
-                    .mapToInt(AdmissionCheck::maxJoining)
-                    .min()
-                    .orElse(Integer.MAX_VALUE),
+                controls(checks),
                 context.now());
     this.running = nodes.placesOfNames(step.running());
     this.admitted = nodes.placesOfNames(step.admitted());
@@ -92,6 +88,18 @@ public final class Batches {
       compartmentHolds.values().removeIf(Holds.NONE::equals);
     }
     step.holds().forEach((name, hold) -> budgetHolds.put(name, BudgetMessages.held(hold)));
+  }
+
+  /// Without `onFailure`, a stop after the last batch would have no effect. With it, that batch
+  /// must be able to start a rollback too.
+  private Rollout.Controls controls(Checks checks) {
+    return new Rollout.Controls(
+        (compartment, batch) -> check(compartment, batch).isOpen(),
+        checks.nodes().stream()
+            .mapToInt(AdmissionCheck::maxJoining)
+            .min()
+            .orElse(Integer.MAX_VALUE),
+        OnFailureCheck.applies(context));
   }
 
   private Holds check(String compartment, BatchState batch) {

@@ -29,6 +29,7 @@ import java.util.function.Predicate;
 public final class OnFailureCheck implements AdmissionCheck {
   private final Scope scope;
   private final List<NodeFailure> failures = new ArrayList<>();
+  private final List<NodeFailure> belowThreshold = new ArrayList<>();
   private final Admission result;
   private Instant nextDue = Instant.MAX;
 
@@ -69,6 +70,8 @@ public final class OnFailureCheck implements AdmissionCheck {
           nextDue = failure.due().isBefore(nextDue) ? failure.due() : nextDue;
         } else if (failure.kind() == NodeFailure.Kind.PERSISTENT || !tolerated.test(node.name())) {
           failures.add(failure);
+        } else {
+          belowThreshold.add(failure);
         }
       }
       if (retrying(node) && !tolerated.test(node.name())) {
@@ -117,6 +120,15 @@ public final class OnFailureCheck implements AdmissionCheck {
   /// The message of the `RolloutStopped` condition; empty if the rollout is not stopped.
   public String message() {
     return failures.isEmpty() ? "" : cause() + "; " + remedy();
+  }
+
+  /// Why `onFailure` has not acted on a failed node; empty if none has failed, or it has acted.
+  public String toleratedMessage() {
+    if (!failures.isEmpty() || belowThreshold.isEmpty()) {
+      return "";
+    }
+    return "onFailure has not acted, because the DeploymentPolicy's failureThreshold was not reached below its safetyLimit; "
+        + belowThreshold.getFirst().cause();
   }
 
   private String cause() {

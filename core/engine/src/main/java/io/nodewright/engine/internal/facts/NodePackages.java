@@ -77,7 +77,7 @@ public record NodePackages(
             List.copyOf(
                 kept.owedKeys(
                     spec,
-                    kept.ref().equals(spec.ref()) || !targets.rollback().active()
+                    kept.ref().equals(spec.ref()) || !targets.rollback().undoes()
                         ? List.of()
                         : kept.keysOwedBy(spec))));
       }

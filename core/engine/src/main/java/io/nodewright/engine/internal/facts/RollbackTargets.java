@@ -35,7 +35,8 @@ final class RollbackTargets {
     Set<String> seen = new TreeSet<>();
     for (PackageSpec abandoned : rollback.abandoned()) {
       if (earlier.containsKey(abandoned.name())) {
-        all.computeIfPresent(abandoned.name(), (_, spec) -> withInterruptsOf(abandoned, spec));
+        all.computeIfPresent(
+            abandoned.name(), (_, spec) -> withInterruptsOf(abandoned, spec, rollback));
       } else if (seen.add(abandoned.name()) && abandoned.uninstallEnabled()) {
         all.put(
             abandoned.name(),
@@ -45,11 +46,16 @@ final class RollbackTargets {
     return all;
   }
 
-  private static PackageSpec withInterruptsOf(PackageSpec abandoned, PackageSpec spec) {
+  /// Config interrupts apply only during the rollback. Later, they would interrupt nodes that never
+  /// had the abandoned config.
+  private static PackageSpec withInterruptsOf(
+      PackageSpec abandoned, PackageSpec spec, Rollback rollback) {
     SortedMap<String, Interrupt.Of> interrupts = new TreeMap<>(spec.configInterrupts());
-    abandoned
-        .configInterrupts()
-        .forEach((key, interrupt) -> interrupts.merge(key, interrupt, RollbackTargets::merge));
+    if (rollback.active()) {
+      abandoned
+          .configInterrupts()
+          .forEach((key, interrupt) -> interrupts.merge(key, interrupt, RollbackTargets::merge));
+    }
     if (!abandoned.ref().equals(spec.ref())
         && abandoned.interrupt() instanceof Interrupt.Of interrupt) {
       interrupts.merge(
@@ -68,13 +74,14 @@ final class RollbackTargets {
   /// the version is not newer, or has no uninstall.
   static Optional<PackageSpec> uninstall(
       PackageSpec earlier, InstalledVersion version, Rollback rollback) {
-    if (!rollback.active()
+    if (!rollback.undoes()
         || !version.present()
         || !Version.lower(earlier.ref().version(), version.version())) {
       return Optional.empty();
     }
-    return Optional.of(
-            rollback.definition(new PackageRef(earlier.name(), version.version())).orElse(earlier))
+    return rollback
+        .definition(new PackageRef(earlier.name(), version.version()))
+        .or(() -> Optional.of(earlier).filter(_ -> rollback.active()))
         .filter(PackageSpec::uninstallEnabled)
         .map(
             spec ->

@@ -52,7 +52,7 @@ final class RollbackTrigger {
       return List.of(
           new Action.RecordRollback(view, rollback),
           context.event(
-              EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored())));
+              EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored(), false)));
     }
     // If the spec was reverted, the rollback continues, but the failed revision may be tried again.
     AutomaticRollback left =

@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.internal.admission.CanaryProgress;
 import io.nodewright.engine.internal.admission.OnFailureCheck;
+import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.NodeFailure;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
@@ -56,6 +57,9 @@ public final class RolloutReport {
   }
 
   void addTo(Conditions conditions) {
+    if (!stop.toleratedMessage().isEmpty()) {
+      conditions.set(RolloutStatus.STOPPED, false, "FailureTolerated", stop.toleratedMessage());
+    }
     awaited.ifPresent(
         wait ->
             conditions.set(
@@ -78,19 +82,26 @@ public final class RolloutReport {
     if (!context.view().rollback().automatic() || context.view().deleting()) {
       return Optional.empty();
     }
+    AutomaticRollback rollback = context.view().annotations().automatic();
+    CurrentRevision current = context.revision();
     return Optional.of(
         Verdict.onAllNodes(
             "",
             Reason.ROLLED_BACK,
-            rolledBack(context.view().annotations().automatic(), context.revision().stored()),
-            "change spec.packages, or revert it with `kubectl nodewright rollout undo %s`"
-                .formatted(context.name())));
+            rolledBack(rollback, current.stored(), current.complete()),
+            current.stored().find(rollback.to()).isPresent()
+                ? "change spec.packages, or revert it with `kubectl nodewright rollout undo %s`"
+                    .formatted(context.name())
+                : "restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"));
   }
 
-  static String rolledBack(AutomaticRollback rollback, Revisions revisions) {
-    return "revision %s was rolled back to revision %s because %s"
+  static String rolledBack(AutomaticRollback rollback, Revisions revisions, boolean finished) {
+    return "revision %s %s rolled back to revision %s because %s"
         .formatted(
-            name(rollback.from(), revisions), name(rollback.to(), revisions), rollback.cause());
+            name(rollback.from(), revisions),
+            finished ? "was" : "is being",
+            name(rollback.to(), revisions),
+            rollback.cause());
   }
 
   private static String name(String id, Revisions revisions) {

@@ -107,7 +107,7 @@ public final class OwnedConfigMaps {
       boolean stored =
           context.configMaps().keySet().stream()
               .anyMatch(ref -> ref.name().equals(spec.name()) && !ref.equals(spec.ref()));
-      if (!stored && !context.uninstalls(spec) && !context.view().rollback().active()) {
+      if (!stored && !context.uninstalls(spec) && !context.view().rollback().undoes()) {
         continue;
       }
       for (NodeContext node : scope.representatives().values()) {

@@ -81,8 +81,16 @@ public final class PackageWaitReporter {
                 cause.isEmpty() ? "" : "; last error: " + cause),
         failed.map(job -> (Since) new Since.At(job.created())).orElse(new Since.Unknown()),
         failed
-            .map(job -> remedyFor(job) + (unreachable(job) ? "" : " or change the package"))
-            .orElse("change the package"));
+                .map(job -> remedyFor(job) + (unreachable(job) ? "" : " or change the package"))
+                .orElse("change the package")
+            + withoutUninstall(spec));
+  }
+
+  private String withoutUninstall(PackageSpec spec) {
+    return spec.undo() == PackageSpec.Undo.NONE
+        ? ""
+        : "; to roll back without this uninstall, run `kubectl nodewright node reset %s --nodewright %s --abandon-uninstall`"
+            .formatted(node.name(), node.context().name());
   }
 
   private boolean unreachable(JobFacts job) {
