@@ -3,7 +3,6 @@ package io.nodewright.agent;
 import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.host.HostRoot;
-import io.nodewright.agent.host.PackageDirectory;
 import io.nodewright.agent.inspect.InspectionReport;
 import io.nodewright.agent.inspect.Inspector;
 import io.nodewright.agent.process.Capabilities;
@@ -118,10 +117,8 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
       HostRoot root = requireHost(inspect.root(), settings);
       PackageOnHost host =
           new PackageOnHost(root, inspect.copy(), settings, environment, streams, messages);
-      new PackageDirectory(root, inspect.copy())
-          .prepare(Path.of(settings.dataDir()), container.nodeFiles());
       report =
-          new Inspector(host.readConfig(), host.stepContext(), messages, stop)
+          new Inspector(host.load(container.nodeFiles()), host.stepContext(), messages, stop)
               .run(inspect.inspection(), inspect.stages());
     } catch (AgentFailure e) {
       report = InspectionReport.error(inspect.inspection(), List.of(e.text()));

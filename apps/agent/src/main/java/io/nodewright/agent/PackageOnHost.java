@@ -5,6 +5,7 @@ import io.nodewright.agent.config.Finding;
 import io.nodewright.agent.config.PackageConfig;
 import io.nodewright.agent.host.BoundedFileReader;
 import io.nodewright.agent.host.HostRoot;
+import io.nodewright.agent.host.PackageDirectory;
 import io.nodewright.agent.host.TempFiles;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.AgentLog;
@@ -30,7 +31,13 @@ record PackageOnHost(
     Agent.Streams streams,
     AgentLog messages) {
 
-  PackageConfig readConfig() throws AgentFailure {
+  /// Copies the package to the host unless it is there already, and reads its config.json.
+  PackageConfig load(Path nodeFiles) throws AgentFailure {
+    new PackageDirectory(root, copy).prepare(Path.of(settings.dataDir()), nodeFiles);
+    return readConfig();
+  }
+
+  private PackageConfig readConfig() throws AgentFailure {
     byte[] text;
     try {
       Path file = root.resolve(copy + "/config.json");

@@ -19,7 +19,6 @@ import io.nodewright.agent.settings.ResourceId;
 import io.nodewright.agent.step.PackageRun;
 import io.nodewright.agent.step.StepCompletionTracker;
 import java.io.IOException;
-import java.nio.file.Path;
 
 /// Carries out a run once its arguments and settings are validated: prepares the host, then
 /// performs the interrupt, or reads config.json and runs the steps.
@@ -29,14 +28,12 @@ record RunSequence(Agent agent, Invocation.Run run, PackageOnHost host) {
     if (host.settings().copyResolv()) {
       ResolvConf.copy(agent.container().resolvConf(), host.root(), host.tempFiles());
     }
-    PackageDirectory copy = new PackageDirectory(host.root(), run.copy());
     if (run.mode() == Mode.INTERRUPT) {
-      copy.prepareEmpty();
+      new PackageDirectory(host.root(), host.copy()).prepareEmpty();
       interrupt();
       return;
     }
-    copy.prepare(Path.of(host.settings().dataDir()), agent.container().nodeFiles());
-    PackageConfig config = host.readConfig();
+    PackageConfig config = host.load(agent.container().nodeFiles());
     logVersionMismatch(config);
     packageRun(config).run();
   }
