@@ -193,7 +193,7 @@ class RolloutCommandsTest {
           () -> status().completeNodes().equals("4/4") && app.cordoned().isEmpty());
       assertEquals(firstRevision, app.files());
       assertTrue(status().trueCondition("Ready").isEmpty());
-      assertContains(succeeds("explain app"), "rolled back to revision 1 because");
+      assertContains(succeeds("explain app"), "was rolled back to revision 1 because");
       assertContains(succeeds("package status app --nodewright app"), "1.0.0");
     } else {
       assertContains(

@@ -370,7 +370,7 @@ public final class ClusterState {
     NodeWrightView view = views().nodeWright(after);
     boolean gated = autoTaints(nodeWrights.put(name, view));
     set(TrackedFlag.paused(name), view.paused(), change.at());
-    set(TrackedFlag.rollingBack(name), view.rollback().undoes(), change.at());
+    set(TrackedFlag.rollingBack(name), view.rollback().active(), change.at());
     set(TrackedFlag.disabled(name), view.disabled(), change.at());
     boolean sameSpec =
         change.before() instanceof NodeWright before

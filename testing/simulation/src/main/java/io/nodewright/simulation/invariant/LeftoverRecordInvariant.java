@@ -59,7 +59,8 @@ final class LeftoverRecordInvariant implements Invariant {
   private static boolean uninstalls(
       NodeWrightView nodeWright, PackageSpec spec, PackageRecordChange entry) {
     return ClusterState.uninstallRequested(nodeWright, spec)
-        || (nodeWright.rollback().undoes()
+        || ((nodeWright.rollback().active()
+                || nodeWright.rollback().definition(entry.ref()).isPresent())
             && entry.after().stream().anyMatch(PackageRecord::inUninstallCycle))
         || entry.before().getFirst().inUninstallCycle();
   }

@@ -3,6 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.simulation.server.Change;
+import java.util.Optional;
 
 /// Invariant `V-uninstall-start`: `uninstall` never starts while another stage of the package is in
 /// progress. A rollback abandons that stage instead, and `V-one-job` checks that its Job is gone.
@@ -23,7 +24,11 @@ final class UninstallStartInvariant implements Invariant {
         continue;
       }
       findings.checked(id());
-      boolean abandoned = context.mayRollBack(entry.nodeWright());
+      boolean abandoned =
+          context.mayRollBack(entry.nodeWright())
+              || Optional.ofNullable(context.state().nodeWrights().get(entry.nodeWright()))
+                  .flatMap(view -> view.rollback().definition(entry.ref()))
+                  .isPresent();
       if (entry.before().getFirst().state() == StageState.IN_PROGRESS && !abandoned) {
         findings.violated(id(), context.at(), entry + ": its stage was in progress");
       }
