@@ -188,6 +188,12 @@ spec:
                                 - reboot
                                 - noop
                                 - restartAllServices
+                            when:
+                              description: "Whether every node is drained and interrupted (Always, the default), or only those on which the package's needs-interrupt step asks for it (Required)."
+                              type: string
+                              enum:
+                                - Always
+                                - Required
                           required:
                             - type
                           type: object
@@ -330,6 +336,12 @@ spec:
                               - reboot
                               - noop
                               - restartAllServices
+                          when:
+                            description: "Whether every node is drained and interrupted (Always, the default), or only those on which the package's needs-interrupt step asks for it (Required)."
+                            type: string
+                            enum:
+                              - Always
+                              - Required
                         required:
                           - type
                         type: object
@@ -338,6 +350,26 @@ spec:
                         maxLength: 43
                         pattern: "^[a-z][-a-z0-9]{0,41}[a-z]$"
                         type: string
+                      recheck:
+                        description: "Periodically runs the package's check steps on nodes that are in service, and compares its root_dir files, to detect drift."
+                        properties:
+                          every:
+                            description: "How often to check each node, such as 24h. At least 10s."
+                            type: string
+                            maxLength: 32
+                            x-kubernetes-validations:
+                              - rule: "self.matches('^([0-9]{1,6}([.][0-9]+)?[smh])+$') && duration(self) >= duration('10s')"
+                                messageExpression: "'\"' + self + '\" is not a duration of 10s or more; use e.g. 30m, 24h or 168h'"
+                                message: "is not a duration of 10s or more; use e.g. 30m, 24h or 168h"
+                          onDrift:
+                            description: "Whether drift is only reported (Report, the default), or the package runs again on that node (Repair)."
+                            type: string
+                            enum:
+                              - Report
+                              - Repair
+                        required:
+                          - every
+                        type: object
                       resources:
                         description: Requests and limits of the package's containers. Set all four fields or none.
                         properties:
@@ -504,6 +536,9 @@ spec:
                       type: array
                       maxItems: 20
                       x-kubernetes-list-type: atomic
+                    preflight:
+                      description: "Pulls and validates the packages on each node before it is cordoned. Their stages then run the pulled digests, without a registry."
+                      type: boolean
                     revisionHistoryLimit:
                       description: How many revisions of packages to keep. Defaults to 10. Revisions that are still in use are kept beyond this limit.
                       format: int32

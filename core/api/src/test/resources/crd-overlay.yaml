@@ -73,6 +73,12 @@ schema:
     - at: [spec.packages.*.interrupt.type, spec.packages.*.configInterrupts.*.type]
       add: {enum: [service, reboot, noop, restartAllServices]}
 
+    - at: [spec.packages.*.interrupt.when, spec.packages.*.configInterrupts.*.when]
+      add: {enum: [Always, Required]}
+
+    - at: [spec.packages.*.recheck.onDrift]
+      add: {enum: [Report, Repair]}
+
     - at:
         - spec.packages.*.resources.cpuRequest
         - spec.packages.*.resources.cpuLimit
@@ -198,6 +204,14 @@ schema:
             message: is not a duration; use e.g. 90s, 10m or 1h30m
           - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
             message: drainConfig.volumeDetachTimeout must be greater than or equal to 0
+
+    - at: [spec.packages.*.recheck.every]
+      add:
+        maxLength: 32
+        x-kubernetes-validations:
+          - rule: "self.matches('^([0-9]{1,6}([.][0-9]+)?[smh])+$') && duration(self) >= duration('10s')"
+            messageExpression: "'\"' + self + '\" is not a duration of 10s or more; use e.g. 30m, 24h or 168h'"
+            message: is not a duration of 10s or more; use e.g. 30m, 24h or 168h
 
     - at: [spec.packages.*.stageTimeout]
       add:

@@ -200,6 +200,13 @@ public final class Keys {
   /// that each event is emitted once.
   public static final String TOLD = PREFIX + "told";
 
+  /// Annotation of inspection Jobs: identifies the question that the Job answers.
+  public static final String INSPECTION_ID = PREFIX + "inspection-id";
+
+  /// Annotation of Jobs that run the digests that a preflight pulled. Each line has a container, a
+  /// space, and its image as the spec or the operator's settings name it.
+  public static final String PINNED_IMAGES = PREFIX + "pinned-images";
+
   /// Label of node-metadata ConfigMaps: the NodeWright's name.
   public static final String NODE_METADATA = PREFIX + "skyhook-node-meta";
 

@@ -44,8 +44,7 @@ public final class Names {
 
   public static String packageJob(JobKey key) {
     PackageRef ref = key.ref();
-    return hashed(
-        LABEL_MAX, key.nodeWright(), ref.name(), ref.version(), key.stage().word(), key.node());
+    return hashed(LABEL_MAX, key.nodeWright(), ref.name(), ref.version(), key.word(), key.node());
   }
 
   /// Name of an interrupt Job. It omits the package, so that only one interrupt of a type runs on

@@ -2,6 +2,7 @@ package io.nodewright.engine;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.status.PublishedStatus;
@@ -32,6 +33,7 @@ import java.util.TreeSet;
 ///   back in the next snapshot, so that each is emitted once. It is not persisted, so a restart
 ///   repeats the events.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
+/// @param drift one entry for each node and package that has `recheck` or has been verified
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record Decision(
@@ -44,7 +46,34 @@ public record Decision(
     Instant requeueAt,
     SortedSet<String> podsWanted,
     SortedMap<String, String> emittedEvents,
-    List<String> slotsWanted) {
+    List<String> slotsWanted,
+    List<DriftFinding> drift) {
+
+  /// A decision without drift findings.
+  public Decision(
+      String nodeWright,
+      List<NodeActions> nodes,
+      List<Action> own,
+      List<Verdict> verdicts,
+      PublishedStatus status,
+      List<String> logs,
+      Instant requeueAt,
+      SortedSet<String> podsWanted,
+      SortedMap<String, String> emittedEvents,
+      List<String> slotsWanted) {
+    this(
+        nodeWright,
+        nodes,
+        own,
+        verdicts,
+        status,
+        logs,
+        requeueAt,
+        podsWanted,
+        emittedEvents,
+        slotsWanted,
+        List.of());
+  }
 
   /// A decision that requests no MaintenancePolicy slots.
   public Decision(
@@ -75,6 +104,7 @@ public record Decision(
     own = List.copyOf(own);
     verdicts = verdicts instanceof Verdicts made ? made : List.copyOf(verdicts);
     logs = List.copyOf(logs);
+    drift = List.copyOf(drift);
     slotsWanted = List.copyOf(slotsWanted);
     podsWanted =
         podsWanted.isEmpty()

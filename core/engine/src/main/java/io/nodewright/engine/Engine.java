@@ -112,7 +112,8 @@ public final class Engine {
             result.requeueAt(),
             result.podsWanted(),
             result.emitted(),
-            result.slotsWanted());
+            result.slotsWanted(),
+            result.drift());
     cache.put(decision, result.validity().of(snapshot));
     return decision;
   }

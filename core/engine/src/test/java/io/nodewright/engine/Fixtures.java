@@ -2,6 +2,7 @@ package io.nodewright.engine;
 
 import io.nodewright.engine.drain.DrainSettings;
 import io.nodewright.engine.lifecycle.EnvEntry;
+import io.nodewright.engine.lifecycle.InspectionSettings;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Limit;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -25,7 +26,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Builders for nodes, packages and NodeWrights. They are healthy by default, so a test sets only
@@ -110,6 +113,10 @@ public final class Fixtures {
     private Limit stageTimeout = new Limit.Inherited();
     private boolean uninstallEnabled;
     private boolean uninstallApply;
+    private boolean optionalInterrupt;
+    private final SortedSet<String> optionalKeys = new TreeSet<>();
+    private Duration recheckEvery = Duration.ZERO;
+    private boolean repairs;
 
     PackageBuilder(String name, String version) {
       this.ref = new PackageRef(name, version);
@@ -177,22 +184,49 @@ public final class Fixtures {
       return this;
     }
 
+    /// Sets `when: Required` on the package's own interrupt.
+    public PackageBuilder whenRequired() {
+      optionalInterrupt = true;
+      return this;
+    }
+
+    /// Sets `when: Required` on an entry of `configInterrupts`.
+    public PackageBuilder whenRequired(String key) {
+      optionalKeys.add(key);
+      return this;
+    }
+
+    public PackageBuilder recheck(Duration every) {
+      recheckEvery = every;
+      return this;
+    }
+
+    public PackageBuilder repairing() {
+      repairs = true;
+      return this;
+    }
+
     public PackageSpec build() {
       return new PackageSpec(
-          ref,
-          image,
-          "",
-          agentImage,
-          interrupt,
-          dependsOn,
-          configMap,
-          configInterrupts,
-          env,
-          resources,
-          new Limit.Inherited(),
-          stageTimeout,
-          uninstallEnabled,
-          uninstallApply);
+              ref,
+              image,
+              "",
+              agentImage,
+              interrupt,
+              dependsOn,
+              configMap,
+              configInterrupts,
+              env,
+              resources,
+              new Limit.Inherited(),
+              stageTimeout,
+              uninstallEnabled,
+              uninstallApply)
+          .toBuilder()
+              .inspection(
+                  new InspectionSettings(
+                      optionalInterrupt, optionalKeys, recheckEvery, repairs, false))
+              .build();
     }
   }
 
@@ -299,17 +333,27 @@ public final class Fixtures {
           new RolloutSettings(
               Stream.of(steps).map(step -> PauseStep.parse(step).orElseThrow()).toList(),
               rollout.onFailure(),
-              rollout.historyLimit());
+              rollout.historyLimit(),
+              rollout.preflight());
       return this;
     }
 
     public NodeWrightBuilder onFailure(RolloutSettings.OnFailure action) {
-      rollout = new RolloutSettings(rollout.pauseAt(), action, rollout.historyLimit());
+      rollout =
+          new RolloutSettings(
+              rollout.pauseAt(), action, rollout.historyLimit(), rollout.preflight());
+      return this;
+    }
+
+    public NodeWrightBuilder preflight() {
+      rollout =
+          new RolloutSettings(rollout.pauseAt(), rollout.onFailure(), rollout.historyLimit(), true);
       return this;
     }
 
     public NodeWrightBuilder historyLimit(int limit) {
-      rollout = new RolloutSettings(rollout.pauseAt(), rollout.onFailure(), limit);
+      rollout =
+          new RolloutSettings(rollout.pauseAt(), rollout.onFailure(), limit, rollout.preflight());
       return this;
     }
 

@@ -29,6 +29,7 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.status.Verdicts;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -145,12 +146,13 @@ class NodeClassTest {
             .step(),
         batches.step());
     ConfigDelivery gates = new ConfigDelivery(context, scope);
-    SharedPlanState alike = new SharedPlanState(gates, new NodeOrderAssigner(context));
+    SharedPlanState alike =
+        new SharedPlanState(gates, new NodeOrderAssigner(context), Instant.EPOCH);
     NodePlans plans =
         planner.plan(
             batches,
             new NodeStartThrottle(Integer.MAX_VALUE),
-            new SharedPlanState(gates, new NodeOrderAssigner(context)),
+            new SharedPlanState(gates, new NodeOrderAssigner(context), Instant.EPOCH),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {
       NodeContext node = alone.get(i);

@@ -3,6 +3,7 @@ package io.nodewright.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
@@ -91,6 +92,7 @@ public final class TestFleet {
   private final List<Action> lastActions = new ArrayList<>();
   private final List<Action> allActions = new ArrayList<>();
   private final TestPods pods = new TestPods();
+  private final TestHosts hosts = new TestHosts();
   private final SortedMap<String, String> busy = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, String>> emittedEvents = new TreeMap<>();
   private final SortedMap<JobKey, InterruptJob> interrupts =
@@ -409,7 +411,10 @@ public final class TestFleet {
     return updateJob(
         node,
         packageName,
-        job -> with(job, new JobPhase.Complete(now), job.attempts(), job.failedAttempts()));
+        job ->
+            job.key().inspects()
+                ? hosts.inspect(job, now)
+                : with(job, new JobPhase.Complete(now), job.attempts(), job.failedAttempts()));
   }
 
   /// Fails one attempt with exit code 1. The Job keeps retrying.
@@ -936,6 +941,7 @@ public final class TestFleet {
       case Action.CheckEviction(var pod, var _, var nodeWright) ->
           pods.check(pod, nodeWright.name(), now);
       case Action.CreateInterruptJob(InterruptJob job) -> create(job);
+      case Action.CreateInspectionJob(InspectionJob job) -> create(job);
       case Action.EndInterruptJob(JobFacts seen, int _, String cause) ->
           jobs.computeIfPresent(
               seen.name(),
@@ -1019,6 +1025,13 @@ public final class TestFleet {
                     job.spec(), job.key().stage(), "example/agent:7.0.0", job.configKeys()))
             .ownerUid(job.nodeWrightUid())
             .build());
+  }
+
+  private void create(InspectionJob job) {
+    JobFacts created = TestHosts.job(job, name(job.key()), "job-" + ++serial, now);
+    if (jobs.put(created.name(), created) != null) {
+      throw new AssertionError("Job exists: " + job.key());
+    }
   }
 
   private void create(InterruptJob job) {
@@ -1384,6 +1397,10 @@ public final class TestFleet {
     return this;
   }
 
+  TestHosts hosts() {
+    return hosts;
+  }
+
   public TestPods pods() {
     return pods;
   }
@@ -1479,12 +1496,7 @@ public final class TestFleet {
 
   private static String name(JobKey key) {
     return String.join(
-        "-",
-        key.nodeWright(),
-        key.ref().name(),
-        key.ref().version(),
-        key.stage().word(),
-        key.node());
+        "-", key.nodeWright(), key.ref().name(), key.ref().version(), key.word(), key.node());
   }
 
   private static JobFacts with(

@@ -78,6 +78,7 @@ record ClusterModel(
         case Action.TaintNode taint -> nodes.patch(taint.seen().name(), TaintPatches.of(taint));
         case Action.SetNodeConditions conditions -> nodes.setConditions(conditions);
         case Action.CreateStageJob(var job) -> jobs.create(job, settings.agentImage(), now);
+        case Action.CreateInspectionJob(var job) -> jobs.create(job, settings.agentImage(), now);
         case Action.CreateInterruptJob(var job) -> jobs.create(job, settings.agentImage(), now);
         case Action.EndInterruptJob end ->
             jobs.end(end.seen(), new JobPhase.Failed("BackoffLimitExceeded", end.cause(), now));

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.InterruptRun;
@@ -52,6 +53,16 @@ final class JobModel {
     create(job.key(), job.nodeWrightUid(), template, job.covers(), run, now);
   }
 
+  void create(InspectionJob job, String agentImage, Instant now) {
+    create(
+        job.key(),
+        job.pod().nodeWrightUid(),
+        InspectionModel.template(job, agentImage),
+        new TreeSet<>(),
+        InterruptRun.NONE,
+        now);
+  }
+
   private void create(
       JobKey key,
       String owner,
@@ -75,7 +86,12 @@ final class JobModel {
             .flatMap(List::stream)
             .filter(job -> job.phase() instanceof JobPhase.Unfinished && !job.suspended())
             .toList();
-    running.forEach(job -> end(job, new JobPhase.Complete(now)));
+    running.forEach(
+        job ->
+            put(
+                job.key().inspects()
+                    ? InspectionModel.completed(job, now)
+                    : job.toBuilder().phase(new JobPhase.Complete(now)).build()));
     return running;
   }
 

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.PodStatus;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
+import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobKey;
 import java.time.Instant;
@@ -43,7 +44,8 @@ public final class AttemptViews {
     }
     Optional<JobKey> annotated =
         PackageIdentity.parse(NullDefaults.map(meta.getAnnotations()).get(Keys.PACKAGE))
-            .map(known -> new JobKey(nodeWright, known.ref(), known.stage(), node));
+            .map(known -> new JobKey(nodeWright, known.ref(), known.stage(), node))
+            .or(() -> InspectionJobs.key(meta, nodeWright, node));
     return annotated
         .or(() -> JobLabels.key(labels, nodeWright, node))
         .map(
@@ -101,7 +103,16 @@ public final class AttemptViews {
                     NullDefaults.text(stored.getImage()),
                     NullDefaults.number(stored.getRestartCount(), 0),
                     state,
-                    lastMessage(stored.getLastState())));
+                    lastMessage(stored.getLastState()),
+                    imageId(stored)));
+  }
+
+  /// Only inspections use the ID, and it would enlarge the cache entry of every other Pod.
+  private static String imageId(ContainerStatus stored) {
+    return InspectionJob.CONTAINER.equals(stored.getName())
+            || InspectionJob.COPY_CONTAINER.equals(stored.getName())
+        ? NullDefaults.text(stored.getImageID())
+        : "";
   }
 
   private static String lastMessage(@Nullable ContainerState last) {

@@ -62,7 +62,7 @@ public final class InterruptJobs {
             .withSpec(spec.build())
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(wanted)));
-    return job;
+    return PinnedImages.pin(job, wanted.pulledImages());
   }
 
   private static Map<String, String> annotations(InterruptJob wanted, String identity) {

@@ -21,7 +21,7 @@ final class JobLabels {
     Map<String, String> labels = new TreeMap<>();
     labels.put(Keys.NAME, key.nodeWright());
     labels.put(Keys.PACKAGE, Names.packageLabel(key.ref()));
-    labels.put(Keys.STAGE, key.stage().word());
+    labels.put(Keys.STAGE, key.word());
     labels.put(Keys.NODE, Names.labelValue(key.node()));
     labels.put(Keys.GENERATION, Long.toString(generation));
     return labels;

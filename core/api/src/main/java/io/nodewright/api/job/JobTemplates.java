@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.value.EnvEntries;
 import io.nodewright.api.value.NullDefaults;
@@ -30,7 +31,7 @@ final class JobTemplates {
   private JobTemplates() {}
 
   /// @param packageName determines which volume holds the config files
-  static JobTemplate read(PodSpec pod, String packageName) {
+  static JobTemplate read(PodSpec pod, String packageName, Map<String, String> annotations) {
     List<Container> init = NullDefaults.list(pod.getInitContainers());
     if (init.isEmpty()) {
       return new JobTemplate(
@@ -41,16 +42,17 @@ final class JobTemplates {
     Container agent = interrupt ? first : init.get(1);
     return new JobTemplate(
         init.stream().map(each -> NullDefaults.text(each.getName())).toList(),
-        interrupt ? mainImage(pod) : NullDefaults.text(first.getImage()),
-        NullDefaults.text(agent.getImage()),
+        interrupt ? mainImage(pod, annotations) : PinnedImages.requested(first, annotations),
+        PinnedImages.requested(agent, annotations),
         packageEnv(NullDefaults.list(agent.getEnv())),
         resources(first.getResources()),
-        configKeys(NullDefaults.list(first.getVolumeMounts()), Names.packageVolume(packageName)));
+        configKeys(NullDefaults.list(first.getVolumeMounts()), Names.packageVolume(packageName)),
+        annotations.getOrDefault(Keys.INSPECTION_ID, ""));
   }
 
-  private static String mainImage(PodSpec pod) {
+  private static String mainImage(PodSpec pod, Map<String, String> annotations) {
     List<Container> main = NullDefaults.list(pod.getContainers());
-    return main.isEmpty() ? "" : NullDefaults.text(main.getFirst().getImage());
+    return main.isEmpty() ? "" : PinnedImages.requested(main.getFirst(), annotations);
   }
 
   /// The package's own variables: `all` without the operator's variables at its end. A package

@@ -65,7 +65,7 @@ public final class JobViews {
         meta.getDeletionTimestamp() != null,
         spec.getTtlSecondsAfterFinished() != null,
         status == null ? 0 : NullDefaults.number(status.getFailed(), 0),
-        JobTemplates.read(pod, key.ref().name()),
+        JobTemplates.read(pod, key.ref().name(), annotations),
         key.stage().isInterrupt()
             ? CoveredPackages.parse(annotations.get(Keys.COVERS), key.ref())
             : Collections.emptySortedSet(),
@@ -111,6 +111,7 @@ public final class JobViews {
     return PackageIdentity.parse(NullDefaults.map(meta.getAnnotations()).get(Keys.PACKAGE))
         .or(() -> identityOf(template.getMetadata()))
         .map(known -> new JobKey(nodeWright, known.ref(), known.stage(), node))
+        .or(() -> InspectionJobs.key(meta, nodeWright, node))
         .or(() -> JobLabels.key(labels, nodeWright, node));
   }
 

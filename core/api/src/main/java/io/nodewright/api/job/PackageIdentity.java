@@ -54,16 +54,30 @@ public record PackageIdentity(
 
   /// The annotation's value: compact JSON with its fields in a fixed order.
   public String json() {
+    return json(stage.word());
+  }
+
+  String json(String stageOrInspection) {
     ObjectNode json = JSON.createObjectNode();
     json.put("name", ref.name());
     json.put("version", ref.version());
     json.put("skyhook", nodeWright);
-    json.put("stage", stage.word());
+    json.put("stage", stageOrInspection);
     json.put("image", image);
     if (!containerSha.isEmpty()) {
       json.put("containerSHA", containerSha);
     }
     return JSON.writeValueAsString(json);
+  }
+
+  /// Parses only the package's name and version; empty if they are malformed.
+  static Optional<PackageRef> ref(String text) {
+    try {
+      JsonNode json = JSON.readTree(text);
+      return Optional.of(new PackageRef(member(json, "name"), member(json, "version")));
+    } catch (JacksonException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
   }
 
   private static String member(JsonNode json, String name) {

@@ -10,13 +10,18 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobTemplate;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Resources;
+import io.nodewright.engine.lifecycle.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The containers of a stage's Pod. Three init containers copy the package to the host, run the
@@ -27,6 +32,9 @@ final class StageContainers {
   /// run overwrites the files.
   private static final String COPY =
       "set -e; dst=\"/root${SKYHOOK_DIR:?}\"; mkdir -p \"$dst\"; cp -R /skyhook-package/* \"$dst\"";
+
+  private static final String REMOVE_EARLIER_COPY =
+      "case ${SKYHOOK_DIR:?} in */inspections/?*/?*) rm -rf \"/root${SKYHOOK_DIR%/*}\" 2>/dev/null ;; esac; ";
 
   private static final Map<String, Quantity> MAIN_RESOURCES =
       Map.of("cpu", new Quantity("100m"), "memory", new Quantity("20Mi"));
@@ -56,6 +64,45 @@ final class StageContainers {
         copy,
         agent(stage, names.get(1), word, mounts),
         agent(stage, names.get(2), word + "-check", mounts));
+  }
+
+  /// The init containers of an inspection: copy the package, and run the agent.
+  ///
+  /// The copy is apart from those of the stages, because the agent takes such a copy as evidence
+  /// that the version has run. It replaces the previous inspection's, if the image has `rm`.
+  List<Container> inspection(InspectionJob job) {
+    StageJob pod = job.pod();
+    PackageSpec spec = pod.spec();
+    Inspection kind = job.key().inspection();
+    String copyDir =
+        String.join(
+            "/",
+            settings.copyDirRoot(),
+            job.key().nodeWright(),
+            "inspections",
+            spec.name(),
+            InspectionResult.hash(kind, spec));
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                (kind == Inspection.STILL_NEEDS_INTERRUPT ? Inspection.NEEDS_INTERRUPT : kind)
+                    .word(),
+                JobLayout.ROOT_MOUNT_PATH,
+                copyDir));
+    if (!job.stages().isEmpty()) {
+      arguments.add(job.stages().stream().map(Stage::word).collect(Collectors.joining(",")));
+    }
+    return List.of(
+        privileged(InspectionJob.COPY_CONTAINER, spec.pulledImage(), spec, mounts(pod))
+            .withCommand("/bin/sh")
+            .withArgs("-c", REMOVE_EARLIER_COPY + COPY)
+            .withEnv(AgentVariables.variable(JobLayout.COPY_DIR, copyDir))
+            .build(),
+        privileged(
+                InspectionJob.CONTAINER, spec.agentImage(settings.agentImage()), spec, mounts(pod))
+            .withArgs(arguments)
+            .withEnv(environment(pod))
+            .build());
   }
 
   /// The no-op main container. It uses the package's image, which is known to have a shell.

@@ -1,5 +1,6 @@
 package io.nodewright.api.job;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -40,8 +41,13 @@ public final class StageJobs {
     if (key.stage().isInterrupt()) {
       throw new IllegalStateException("an interrupt stage is no package stage: " + key);
     }
+    return build(stage, PackageIdentity.of(key, stage.spec()).json(), containers.init(stage));
+  }
+
+  /// @param identity the value of the package annotation
+  Job build(StageJob stage, String identity, List<Container> init) {
+    JobKey key = stage.key();
     Map<String, String> labels = JobLabels.of(key, stage.generation());
-    String identity = PackageIdentity.of(key, stage.spec()).json();
     Job job =
         new JobBuilder()
             .withNewMetadata()
@@ -64,8 +70,8 @@ public final class StageJobs {
             .withPodReplacementPolicy("Failed")
             .endSpec()
             .build();
-    job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(stage)));
-    return job;
+    job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(stage, init)));
+    return PinnedImages.pin(job, stage.pulledImages());
   }
 
   private static PodFailurePolicy ignoringDisruptions() {
@@ -80,7 +86,7 @@ public final class StageJobs {
         .build();
   }
 
-  private PodSpec pod(StageJob stage) {
+  private PodSpec pod(StageJob stage, List<Container> init) {
     PodSpecBuilder pod =
         new PodSpecBuilder()
             .withNodeName(stage.key().node())
@@ -91,7 +97,7 @@ public final class StageJobs {
             .withEnableServiceLinks(false)
             .withTolerations(tolerations.of(stage.additionalTolerations()))
             .withVolumes(volumes(stage))
-            .withInitContainers(containers.init(stage))
+            .withInitContainers(init)
             .withContainers(containers.main(stage.spec()));
     if (!stage.timeout().isZero()) {
       pod.withActiveDeadlineSeconds(Math.max(1, Durations.wholeSeconds(stage.timeout())));

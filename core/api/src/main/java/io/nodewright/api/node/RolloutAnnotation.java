@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Encodes and decodes a node's `rollout_<name>` annotation, which holds its rollout order, batch,
-/// drain progress and history.
+/// drain progress, history and inspection results.
 public final class RolloutAnnotation {
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -49,7 +49,8 @@ public final class RolloutAnnotation {
         json.path("disrupting").booleanValue(false),
         json.path("bootID").stringValue(""),
         readDrain(json.path("drain")),
-        NodeHistories.read(json.path("history")));
+        NodeHistories.read(json.path("history")),
+        InspectionResults.read(json.path("inspections")));
   }
 
   private static DrainRecord readDrain(JsonNode json) {
@@ -62,7 +63,7 @@ public final class RolloutAnnotation {
         : DrainRecord.NONE;
   }
 
-  private static Instant time(JsonNode json) {
+  static Instant time(JsonNode json) {
     return Times.parse(json.stringValue("")).orElse(Instant.EPOCH);
   }
 
@@ -96,6 +97,9 @@ public final class RolloutAnnotation {
     }
     if (!record.history().runs().isEmpty()) {
       NodeHistories.write(record.history(), json.putArray("history"));
+    }
+    if (!record.inspections().isEmpty()) {
+      InspectionResults.write(record.inspections(), json.putObject("inspections"));
     }
     return JSON.writeValueAsString(json);
   }

@@ -24,14 +24,15 @@ public final class Conditions {
         NullDefaults.text(stored.getReason()),
         NullDefaults.text(stored.getMessage()),
         stored.getObservedGeneration() == null ? 0 : stored.getObservedGeneration(),
-        Times.parse(stored.getLastTransitionTime()).orElse(Instant.EPOCH));
+        Times.parse(stored.getLastTransitionTime()).orElse(Instant.EPOCH),
+        "Unknown".equals(stored.getStatus()));
   }
 
   public static io.fabric8.kubernetes.api.model.Condition write(Condition condition) {
     io.fabric8.kubernetes.api.model.Condition stored =
         new io.fabric8.kubernetes.api.model.Condition();
     stored.setType(condition.deprecatedTwin() ? Keys.PREFIX + condition.type() : condition.type());
-    stored.setStatus(condition.holds() ? "True" : "False");
+    stored.setStatus(condition.unknown() ? "Unknown" : condition.holds() ? "True" : "False");
     stored.setReason(condition.reason());
     stored.setMessage(condition.message());
     stored.setObservedGeneration(condition.observedGeneration());

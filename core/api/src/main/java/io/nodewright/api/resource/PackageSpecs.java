@@ -56,20 +56,22 @@ final class PackageSpecs {
   private PackageSpec read(String path, PackageRef ref, PackageDefinition stored) {
     UninstallSettings uninstall = stored.uninstall();
     return new PackageSpec(
-        ref,
-        NullDefaults.text(stored.image()),
-        NullDefaults.text(stored.containerSHA()),
-        NullDefaults.text(stored.agentImageOverride()),
-        ownInterrupt(path + ".interrupt", stored.interrupt()),
-        new TreeMap<>(NullDefaults.map(stored.dependsOn())),
-        new TreeMap<>(NullDefaults.map(stored.configMap())),
-        configInterrupts(path + ".configInterrupts", NullDefaults.map(stored.configInterrupts())),
-        EnvEntries.read(NullDefaults.list(stored.env())),
-        resources(path + ".resources", stored.resources()),
-        limit(path + ".gracefulShutdown", stored.gracefulShutdown()),
-        limit(path + ".stageTimeout", stored.stageTimeout()),
-        uninstall != null && NullDefaults.flag(uninstall.enabled(), false),
-        uninstall != null && NullDefaults.flag(uninstall.apply(), false));
+            ref,
+            NullDefaults.text(stored.image()),
+            NullDefaults.text(stored.containerSHA()),
+            NullDefaults.text(stored.agentImageOverride()),
+            ownInterrupt(path + ".interrupt", stored.interrupt()),
+            new TreeMap<>(NullDefaults.map(stored.dependsOn())),
+            new TreeMap<>(NullDefaults.map(stored.configMap())),
+            configInterrupts(
+                path + ".configInterrupts", NullDefaults.map(stored.configInterrupts())),
+            EnvEntries.read(NullDefaults.list(stored.env())),
+            resources(path + ".resources", stored.resources()),
+            limit(path + ".gracefulShutdown", stored.gracefulShutdown()),
+            limit(path + ".stageTimeout", stored.stageTimeout()),
+            uninstall != null && NullDefaults.flag(uninstall.enabled(), false),
+            uninstall != null && NullDefaults.flag(uninstall.apply(), false))
+        .toBuilder().inspection(InspectionSpecs.read(path, stored, problems)).build();
   }
 
   private Interrupt ownInterrupt(String path, @Nullable InterruptDefinition stored) {

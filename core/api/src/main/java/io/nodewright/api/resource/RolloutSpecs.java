@@ -26,7 +26,8 @@ final class RolloutSpecs {
     return new RolloutSettings(
         pauseAt(NullDefaults.list(stored.pauseAt()), problems),
         onFailure(stored.onFailure(), problems),
-        limit);
+        limit,
+        NullDefaults.flag(stored.preflight(), false));
   }
 
   private static List<PauseStep> pauseAt(List<IntOrString> stored, SpecProblems problems) {

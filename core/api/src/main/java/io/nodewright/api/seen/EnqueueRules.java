@@ -96,7 +96,8 @@ public class EnqueueRules {
   }
 
   private void attempt(OwnedAttempt now) {
-    if (!healthy(now.attempt())) {
+    // An inspection's result is in its Pod, whose last update may arrive after the Job's.
+    if (!healthy(now.attempt()) || (now.key().inspects() && !now.alive())) {
       enqueueOwner(now);
     }
   }

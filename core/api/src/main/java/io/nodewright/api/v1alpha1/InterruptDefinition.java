@@ -11,4 +11,13 @@ public record InterruptDefinition(
     @JsonPropertyDescription("Kind of interrupt to run on the host.") @Required
         @Nullable String type,
     @JsonPropertyDescription("systemd units to restart when type is service.")
-        @Nullable List<String> services) {}
+        @Nullable List<String> services,
+    @JsonPropertyDescription(
+            "Whether every node is drained and interrupted (Always, the default), or only those on which the package's needs-interrupt step asks for it (Required).")
+        @Nullable String when) {
+
+  /// An interrupt that always runs.
+  public InterruptDefinition(@Nullable String type, @Nullable List<String> services) {
+    this(type, services, null);
+  }
+}

@@ -61,7 +61,45 @@ public record PackageDefinition(
                 + " disables it. Defaults to the operator's JOB_STAGE_TIMEOUT.")
         @Nullable String stageTimeout,
     @JsonPropertyDescription("Controls removal of the package from hosts.")
-        @Nullable UninstallSettings uninstall) {
+        @Nullable UninstallSettings uninstall,
+    @JsonPropertyDescription(
+            "Periodically runs the package's check steps on nodes that are in service, and compares its root_dir files, to detect drift.")
+        @Nullable RecheckSettings recheck) {
+
+  /// A package without `recheck`.
+  public PackageDefinition(
+      @Nullable String name,
+      @Nullable String version,
+      @Nullable String image,
+      @Nullable String containerSHA,
+      @Nullable String agentImageOverride,
+      @Nullable InterruptDefinition interrupt,
+      @Nullable Map<String, String> dependsOn,
+      @Nullable Map<String, String> configMap,
+      @Nullable Map<String, InterruptDefinition> configInterrupts,
+      @Nullable List<EnvVar> env,
+      @Nullable ResourceOverrides resources,
+      @Nullable String gracefulShutdown,
+      @Nullable String stageTimeout,
+      @Nullable UninstallSettings uninstall) {
+    this(
+        name,
+        version,
+        image,
+        containerSHA,
+        agentImageOverride,
+        interrupt,
+        dependsOn,
+        configMap,
+        configInterrupts,
+        env,
+        resources,
+        gracefulShutdown,
+        stageTimeout,
+        uninstall,
+        null);
+  }
+
   public PackageDefinitionBuilder toBuilder() {
     return PackageDefinitionBuilder.builder(this);
   }

@@ -20,4 +20,16 @@ public record RolloutOptions(
             "How many revisions of packages to keep. Defaults to 10. Revisions that are still in use are kept beyond this limit.")
         @Min(1)
         @Max(100)
-        @Nullable Integer revisionHistoryLimit) {}
+        @Nullable Integer revisionHistoryLimit,
+    @JsonPropertyDescription(
+            "Pulls and validates the packages on each node before it is cordoned. Their stages then run the pulled digests, without a registry.")
+        @Nullable Boolean preflight) {
+
+  /// Options without `preflight`.
+  public RolloutOptions(
+      @Nullable List<IntOrString> pauseAt,
+      @Nullable String onFailure,
+      @Nullable Integer revisionHistoryLimit) {
+    this(pauseAt, onFailure, revisionHistoryLimit, null);
+  }
+}

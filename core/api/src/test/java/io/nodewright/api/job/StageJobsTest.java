@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.SerializationFeature;
@@ -268,7 +269,8 @@ class StageJobsTest {
                 List.of(),
                 plain.configKeys(),
                 heldConfig,
-                ignoreMarkers));
+                ignoreMarkers,
+                new TreeMap<>()));
   }
 
   @Test

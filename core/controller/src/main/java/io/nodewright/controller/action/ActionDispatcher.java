@@ -60,6 +60,7 @@ public final class ActionDispatcher implements ActionExecutor {
           case Action.DeleteNodeMetadata(var seen) -> metadata.delete(seen);
           case Action.CreateStageJob(var job) -> jobs.create(job);
           case Action.CreateInterruptJob(var job) -> jobs.create(job);
+          case Action.CreateInspectionJob(var job) -> jobs.create(job);
           case Action.EndInterruptJob end -> jobs.end(end);
           case Action.EvictPod evict -> pods.evict(evict);
           case Action.CheckEviction check -> pods.check(check);
@@ -110,6 +111,7 @@ public final class ActionDispatcher implements ActionExecutor {
       case Action.DeleteNodeMetadata(var seen) -> metadata.reread(seen);
       case Action.CreateStageJob(var job) -> jobs.reread(job);
       case Action.CreateInterruptJob(var job) -> jobs.reread(job);
+      case Action.CreateInspectionJob(var job) -> jobs.reread(job.pod());
       case Action.EndInterruptJob end -> jobs.reread(end.seen());
       case Action.EvictPod _, Action.DeletePod _ -> {} // a failure does not end the sequence
       case Action.DeleteJob delete -> jobs.reread(delete.seen());
@@ -153,6 +155,7 @@ public final class ActionDispatcher implements ActionExecutor {
           Action.DeleteNodeMetadata _,
           Action.CreateStageJob _,
           Action.CreateInterruptJob _,
+          Action.CreateInspectionJob _,
           Action.EndInterruptJob _,
           Action.EvictPod _,
           Action.DeletePod _,

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Names;
+import io.nodewright.api.job.InspectionJobs;
 import io.nodewright.api.job.InterruptJobs;
 import io.nodewright.api.job.JobPatches;
 import io.nodewright.api.job.JobSettings;
@@ -19,6 +20,7 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -38,6 +40,7 @@ final class JobWrites {
   private final RejectedCreates refusals;
   private final StageJobs stageJobs;
   private final InterruptJobs interruptJobs;
+  private final InspectionJobs inspectionJobs;
   private final String namespace;
   private final DroppedJobFieldsWarning dropped = new DroppedJobFieldsWarning();
 
@@ -48,6 +51,7 @@ final class JobWrites {
     this.refusals = refusals;
     this.stageJobs = new StageJobs(settings);
     this.interruptJobs = new InterruptJobs(settings);
+    this.inspectionJobs = new InspectionJobs(settings);
     this.namespace = settings.namespace();
     this.reads = new JobReads(api, namespace, () -> caches);
   }
@@ -58,6 +62,11 @@ final class JobWrites {
 
   Outcome create(InterruptJob interrupt) {
     return create(interrupt.key(), interrupt.nodeWrightUid(), interruptJobs.build(interrupt));
+  }
+
+  Outcome create(InspectionJob inspection) {
+    return create(
+        inspection.key(), inspection.pod().nodeWrightUid(), inspectionJobs.build(inspection));
   }
 
   private Outcome create(JobKey key, String nodeWrightUid, Job wanted) {

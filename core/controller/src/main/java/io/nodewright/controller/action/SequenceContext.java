@@ -31,6 +31,9 @@ final class SequenceContext {
       if (action instanceof Action.CreateStageJob(var job)) {
         return Optional.of(job.key());
       }
+      if (action instanceof Action.CreateInspectionJob(var job)) {
+        return Optional.of(job.key());
+      }
     }
     return Optional.empty();
   }

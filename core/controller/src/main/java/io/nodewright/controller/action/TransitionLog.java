@@ -22,6 +22,8 @@ final class TransitionLog {
     switch (action) {
       case Action.CreateStageJob(var stage) ->
           line(stage.key(), Names.packageJob(stage.key())).log("stage started");
+      case Action.CreateInspectionJob(var inspection) ->
+          line(inspection.key(), Names.packageJob(inspection.key())).log("inspection started");
       case Action.MarkJobProcessed mark -> ended(mark.seen());
       case Action.DeleteJob delete ->
           line(delete.seen().key(), delete.seen().name()).log("job deleted: {}", delete.why());
@@ -104,7 +106,7 @@ final class TransitionLog {
         .addKeyValue("node", key.node())
         .addKeyValue("package", key.ref().name())
         .addKeyValue("version", key.ref().version())
-        .addKeyValue("stage", key.stage().word())
+        .addKeyValue("stage", key.word())
         .addKeyValue("job", job);
   }
 }

@@ -116,6 +116,9 @@ public sealed interface Action {
   /// Creates the Job for an interrupt. Also succeeds if we already own a Job with that name.
   record CreateInterruptJob(InterruptJob job) implements Action {}
 
+  /// Creates the Job for an inspection. Also succeeds if we already own a Job with that name.
+  record CreateInspectionJob(InspectionJob job) implements Action {}
+
   /// Fails an interrupt Job that has exhausted its restarts, by lowering its `backoffLimit`.
   /// Precondition: its UID.
   ///

@@ -43,6 +43,20 @@ public enum EventType {
   BATCH_FAILED(Type.WARNING, On.NODEWRIGHT, "Batch", "BatchFailed"),
   /// A compartment has reached its `failureThreshold`, or `onFailure` stops the rollout.
   ROLLOUT_STOPPED(Type.WARNING, On.NODEWRIGHT, "Batch", "RolloutStopped"),
+  /// A preflight found that a package cannot run on the node.
+  PREFLIGHT_FAILED(Type.WARNING, On.BOTH, "Inspection", "PreflightFailed"),
+  /// A `needs-interrupt` step asked for the interrupt, or gave no answer.
+  INTERRUPT_REQUIRED(Type.NORMAL, On.NODE, "Inspection", "InterruptRequired"),
+  /// A package completed without its interrupt, which the node did not need.
+  INTERRUPT_NOT_REQUIRED(Type.NORMAL, On.NODE, "Inspection", "InterruptNotRequired"),
+  /// A recheck found that the host no longer matches a package.
+  DRIFT_DETECTED(Type.WARNING, On.BOTH, "Drift", "DriftDetected"),
+  /// A recheck could not run.
+  RECHECK_FAILED(Type.WARNING, On.BOTH, "Drift", "CheckFailed"),
+  /// A package runs again because it has drifted.
+  REPAIR_STARTED(Type.NORMAL, On.BOTH, "Drift", "RepairStarted"),
+  /// A package keeps drifting on the node, and is no longer repaired there.
+  REPAIRS_EXHAUSTED(Type.WARNING, On.BOTH, "Drift", "RepairsExhausted"),
   /// A `pauseAt` step was approved.
   ROLLOUT_APPROVED(Type.NORMAL, On.NODEWRIGHT, "Revision", "Approved"),
   /// A rollback that an annotation declares begins.

@@ -5,11 +5,13 @@ import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.ResourceId;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Toleration;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -24,6 +26,7 @@ import java.util.TreeSet;
 /// @param allowance the restart limit; negative for no limit, as for a reboot
 /// @param deadline the timeout of the whole Job; zero for none
 /// @param resourceId the value of `SKYHOOK_RESOURCE_ID`; the agent runs an interrupt once per ID
+/// @param pulledImages the digest of each image that a preflight has pulled to the node
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record InterruptJob(
@@ -37,7 +40,8 @@ public record InterruptJob(
     int allowance,
     Duration deadline,
     List<Toleration> additionalTolerations,
-    String resourceId) {
+    String resourceId,
+    SortedMap<String, String> pulledImages) {
 
   /// Derives the resource ID from the NodeWright's generation and the package.
   public InterruptJob(
@@ -62,7 +66,8 @@ public record InterruptJob(
         allowance,
         deadline,
         additionalTolerations,
-        ResourceId.ofPackage(key.nodeWright(), nodeWrightUid, generation, key.ref()));
+        ResourceId.ofPackage(key.nodeWright(), nodeWrightUid, generation, key.ref()),
+        ByName.empty());
   }
 
   public InterruptJob {
@@ -71,6 +76,7 @@ public record InterruptJob(
     }
     covers = Collections.unmodifiableSortedSet(new TreeSet<>(covers));
     additionalTolerations = List.copyOf(additionalTolerations);
+    pulledImages = ByName.copyOf(pulledImages);
   }
 
   public InterruptJobBuilder toBuilder() {

@@ -2,11 +2,13 @@ package io.nodewright.engine.action;
 
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Toleration;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -21,6 +23,7 @@ import java.util.TreeSet;
 /// @param heldConfig whether `spec` has an earlier generation's config, because a `configMap` edit
 ///   is held back or the operator has rolled back
 /// @param ignoreMarkers whether the agent must rerun steps that it has marked as done
+/// @param pulledImages the digest of each image that a preflight has pulled to the node
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record StageJob(
@@ -34,7 +37,8 @@ public record StageJob(
     List<Toleration> additionalTolerations,
     SortedSet<String> configKeys,
     boolean heldConfig,
-    boolean ignoreMarkers) {
+    boolean ignoreMarkers,
+    SortedMap<String, String> pulledImages) {
 
   /// A stage with `heldConfig` and `ignoreMarkers` both false.
   public StageJob(
@@ -58,11 +62,13 @@ public record StageJob(
         additionalTolerations,
         configKeys,
         false,
-        false);
+        false,
+        ByName.empty());
   }
 
   public StageJob {
     additionalTolerations = List.copyOf(additionalTolerations);
+    pulledImages = ByName.copyOf(pulledImages);
     configKeys = Collections.unmodifiableSortedSet(new TreeSet<>(configKeys));
   }
 

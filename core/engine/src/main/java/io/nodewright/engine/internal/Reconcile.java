@@ -2,10 +2,12 @@ package io.nodewright.engine.internal;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
 import io.nodewright.engine.internal.admission.NodeStartThrottle;
+import io.nodewright.engine.internal.admission.RepairRound;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.DecisionValidity;
 import io.nodewright.engine.internal.cache.PlanCache;
@@ -22,6 +24,7 @@ import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
+import io.nodewright.engine.internal.report.DriftReport;
 import io.nodewright.engine.internal.report.RolloutReport;
 import io.nodewright.engine.internal.report.StatusActions;
 import io.nodewright.engine.internal.report.StatusReport;
@@ -33,6 +36,7 @@ import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdicts;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -48,6 +52,7 @@ public final class Reconcile {
   private final Scope scope;
   private final NodeStartThrottle startLimit;
   private final NodeCleanup cleanup;
+  private final DriftReport drift;
   private final NodeOrderAssigner orders;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
@@ -65,6 +70,7 @@ public final class Reconcile {
       SortedSet<String> podsWanted,
       SortedMap<String, String> emitted,
       List<String> slotsWanted,
+      List<DriftFinding> drift,
       DecisionValidity validity) {}
 
   public Reconcile(ReconcileContext context, PlanCache cache, int maxStarts) {
@@ -73,6 +79,7 @@ public final class Reconcile {
     this.planner = cache.planner(context);
     this.scope = planner.scope();
     this.cleanup = new NodeCleanup(scope);
+    this.drift = new DriftReport(scope);
     this.orders = new NodeOrderAssigner(context);
     this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
   }
@@ -98,8 +105,9 @@ public final class Reconcile {
         new AdmissionCheck.SlotAndPodWatchRequests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
-    NodePlans plans =
-        planner.plan(batches, startLimit, new SharedPlanState(configDelivery, orders), verdicts);
+    SharedPlanState shared =
+        new SharedPlanState(configDelivery, orders, RepairRound.of(scope).orElse(Instant.EPOCH));
+    NodePlans plans = planner.plan(batches, startLimit, shared, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
     RolloutReport.rolledBack(context).ifPresent(verdicts::add);
@@ -112,7 +120,8 @@ public final class Reconcile {
     own.addAll(configDelivery.actions());
     own.addAll(orders.confirmClaims(configDelivery));
 
-    StatusReport report = new StatusReport(scope, planner.order(), plans, batches, configDelivery);
+    StatusReport report =
+        new StatusReport(scope, planner.order(), plans, batches, configDelivery, drift);
     return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
   }
 
@@ -162,7 +171,11 @@ public final class Reconcile {
     Instant now = context.now();
     DecisionValidity validity =
         new DecisionValidity(
-            context.snapshot(), now, RequeueAfter.at(scope, plans, poll, startLimit.reached()));
+            context.snapshot(),
+            now,
+            Collections.min(
+                List.of(
+                    drift.changesAt(), RequeueAfter.at(scope, plans, poll, startLimit.reached()))));
     return new Result(
         nodeActions,
         confirmMissingNodes(own),
@@ -172,6 +185,7 @@ public final class Reconcile {
         podsWanted,
         emitted,
         slotsWanted,
+        drift.findings(),
         // Don't cache the decision if it polls or was throttled, because its expiry is unknown.
         poll || startLimit.reached()
             ? new DecisionValidity(context.snapshot(), now, now)

@@ -35,8 +35,20 @@ public record Attempt(
   /// The status of one container of the pod.
   ///
   /// @param lastMessage the termination message of its previous run; empty if there is none
+  /// @param imageId as the container runtime reports it; kept only for inspections
   public record Container(
-      String name, String image, int restarts, ContainerState state, String lastMessage) {
+      String name,
+      String image,
+      int restarts,
+      ContainerState state,
+      String lastMessage,
+      String imageId) {
+
+    /// A container whose image ID is unknown.
+    public Container(
+        String name, String image, int restarts, ContainerState state, String lastMessage) {
+      this(name, image, restarts, state, lastMessage, "");
+    }
 
     /// A container without a termination message from a previous run.
     public Container(String name, String image, int restarts, ContainerState state) {

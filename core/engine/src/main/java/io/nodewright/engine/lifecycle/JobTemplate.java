@@ -11,13 +11,26 @@ import java.util.TreeSet;
 /// @param initContainers the names of the init containers, in order
 /// @param env the package's environment in order, without the variables that the operator adds
 /// @param resources those of the init containers
+/// @param inspectionId identifies the question that an inspection answers; empty for other Jobs
 public record JobTemplate(
     List<String> initContainers,
     String packageImage,
     String agentImage,
     List<EnvEntry> env,
     Resources resources,
-    SortedSet<String> configKeys) {
+    SortedSet<String> configKeys,
+    String inspectionId) {
+
+  /// The template of a stage or an interrupt.
+  public JobTemplate(
+      List<String> initContainers,
+      String packageImage,
+      String agentImage,
+      List<EnvEntry> env,
+      Resources resources,
+      SortedSet<String> configKeys) {
+    this(initContainers, packageImage, agentImage, env, resources, configKeys, "");
+  }
 
   /// The value for a Job that no longer exists.
   public static final JobTemplate UNKNOWN =

@@ -78,6 +78,9 @@ public sealed interface NextStage {
     if (entry.configOutdated(spec)) {
       return new Begin(entry.movedTo(Stage.CONFIG, spec));
     }
+    if (spec.inspection().repairDue()) {
+      return new Begin(repair(entry, spec));
+    }
     return switch (entry.stage()) {
       case APPLY, UPGRADE -> new Begin(entry.movedTo(Stage.CONFIG, spec));
       case CONFIG ->
@@ -87,6 +90,14 @@ public sealed interface NextStage {
       case INTERRUPT -> new Begin(entry.movedTo(Stage.POST_INTERRUPT, spec));
       case POST_INTERRUPT, UNINSTALL, UNINSTALL_INTERRUPT -> new Nothing();
     };
+  }
+
+  /// A repair owes every interrupt of the package, because any of its files may have drifted.
+  private static PackageRecord repair(PackageRecord entry, PackageSpec spec) {
+    PackageRecord again =
+        entry.movedTo(Stage.APPLY, spec).withInterruptPending(declaresInterrupt(spec));
+    return again.withPending(
+        again.pending().withChangedKeys(spec.interrupting(spec.configMap().keySet())));
   }
 
   private static NextStage uninstalling(

@@ -55,7 +55,8 @@ public final class PackageProgress {
     if (entry == null
         || !entry.ref().equals(spec.ref())
         || entry.state() != StageState.COMPLETE
-        || entry.configOutdated(spec)) {
+        || entry.configOutdated(spec)
+        || spec.inspection().repairDue()) {
       return false;
     }
     return switch (entry.stage()) {

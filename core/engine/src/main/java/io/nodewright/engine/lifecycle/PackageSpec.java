@@ -38,7 +38,8 @@ public record PackageSpec(
     boolean uninstallEnabled,
     boolean uninstallApply,
     ConfigChecksum checksum,
-    Undo undo) {
+    Undo undo,
+    InspectionSettings inspection) {
   /// How a rollback treats this version of the package. A rollback's uninstall does not wait for
   /// the stage in progress.
   public enum Undo {
@@ -49,7 +50,7 @@ public record PackageSpec(
     REPLACE
   }
 
-  /// A package that no rollback undoes.
+  /// A package without inspections, which no rollback undoes.
   public PackageSpec(
       PackageRef ref,
       String image,
@@ -82,7 +83,8 @@ public record PackageSpec(
         uninstallEnabled,
         uninstallApply,
         checksum,
-        Undo.NONE);
+        Undo.NONE,
+        InspectionSettings.NONE);
   }
 
   /// The limit on changed keys in a record. Above it, the record lists their patterns instead.
@@ -156,6 +158,16 @@ public record PackageSpec(
     return toBuilder()
         .configInterrupts(interrupts)
         .checksum(ConfigChecksum.of(configMap, interrupts.keySet()))
+        .build();
+  }
+
+  /// A copy without the interrupts that have `when: Required`. It keeps the checksum.
+  public PackageSpec withoutOptionalInterrupts() {
+    SortedMap<String, Interrupt.Of> kept = new TreeMap<>(configInterrupts);
+    kept.keySet().removeAll(inspection.optionalConfigInterrupts());
+    return toBuilder()
+        .interrupt(inspection.optionalInterrupt() ? new Interrupt.None() : interrupt)
+        .configInterrupts(kept)
         .build();
   }
 

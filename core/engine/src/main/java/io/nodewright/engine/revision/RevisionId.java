@@ -1,5 +1,6 @@
 package io.nodewright.engine.revision;
 
+import io.nodewright.engine.lifecycle.InspectionSettings;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Limit;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -45,6 +46,11 @@ public final class RevisionId {
     add("stageTimeout", spec.stageTimeout());
     add("uninstall.enabled", spec.uninstallEnabled() ? "true" : "");
     add("uninstall.apply", spec.uninstallApply() ? "true" : "");
+    InspectionSettings inspection = spec.inspection();
+    add("interrupt.when", inspection.optionalInterrupt() ? "Required" : "");
+    inspection.optionalConfigInterrupts().forEach(key -> add("configInterrupts.when", key));
+    add("recheck.every", inspection.rechecks() ? inspection.recheckEvery().toString() : "");
+    add("recheck.onDrift", inspection.repairs() ? "Repair" : "");
   }
 
   private void add(String field, Interrupt.Of interrupt) {

@@ -5,7 +5,14 @@ import java.util.List;
 /// The decoded `spec.rollout` of a NodeWright, with its defaults applied.
 ///
 /// @param historyLimit how many revisions to keep, not counting any beyond it that are still in use
-public record RolloutSettings(List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit) {
+public record RolloutSettings(
+    List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit, boolean preflight) {
+
+  /// Settings without a preflight.
+  public RolloutSettings(List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit) {
+    this(pauseAt, onFailure, historyLimit, false);
+  }
+
   public static final RolloutSettings DEFAULTS =
       new RolloutSettings(List.of(), OnFailure.CONTINUE, 10);
 

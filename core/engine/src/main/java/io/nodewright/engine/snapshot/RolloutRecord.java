@@ -1,5 +1,6 @@
 package io.nodewright.engine.snapshot;
 
+import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.revision.NodeHistory;
 import java.time.Instant;
@@ -21,11 +22,19 @@ public record RolloutRecord(
     boolean disrupting,
     String bootId,
     DrainRecord drain,
-    NodeHistory history) {
+    NodeHistory history,
+    NodeInspections inspections) {
 
   public static final RolloutRecord NONE =
       new RolloutRecord(
-          ByName.empty(), false, Instant.EPOCH, false, "", DrainRecord.NONE, NodeHistory.NONE);
+          ByName.empty(),
+          false,
+          Instant.EPOCH,
+          false,
+          "",
+          DrainRecord.NONE,
+          NodeHistory.NONE,
+          NodeInspections.NONE);
 
   public RolloutRecord {
     orders = ByName.copyOf(orders);
@@ -35,32 +44,39 @@ public record RolloutRecord(
   public RolloutRecord withOrder(String packageName, NodeOrder order) {
     SortedMap<String, NodeOrder> all = new TreeMap<>(orders);
     all.put(packageName, order);
-    return new RolloutRecord(all, false, batch, disrupting, bootId, drain, history);
+    return new RolloutRecord(all, false, batch, disrupting, bootId, drain, history, inspections);
   }
 
   /// A copy with another [#orderKept], which stays false if there are no order numbers.
   public RolloutRecord withOrderKept(boolean kept) {
     return new RolloutRecord(
-        orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain, history);
+        orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain, history, inspections);
   }
 
   public RolloutRecord withBatch(Instant admitted) {
-    return new RolloutRecord(orders, orderKept, admitted, disrupting, bootId, drain, history);
+    return new RolloutRecord(
+        orders, orderKept, admitted, disrupting, bootId, drain, history, inspections);
   }
 
   public RolloutRecord withDisrupting(boolean begun) {
-    return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain, history);
+    return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain, history, inspections);
   }
 
   public RolloutRecord withBootId(String id) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain, history);
+    return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain, history, inspections);
   }
 
   public RolloutRecord withDrain(DrainRecord changed) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, changed, history);
+    return new RolloutRecord(
+        orders, orderKept, batch, disrupting, bootId, changed, history, inspections);
   }
 
   public RolloutRecord withHistory(NodeHistory changed) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, drain, changed);
+    return new RolloutRecord(
+        orders, orderKept, batch, disrupting, bootId, drain, changed, inspections);
+  }
+
+  public RolloutRecord withInspections(NodeInspections changed) {
+    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, drain, history, changed);
   }
 }

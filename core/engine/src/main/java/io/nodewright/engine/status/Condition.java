@@ -9,6 +9,7 @@ import java.time.Instant;
 ///   stored with the API group as prefix
 /// @param holds whether its status is `True`
 /// @param since its `lastTransitionTime`
+/// @param unknown whether its status is `Unknown`
 public record Condition(
     String type,
     boolean deprecatedTwin,
@@ -16,4 +17,18 @@ public record Condition(
     String reason,
     String message,
     long observedGeneration,
-    Instant since) {}
+    Instant since,
+    boolean unknown) {
+
+  /// A condition whose status is `True` or `False`.
+  public Condition(
+      String type,
+      boolean deprecatedTwin,
+      boolean holds,
+      String reason,
+      String message,
+      long observedGeneration,
+      Instant since) {
+    this(type, deprecatedTwin, holds, reason, message, observedGeneration, since, false);
+  }
+}

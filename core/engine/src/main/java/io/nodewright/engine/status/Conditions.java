@@ -35,6 +35,17 @@ public final class Conditions {
     }
   }
 
+  /// Sets a condition with the status `Unknown`.
+  public void setUnknown(String type, String reason, String message) {
+    Instant since =
+        before.stream()
+            .filter(each -> each.type().equals(type) && each.unknown())
+            .map(Condition::since)
+            .findFirst()
+            .orElse(now);
+    conditions.add(new Condition(type, false, false, reason, message, generation, since, true));
+  }
+
   /// Sets the deprecated `Transition` condition. Unlike the others, it gets a new transition time
   /// when only its reason or message changes.
   public void setTransition(boolean holds, String reason, String message) {
@@ -67,6 +78,7 @@ public final class Conditions {
       if (stored.type().equals(type) && stored.deprecatedTwin() == twin) {
         boolean still =
             stored.holds() == holds
+                && !stored.unknown()
                 && (!movesWithText
                     || (stored.reason().equals(reason) && stored.message().equals(message)));
         since = still ? stored.since() : now;

@@ -144,7 +144,10 @@ public record Verdict(
     DRAIN_POSTPONED("DrainPostponed", Severity.HELD, Category.MAINTENANCE),
     WAITS_FOR_VOLUMES("VolumesAttached", Severity.HELD, Category.DRAIN),
     APPROVAL("Approval", Severity.HELD, Category.SCHEDULING, WaitStartScope.ROLLOUT),
-    ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT);
+    ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT),
+    PREFLIGHT("Preflight", Severity.ROUTINE, Category.STAGE),
+    PREFLIGHT_FAILED("PreflightFailed", Severity.BLOCKED, Category.STAGE),
+    INSPECTING("Inspecting", Severity.ROUTINE, Category.STAGE);
 
     private final String word;
     private final Severity severity;

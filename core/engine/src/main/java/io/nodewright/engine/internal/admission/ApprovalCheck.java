@@ -21,6 +21,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   private static final int MAX_POD_WATCHES = 64;
 
   private final Scope scope;
+  private final CanaryProgress progress;
   private final SortedSet<String> nextCanaries = new TreeSet<>();
   private final int free;
   private final Held hold;
@@ -28,6 +29,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   /// @param earlier the checks that take precedence; a node that they skip is not made a canary
   public ApprovalCheck(Scope scope, CanaryProgress progress, List<AdmissionCheck> earlier) {
     this.scope = scope;
+    this.progress = progress;
     int places = Math.max(0, progress.limit() - progress.canaries());
     // Batch members outnumber the places if they were admitted for an earlier revision.
     scope.nodes().values().stream()
@@ -53,8 +55,11 @@ public final class ApprovalCheck implements AdmissionCheck {
     return new Held(
         Effect.SKIP,
         Reason.APPROVAL,
-        "revision %d has reached %d node(s) and waits for approval"
-            .formatted(context.revision().number(), progress.canaries()),
+        "%srevision %d has reached %d node(s) and waits for approval"
+            .formatted(
+                progress.ofRepairs() ? "the repair of drift from " : "",
+                context.revision().number(),
+                progress.canaries()),
         "run `kubectl nodewright rollout approve %s`".formatted(context.name()));
   }
 
@@ -65,11 +70,8 @@ public final class ApprovalCheck implements AdmissionCheck {
 
   /// Whether the node needs no place. A node that an earlier revision left out of service does not
   /// wait either, because it would stay cordoned.
-  private static boolean passes(NodeContext node) {
-    return node.stagesEnded()
-        || CanaryProgress.isCanary(node)
-        || DisruptiveWork.begun(node)
-        || PolicyExemption.applies(node);
+  private boolean passes(NodeContext node) {
+    return !progress.limits(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
   }
 
   @Override
@@ -87,12 +89,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   @Override
   public void request(Batches batches, SlotAndPodWatchRequests requests) {
     scope.nodes().values().stream()
-        .filter(
-            node ->
-                PolicyExemption.candidate(node)
-                    && !node.stagesEnded()
-                    && !CanaryProgress.isCanary(node)
-                    && !node.ignored())
+        .filter(node -> PolicyExemption.candidate(node) && progress.limits(node) && !node.ignored())
         .sorted(
             Comparator.comparing((NodeContext node) -> !node.member())
                 .thenComparing(node -> !node.entries().isEmpty()))

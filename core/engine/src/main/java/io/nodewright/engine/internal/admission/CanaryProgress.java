@@ -8,61 +8,95 @@ import io.nodewright.engine.revision.Approval;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.rollout.RolloutNode;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How far a revision's rollout is from its next `spec.rollout.pauseAt` step. The canaries are the
-/// nodes whose history shows the revision, so the count survives a lost status.
+/// How far a rollout or a [RepairRound] is from its next `spec.rollout.pauseAt` step. The canaries
+/// are counted from the Nodes, so the count survives a lost status.
 ///
 /// @param approval what the step needs
-/// @param limit how many nodes may have the revision until then
+/// @param limit how many nodes may begin until then
 /// @param finished whether every canary has completed or failed
-public record CanaryProgress(Approval approval, int limit, int canaries, boolean finished) {
+/// @param repairRound [Instant#EPOCH] for the rollout of a revision
+public record CanaryProgress(
+    Approval approval, int limit, int canaries, boolean finished, Instant repairRound) {
 
   /// Empty if no step is left to approve.
   public static Optional<CanaryProgress> of(Scope scope) {
     ReconcileContext context = scope.context();
     CurrentRevision revision = context.revision();
-    if (revision.complete()
-        || revision.restores(context.view().rollback())
-        || context.view().deleting()) {
+    if (context.view().deleting() || context.view().spec().rollout().pauseAt().isEmpty()) {
       return Optional.empty();
     }
-    int selected = scope.nodes().size();
-    int approved = approved(context).map(step -> step.nodes(selected)).orElse(0);
-    // Steps with the same number of nodes need one approval, which names the last of them.
-    return context.view().spec().rollout().pauseAt().reversed().stream()
-        .filter(step -> step.nodes(selected) > approved)
-        .min(Comparator.comparingInt(step -> step.nodes(selected)))
-        .map(step -> at(step, scope));
+    return revision.complete() || revision.restores(context.view().rollback())
+        ? RepairRound.of(scope).flatMap(round -> next(scope, round))
+        : next(scope, Instant.EPOCH);
   }
 
-  private static CanaryProgress at(PauseStep step, Scope scope) {
+  private static Optional<CanaryProgress> next(Scope scope, Instant round) {
+    int selected = scope.nodes().size();
+    int approved = approved(scope.context(), round).map(step -> step.nodes(selected)).orElse(0);
+    // Steps with the same number of nodes need one approval, which names the last of them.
+    return scope.context().view().spec().rollout().pauseAt().reversed().stream()
+        .filter(step -> step.nodes(selected) > approved)
+        .min(Comparator.comparingInt(step -> step.nodes(selected)))
+        .map(step -> at(step, scope, round));
+  }
+
+  private static CanaryProgress at(PauseStep step, Scope scope, Instant round) {
     CurrentRevision revision = scope.context().revision();
     List<NodeContext> canaries =
-        scope.nodes().values().stream().filter(CanaryProgress::isCanary).toList();
+        scope.nodes().values().stream().filter(node -> isCanary(node, round)).toList();
     return new CanaryProgress(
-        new Approval(revision.id(), revision.state().sequence(), step),
+        new Approval(id(revision, round), revision.state().sequence(), step),
         step.nodes(scope.nodes().size()),
         canaries.size(),
-        canaries.stream().allMatch(CanaryProgress::finished));
+        canaries.stream().allMatch(CanaryProgress::finished),
+        round);
   }
 
   /// The last step that was approved for the current rollout.
   public static Optional<PauseStep> approved(ReconcileContext context) {
+    return approved(context, Instant.EPOCH);
+  }
+
+  /// The last step that was approved for a round of repairs.
+  public static Optional<PauseStep> approved(ReconcileContext context, Instant round) {
     CurrentRevision revision = context.revision();
     return Approval.parse(context.view().annotations().approved())
         .filter(
             each ->
                 revision.delivered()
-                    && each.revisionId().equals(revision.id())
+                    && each.revisionId().equals(id(revision, round))
                     && each.sequence() == revision.state().sequence())
         .map(Approval::step);
   }
 
+  private static String id(CurrentRevision revision, Instant round) {
+    return revision.id()
+        + (round.equals(Instant.EPOCH) ? "" : Long.toHexString(round.getEpochSecond()));
+  }
+
+  boolean ofRepairs() {
+    return !repairRound.equals(Instant.EPOCH);
+  }
+
+  /// Whether the node has yet to begin work that the step limits.
+  boolean limits(NodeContext node) {
+    return !node.stagesEnded()
+        && !isCanary(node, repairRound)
+        && (!ofRepairs()
+            || node.packages().values().stream().anyMatch(spec -> spec.inspection().repairDue()));
+  }
+
   /// A node that was ignored before it completed does not count, so that another takes its place.
-  static boolean isCanary(NodeContext node) {
+  private static boolean isCanary(NodeContext node, Instant round) {
+    if (!round.equals(Instant.EPOCH)) {
+      return RepairRound.joined(node).anyMatch(round::equals)
+          && (node.settled() || !node.ignored());
+    }
     NodeRun last = node.rollout().history().last();
     return last.revisionId().equals(node.context().revision().deliveredId())
         && (last.result() == NodeRun.Result.COMPLETE || (last.running() && !node.ignored()));

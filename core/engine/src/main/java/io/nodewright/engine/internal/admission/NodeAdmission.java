@@ -7,9 +7,18 @@ package io.nodewright.engine.internal.admission;
 ///   yet
 /// @param holds the reasons why it must wait, from its own checks and from its batch
 /// @param throttled whether its writes are postponed by the [NodeStartThrottle]
-public record NodeAdmission(boolean running, boolean admittedNow, Holds holds, boolean throttled) {
+public record NodeAdmission(
+    boolean running,
+    boolean admittedNow,
+    Holds holds,
+    boolean throttled,
+    InspectionSchedule.Turn turn) {
 
   NodeAdmission(boolean running, boolean admittedNow, Holds holds) {
-    this(running, admittedNow, holds, false);
+    this(running, admittedNow, holds, false, InspectionSchedule.Turn.NONE);
+  }
+
+  NodeAdmission withTurn(InspectionSchedule.Turn granted) {
+    return new NodeAdmission(running, admittedNow, holds, throttled, granted);
   }
 }

@@ -44,7 +44,8 @@ public final class NodeStartThrottle {
         false,
         admission.admittedNow(),
         admission.running() ? admission.holds().and(THROTTLED) : admission.holds(),
-        true);
+        true,
+        InspectionSchedule.Turn.NONE);
   }
 
   /// Counts the node against the limit. Call it only if the node's plan has actions.

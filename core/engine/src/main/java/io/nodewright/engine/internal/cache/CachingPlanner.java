@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.cache;
 
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
+import io.nodewright.engine.internal.admission.InspectionSchedule;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.admission.NodeStartThrottle;
 import io.nodewright.engine.internal.admission.RolloutNodes;
@@ -100,10 +101,13 @@ public final class CachingPlanner {
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();
-    Instant deadline = Instant.MAX;
+    InspectionSchedule inspections = new InspectionSchedule(scope, batches);
+    Instant deadline = inspections.changesAt();
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
-      NodeAdmission admission = limit.apply(entry.node(), batches.admission(i, entry.node()));
+      NodeAdmission admission =
+          inspections.apply(
+              entry.node(), limit.apply(entry.node(), batches.admission(i, entry.node())));
       NodePlan plan =
           entry.shared() == null ? null : entry.shared().plan(admission, shared).orElse(null);
       if (plan == null) {

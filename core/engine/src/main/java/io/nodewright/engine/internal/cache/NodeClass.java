@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.cache;
 
+import io.nodewright.engine.internal.admission.InspectionSchedule;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -46,7 +47,9 @@ final class NodeClass {
       }
     }
     // A running node needs its own plan, which depends on other NodeWrights' Jobs and records.
-    if (admission.running() || variants.size() == MAX_VARIANTS) {
+    if (admission.running()
+        || admission.turn() != InspectionSchedule.Turn.NONE
+        || variants.size() == MAX_VARIANTS) {
       return Optional.empty();
     }
     Optional<NodePlan> plan =

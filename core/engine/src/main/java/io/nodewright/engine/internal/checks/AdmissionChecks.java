@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.admission.CanaryProgress;
 import io.nodewright.engine.internal.admission.FailureThresholdCheck;
 import io.nodewright.engine.internal.admission.OnFailureCheck;
+import io.nodewright.engine.internal.admission.PreflightChecks;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -52,11 +53,17 @@ public final class AdmissionChecks {
             AdmissionChecks::predecessorsComplete,
             everyNode(policyExists(context)));
     List<AdmissionCheck> all = new ArrayList<>(checks);
+    if (PreflightChecks.apply(context)) {
+      all.add(PreflightChecks.notFailed(scope));
+    }
     if (OnFailureCheck.applies(context)) {
       all.add(new OnFailureCheck(scope, context.view().status().compartments()));
     }
     CanaryProgress.of(scope)
         .ifPresent(progress -> all.add(new ApprovalCheck(scope, progress, List.copyOf(all))));
+    if (context.view().spec().rollout().preflight()) {
+      all.add(PreflightChecks::finished);
+    }
     if (!MaintenanceCheck.applies(context)) {
       return all;
     }

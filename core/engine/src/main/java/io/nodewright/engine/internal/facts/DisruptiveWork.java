@@ -1,11 +1,9 @@
 package io.nodewright.engine.internal.facts;
 
-import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import java.util.List;
 
 /// Tracks the work that needs a drained node. MaintenancePolicies apply only to such work.
 public final class DisruptiveWork {
@@ -31,6 +29,7 @@ public final class DisruptiveWork {
             .anyMatch(
                 spec ->
                     spec.interrupt() instanceof Interrupt.Of
+                        && !spec.inspection().optionalInterrupt()
                         && !context.view().deleting()
                         && !context.uninstalls(spec)
                         && !node.entries().containsKey(spec.ref()));
@@ -54,6 +53,6 @@ public final class DisruptiveWork {
         && entry != null
         && entry.stage() == job.key().stage()
         && !entry.configOutdated(spec)
-        && OwedInterrupt.needsDrain(spec, entry, List.of());
+        && new InterruptNeed(node, spec, entry).needsDrain();
   }
 }

@@ -13,7 +13,6 @@ import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.drain.TolerantPods;
-import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -144,7 +143,7 @@ public final class DrainReadiness {
   private boolean needsReboot(PackageSpec spec) {
     PackageRecord entry = node.entries().get(spec.ref());
     return entry != null
-        && OwedInterrupt.of(spec, entry, node.changedKeys(spec)) instanceof Interrupt.Of owed
+        && new InterruptNeed(node, spec, entry).owed() instanceof Interrupt.Of owed
         && owed.type() == Interrupt.Type.REBOOT;
   }
 
@@ -168,6 +167,11 @@ public final class DrainReadiness {
   }
 
   private boolean needsDrain(PackageSpec spec) {
+    return nextRecord(spec).filter(record -> needsDrain(spec, record)).isPresent();
+  }
+
+  /// The record of the package's running or next stage; empty if it has nothing to run.
+  Optional<PackageRecord> nextRecord(PackageSpec spec) {
     Optional<PackageRecord> entry = Optional.ofNullable(node.entries().get(spec.ref()));
     NextStage next =
         NextStage.of(
@@ -177,17 +181,17 @@ public final class DrainReadiness {
             context.uninstalls(spec),
             node.changedKeys(spec));
     return switch (next) {
-      case NextStage.Nothing _, NextStage.TimedOut _, NextStage.Remove _ -> false;
-      case NextStage.Begin(PackageRecord record) -> needsDrain(spec, record);
-      case NextStage.Cancel(PackageRecord record) -> needsDrain(spec, record);
-      case NextStage.OwesInterrupt(PackageRecord record) -> needsDrain(spec, record);
+      case NextStage.Nothing _, NextStage.TimedOut _, NextStage.Remove _ -> Optional.empty();
+      case NextStage.Begin(PackageRecord record) -> Optional.of(record);
+      case NextStage.Cancel(PackageRecord record) -> Optional.of(record);
+      case NextStage.OwesInterrupt(PackageRecord record) -> Optional.of(record);
       case NextStage.Continue(PackageRecord record) ->
-          !hasEnded(record) && needsDrain(spec, record);
+          Optional.of(record).filter(_ -> !hasEnded(record));
     };
   }
 
   private boolean needsDrain(PackageSpec spec, PackageRecord record) {
-    return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec))
+    return new InterruptNeed(node, spec, record).needsDrain()
         && runnable(spec, record)
         && fits(record)
         && context.configMapRefusal(spec.ref()).isEmpty(); // no ConfigMap, so no stage to drain for
@@ -211,7 +215,8 @@ public final class DrainReadiness {
                         || job.covers().contains(record.ref())));
   }
 
-  private boolean runnable(PackageSpec spec, PackageRecord record) {
+  /// Whether the dependencies, and a deletion of the NodeWright, allow the stage.
+  boolean runnable(PackageSpec spec, PackageRecord record) {
     if (record.stage().isUninstall()) {
       return DependencyGraph.dependentsToGoFirst(
               spec, node.packages(), node.entries(), context.view().deleting())

@@ -3,6 +3,8 @@ package io.nodewright.engine.internal.facts;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.gate.TaintStep;
+import io.nodewright.engine.inspection.NodeInspections;
+import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobFate;
 import io.nodewright.engine.lifecycle.NodeState;
@@ -102,8 +104,31 @@ public final class NodeContext {
     return jobs;
   }
 
+  /// This NodeWright's stage and interrupt Jobs.
   public List<JobFacts> ownJobs() {
     return facts().ownJobs();
+  }
+
+  public List<JobFacts> ownInspections() {
+    return jobs.isEmpty()
+        ? jobs
+        : jobs.stream()
+            .filter(job -> job.key().inspects() && job.key().nodeWright().equals(context.name()))
+            .toList();
+  }
+
+  /// Whether the package has a Job whose result is still to be recorded.
+  boolean hasOpenJob(PackageRef ref) {
+    return ownJobs().stream()
+        .anyMatch(job -> job.key().ref().equals(ref) && !job.processed() && !job.deleting());
+  }
+
+  public NodeInspections inspections() {
+    return record().rollout().value().inspections();
+  }
+
+  public PackageInspections inspections(PackageSpec spec) {
+    return inspections().of(spec.ref());
   }
 
   /// The active Jobs of all NodeWrights on the node, plus this NodeWright's suspended ones, which

@@ -64,7 +64,7 @@ public record NodeFacts(
     }
     List<JobFacts> own = new ArrayList<>(jobs.size());
     for (JobFacts job : jobs) {
-      if (job.key().nodeWright().equals(nodeWright)) {
+      if (job.key().nodeWright().equals(nodeWright) && !job.key().inspects()) {
         own.add(job);
       }
     }

@@ -1,6 +1,8 @@
 package io.nodewright.engine.internal.facts;
 
+import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.lifecycle.CurrentRecords;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -81,7 +83,7 @@ public record NodePackages(
                         ? List.of()
                         : kept.keysOwedBy(spec))));
       }
-      PackageSpec target = target(spec, entries, targets);
+      PackageSpec target = withRepair(target(spec, entries, targets), entries, record, targets);
       specs = target == spec ? specs : PackageTargets.with(specs, target);
     }
     boolean unchanged = entries.equals(stored);
@@ -186,5 +188,29 @@ public record NodePackages(
             && PackageProgress.done(wanted, entries, List.of())
         ? wanted
         : delivered;
+  }
+
+  /// A repair is derived from the stored drift, and changes no record until its first stage starts.
+  /// An edit or a clean check therefore cancels it.
+  private static PackageSpec withRepair(
+      PackageSpec spec,
+      SortedMap<PackageRef, PackageRecord> entries,
+      NodeRecord record,
+      PackageTargets targets) {
+    boolean due =
+        spec.inspection().repairs()
+            && !targets.deleting()
+            && !targets.uninstalls(spec)
+            && record
+                .rollout()
+                .value()
+                .inspections()
+                .of(spec.ref())
+                .repairableHash()
+                .equals(InspectionResult.hash(Inspection.RECHECK, spec))
+            && spec.configMap()
+                .equals(targets.configData().getOrDefault(spec.ref(), spec.configMap()))
+            && PackageProgress.done(spec, entries, List.of());
+    return due ? spec.toBuilder().inspection(spec.inspection().withRepairDue()).build() : spec;
   }
 }

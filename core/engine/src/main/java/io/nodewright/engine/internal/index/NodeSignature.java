@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.index;
 
+import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -36,17 +37,24 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
             == other.rollout().value().history().last().running()
         && record.rollout().value().orderKept() == other.rollout().value().orderKept()
         && record.rollout().value().drain().equals(other.rollout().value().drain())
+        && alike(record.rollout().value().inspections(), other.rollout().value().inspections())
         && record.rollout().value().bootId().isEmpty()
             == other.rollout().value().bootId().isEmpty();
   }
 
-  /// Whether the state annotation is readable and no cordon, drain, reboot or unfinished run is
-  /// recorded, so that nodes with this signature can share a plan.
+  private static boolean alike(NodeInspections one, NodeInspections other) {
+    return one.isEmpty() == other.isEmpty()
+        && one.repairableHashes().equals(other.repairableHashes());
+  }
+
+  /// Whether the state annotation is readable and no cordon, drain, reboot, inspection or
+  /// unfinished run is recorded, so that nodes with this signature can share a plan.
   public boolean shareable() {
     return record.state() instanceof NodeState.Known
         && !record.cordons()
         && !record.rollout().value().disrupting()
         && !record.rollout().value().orderKept()
+        && record.rollout().value().inspections().isEmpty()
         && !record.rollout().value().history().last().running()
         && record.rollout().value().drain().equals(DrainRecord.NONE)
         && record.drainStartText().equals(NodeRecord.ABSENT)

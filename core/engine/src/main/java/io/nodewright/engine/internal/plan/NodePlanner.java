@@ -13,6 +13,9 @@ import io.nodewright.engine.internal.plan.drain.DrainPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
+import io.nodewright.engine.internal.plan.inspection.InspectionExpiry;
+import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
+import io.nodewright.engine.internal.plan.inspection.InterruptWaiver;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
@@ -116,8 +119,12 @@ public final class NodePlanner {
     node.packages().values().forEach(spec -> ConfigReset.run(spec, node, work));
     JobSuspender.run(node, work);
     JobResultRecorder.run(node, work, !node.context().view().paused());
-    DrainPlanner.run(node, work, !admission.holds().isOpen());
+    boolean open = admission.holds().isOpen();
+    InterruptWaiver.run(node, work, open);
+    DrainPlanner.run(node, work, !open || InspectionExpiry.beforeCordon(node, work));
     List<StageJob> started = StageStarter.run(node, work, shared, hold());
+    new InspectionPlanner(node, work, admission, shared.configDelivery()).run();
+    InspectionExpiry.run(node, work, admission.turn(), shared.repairRound());
     if (node.context().metadataStale(node.name())) {
       work.metadata();
     }

@@ -44,13 +44,15 @@ public final class StatusReport {
   private final ByName<NodePlan> plans;
   private final Batches rollout;
   private final ConfigDelivery configDelivery;
+  private final DriftReport drift;
 
   public StatusReport(
       Scope scope,
       OrderGate orderGate,
       NodePlans planned,
       Batches rollout,
-      ConfigDelivery configDelivery) {
+      ConfigDelivery configDelivery,
+      DriftReport drift) {
     this.context = scope.context();
     this.scope = scope;
     this.orderGate = orderGate;
@@ -58,6 +60,7 @@ public final class StatusReport {
     this.plans = planned.all();
     this.rollout = rollout;
     this.configDelivery = configDelivery;
+    this.drift = drift;
   }
 
   /// Derives the status and adds the writes and events that publish it to `actions`.
@@ -152,6 +155,7 @@ public final class StatusReport {
           stopped);
     }
     derived.revision().addTo(conditions);
+    drift.addTo(conditions);
     PackageConditions.addTo(conditions, context, planned.individual());
     BudgetMessages.addTo(conditions, rollout.step().holds());
     String held = HeldNodes.setCondition(conditions, derived.waits());

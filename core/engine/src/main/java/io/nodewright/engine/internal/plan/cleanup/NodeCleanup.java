@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.plan.cleanup;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -10,6 +11,7 @@ import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
+import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
 import io.nodewright.engine.internal.plan.job.JobResumption;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
@@ -92,6 +94,7 @@ public final class NodeCleanup {
       return Optional.empty();
     }
     NodePlanBuilder work = new NodePlanBuilder(node);
+    InspectionPlanner.delete(node.ownInspections(), work);
     if (node.unreadable().isEmpty()) {
       ConfigReset.letFinish(node, work);
       JobSuspender.run(node, work);
@@ -125,6 +128,7 @@ public final class NodeCleanup {
   public Optional<NodeActions> releaseNode(NodeContext node) {
     NodePlanBuilder work = new NodePlanBuilder(node);
     work.leaveRecords();
+    InspectionPlanner.delete(node.ownInspections(), work);
     node.ownJobs().stream()
         .filter(job -> job.unfinished() && !job.deleting())
         .forEach(job -> work.first(new Action.DeleteJob(job, "its NodeWright is being deleted")));
@@ -189,7 +193,8 @@ public final class NodeCleanup {
       work.put(
           HistoryUpdate.released(work.rollout(), node)
               .withDisrupting(false)
-              .withDrain(DrainRecord.NONE));
+              .withDrain(DrainRecord.NONE)
+              .withInspections(NodeInspections.NONE));
     }
     HealthCheckPlanner.leave(node, work);
     if (node.node().conditionsOf(context.name()).present()) {

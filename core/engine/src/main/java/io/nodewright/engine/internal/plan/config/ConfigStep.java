@@ -2,6 +2,8 @@ package io.nodewright.engine.internal.plan.config;
 
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PendingInspections;
+import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -59,7 +61,10 @@ sealed interface ConfigStep {
     if (!due
         && !unfinished.isEmpty()
         && !begun.isEmpty()
-        && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))) {
+        && begun.stream().noneMatch(node -> failsWithConfig(delivered, node))
+        && nodes.values().stream()
+            .flatMap(node -> PendingInspections.failures(node).stream())
+            .noneMatch(each -> each.spec().ref().equals(delivered.ref()))) {
       return new Held("the package is not complete on " + Texts.some(unfinished), "");
     }
     // If no node has begun the previous edit, also wait for writes in flight: one of them may start
@@ -110,6 +115,9 @@ sealed interface ConfigStep {
 
   private static boolean finished(String packageName, NodeContext node) {
     PackageSpec spec = Objects.requireNonNull(node.packages().get(packageName));
+    if (Rechecks.repairing(node, spec)) {
+      return true; // the node has had the previous edit, and the next may be what stops the drift
+    }
     boolean done =
         !PackageProgress.active(spec, node.entries(), node.context().view().deleting())
             || PackageProgress.done(spec, node.entries(), List.of());

@@ -5,6 +5,7 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.InterruptJobBuilder;
 import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
@@ -19,6 +20,7 @@ import io.nodewright.engine.interrupt.InterruptGroup;
 import io.nodewright.engine.interrupt.InterruptId;
 import io.nodewright.engine.interrupt.InterruptMembers;
 import io.nodewright.engine.interrupt.InterruptResult;
+import io.nodewright.engine.interrupt.Member;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
@@ -86,7 +88,7 @@ public final class InterruptStarter {
             node.context().view().deleting(),
             entry -> FailedStages.hasFailed(node, entry),
             node.ownJobs());
-    switch (InterruptGroup.of(members.of(stage))) {
+    switch (InterruptGroup.of(members.of(stage).stream().map(this::withAnswers).toList())) {
       case InterruptGroup.Nobody _ -> {}
       case InterruptGroup.Waits(var ready, var stragglers) ->
           report(
@@ -95,6 +97,19 @@ public final class InterruptStarter {
               "ready for its interrupt, waiting for " + PackageWaitReporter.shown(stragglers));
       case InterruptGroup.Ready group -> consider(stage, group);
     }
+  }
+
+  /// A package with `when: Required` is ready only once its interrupt is known to be needed.
+  private Member withAnswers(Member member) {
+    if (member.standing() == Member.Standing.BUSY) {
+      return member;
+    }
+    InterruptNeed need = new InterruptNeed(node, specOf(member.ref()), recordOf(member.ref()));
+    return need.question().isEmpty()
+            && need.needsDrain()
+            && need.owed() instanceof Interrupt.Of owed
+        ? new Member(member.ref(), owed, member.standing())
+        : new Member(member.ref(), member.owed(), Member.Standing.BUSY);
   }
 
   /// Whether the node is reserved for an interrupt that is ready or starting, so that no other
@@ -227,6 +242,7 @@ public final class InterruptStarter {
         .deadline(host.stageTimeout().or(context.settings().stageTimeout()))
         .additionalTolerations(context.view().spec().additionalTolerations())
         .resourceId(id(stage, group))
+        .pulledImages(node.inspections(host).pulledImages())
         .build();
   }
 

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.Optional;
@@ -25,7 +26,11 @@ public final class JobResumption {
     boolean interrupts = job.key().stage().isInterrupt();
     return node.jobs().stream()
         .filter(JobFacts::active)
-        .filter(other -> interrupts || other.key().stage().isInterrupt())
+        .filter(
+            other ->
+                interrupts
+                    || other.key().stage().isInterrupt()
+                    || other.key().inspection() == Inspection.RECHECK)
         .findFirst();
   }
 

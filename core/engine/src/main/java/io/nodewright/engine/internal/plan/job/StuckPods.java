@@ -99,6 +99,6 @@ public final class StuckPods {
 
   private String note(String what) {
     return "Package [%s] stage [%s] on node [%s]: %s"
-        .formatted(job.key().ref().shown(), job.key().stage().word(), node.name(), what);
+        .formatted(job.key().ref().shown(), job.key().word(), node.name(), what);
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.plan.stage;
 
+import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -8,8 +9,8 @@ import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
-import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -72,6 +73,7 @@ final class StageHolds {
         || heldByPackages(spec, record)
         || heldBySize(spec, record)
         || heldByInterrupt(spec)
+        || takesTurn(heldByInspection(spec, record))
         || heldByDrain(spec, record)
         || takesTurn(heldByObjects(spec, record))
         || heldBySerial(spec);
@@ -166,13 +168,38 @@ final class StageHolds {
             "waiting for an interrupt that is ready on this node");
   }
 
+  /// A stage waits for the package's `needs-interrupt` answer, and for the inspections whose
+  /// results it could falsify.
+  boolean heldByInspection(PackageSpec spec, PackageRecord record) {
+    if (new InterruptNeed(node, spec, record).question().isPresent()) {
+      return heldByConfigMap(spec)
+          || waits.report(
+              spec, Reason.INSPECTING, "asking the package whether this node needs its interrupt");
+    }
+    for (JobFacts job : node.jobs()) {
+      JobKey key = job.key();
+      boolean own =
+          key.nodeWright().equals(node.context().name())
+              && (key.ref().name().equals(spec.name()) || node.context().view().spec().serial());
+      if (key.inspects()
+          && (own
+              ? job.unfinished() || !job.deleting()
+              : job.active() && key.inspection() == Inspection.RECHECK)) {
+        return waits.report(
+            spec,
+            new BlockingJob(job).waitReason("", Reason.INSPECTING, "waiting until %s has ended"));
+      }
+    }
+    return false;
+  }
+
   /// Whether the drain was the first check in [#held] that made the stage wait.
   boolean onlyByDrain(PackageSpec spec, PackageRecord record) {
     return drainHeld.contains(spec.ref()) && !work.hasUnstoredResult(record.ref());
   }
 
   private boolean heldByDrain(PackageSpec spec, PackageRecord record) {
-    if (!OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec)) || node.drain().ready()) {
+    if (!new InterruptNeed(node, spec, record).needsDrain() || node.drain().ready()) {
       return false;
     }
     drainHeld.add(spec.ref());
@@ -186,17 +213,24 @@ final class StageHolds {
         return waits.waitsForDeletion(spec, job);
       }
     }
+    if (heldByConfigMap(spec)) {
+      return true;
+    }
+    JobKey key = new JobKey(node.context().name(), spec.ref(), record.stage(), node.name());
+    Refusal refusal = node.context().snapshot().refusals().get(key);
+    if (refusal != null && refusal.retryAt().isAfter(node.context().now())) {
+      return waits.report(spec, waits.rejected(refusal));
+    }
+    return false;
+  }
+
+  private boolean heldByConfigMap(PackageSpec spec) {
     if (node.context().configMap(spec.ref()).isEmpty()) {
       Optional<Refusal> rejected = node.context().configMapRefusal(spec.ref());
       if (rejected.isPresent()) {
         return waits.report(spec, waits.rejected(rejected.get()));
       }
       return waits.report(spec, Reason.WAITS_FOR_CONFIG_MAP, "waiting for its ConfigMap");
-    }
-    JobKey key = new JobKey(node.context().name(), spec.ref(), record.stage(), node.name());
-    Refusal refusal = node.context().snapshot().refusals().get(key);
-    if (refusal != null && refusal.retryAt().isAfter(node.context().now())) {
-      return waits.report(spec, waits.rejected(refusal));
     }
     return false;
   }

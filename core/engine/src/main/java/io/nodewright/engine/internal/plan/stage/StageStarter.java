@@ -5,7 +5,9 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.action.StageJobBuilder;
 import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
@@ -122,7 +124,9 @@ public final class StageStarter {
       case NextStage.Begin(PackageRecord record) -> begin(spec, record, failed);
       case NextStage.TimedOut(PackageRecord record) -> waits.timedOut(spec, record, failed);
       case NextStage.OwesInterrupt(PackageRecord record) -> {
-        if (!holds.nodeHeld(spec) && !holds.heldByPackages(spec, record)) {
+        if (!holds.nodeHeld(spec)
+            && !holds.heldByPackages(spec, record)
+            && !holds.heldByInspection(spec, record)) {
           waits.atInterrupt(spec, record);
         }
       }
@@ -224,7 +228,7 @@ public final class StageStarter {
   private void start(PackageSpec spec, PackageRecord record, int nodeOrder) {
     ReconcileContext context = node.context();
     work.put(record); // the record is stored before the Job is created
-    if (OwedInterrupt.needsDrain(spec, record, List.of())) {
+    if (new InterruptNeed(node, spec, record).needsDrain()) {
       work.disrupt();
     }
     PackageSpec wanted = context.packages().getOrDefault(spec.name(), spec);
@@ -241,7 +245,8 @@ public final class StageStarter {
             .configKeys(context.deliveredKeys(spec))
             .heldConfig(
                 !spec.checksum().equals(wanted.checksum()) || context.view().rollback().automatic())
-            .ignoreMarkers(ignoresMarkers(spec, record))
+            .ignoreMarkers(ignoresMarkers(spec, record) || Rechecks.repairing(node, spec))
+            .pulledImages(node.inspections(spec).pulledImages())
             .build());
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
   }

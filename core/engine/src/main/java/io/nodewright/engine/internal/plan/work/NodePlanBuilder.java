@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.plan.work;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.labels.NodeLabels;
@@ -112,6 +113,10 @@ public final class NodePlanBuilder {
     held = true;
   }
 
+  public PackageInspections inspections(PackageRef ref) {
+    return rollout.inspections().of(ref);
+  }
+
   /// `rollout_<nw>` as it will be after this reconcile's patch.
   public RolloutRecord rollout() {
     return rollout;
@@ -119,6 +124,10 @@ public final class NodePlanBuilder {
 
   public void put(RolloutRecord changed) {
     rollout = changed;
+  }
+
+  public void put(PackageRef ref, PackageInspections changed) {
+    rollout = rollout.withInspections(rollout.inspections().with(ref, changed));
   }
 
   /// Records that this reconcile starts a Job that needs a drained node.

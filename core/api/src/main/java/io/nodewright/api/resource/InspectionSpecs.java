@@ -1,0 +1,64 @@
+package io.nodewright.api.resource;
+
+import io.nodewright.api.v1alpha1.InterruptDefinition;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.v1alpha1.RecheckSettings;
+import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.lifecycle.InspectionSettings;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Parses a package's `recheck`, and the `when` of its interrupts.
+final class InspectionSpecs {
+  private InspectionSpecs() {}
+
+  static InspectionSettings read(String path, PackageDefinition stored, SpecProblems problems) {
+    SortedSet<String> optionalKeys = new TreeSet<>();
+    NullDefaults.map(stored.configInterrupts())
+        .forEach(
+            (key, each) -> {
+              if (optional(path + ".configInterrupts." + key, each, problems)) {
+                optionalKeys.add(key);
+              }
+            });
+    RecheckSettings recheck = stored.recheck();
+    return new InspectionSettings(
+        optional(path + ".interrupt", stored.interrupt(), problems),
+        optionalKeys,
+        recheck == null
+            ? Duration.ZERO
+            : every(path + ".recheck.every", NullDefaults.text(recheck.every()), problems),
+        recheck != null
+            && chosen(path + ".recheck.onDrift", recheck.onDrift(), "Report", "Repair", problems),
+        false);
+  }
+
+  private static boolean optional(
+      String path, @Nullable InterruptDefinition stored, SpecProblems problems) {
+    return stored != null && chosen(path + ".when", stored.when(), "Always", "Required", problems);
+  }
+
+  /// Whether a field with two values has the one that is not its default.
+  private static boolean chosen(
+      String path, @Nullable String word, String standard, String other, SpecProblems problems) {
+    if (word != null && !word.equals(standard) && !word.equals(other)) {
+      problems.add(path, "\"%s\" is not valid; use %s or %s".formatted(word, standard, other));
+    }
+    return other.equals(word);
+  }
+
+  private static Duration every(String path, String text, SpecProblems problems) {
+    Optional<Duration> every =
+        Durations.parse(text)
+            .filter(each -> each.compareTo(InspectionSettings.MIN_RECHECK_INTERVAL) >= 0);
+    if (every.isEmpty()) {
+      problems.add(
+          path, "\"" + text + "\" is not a duration of 10s or more; use e.g. 30m, 24h or 168h");
+    }
+    return every.orElse(Duration.ZERO);
+  }
+}

@@ -1,0 +1,44 @@
+package io.nodewright.engine.inspection;
+
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.Fingerprint;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/// The latest result of one inspection of a package on a node.
+///
+/// @param specHash the [#hash] of the package that was inspected
+/// @param since when the inspection first had this outcome, with no other in between
+/// @param message the cause, or the output of the steps
+public record InspectionResult(
+    String specHash, InspectionOutcome outcome, Instant since, Instant at, String message) {
+  public static final InspectionResult NONE =
+      new InspectionResult("", InspectionOutcome.NONE, Instant.EPOCH, Instant.EPOCH, "");
+
+  /// Hashes what a result depends on. It leaves out the operator's agent image, so that an operator
+  /// upgrade invalidates no result.
+  public static String hash(Inspection inspection, PackageSpec spec) {
+    Fingerprint hash = new Fingerprint();
+    hash.add(spec.ref().key());
+    hash.add(spec.pulledImage());
+    hash.add(spec.agentImageOverride());
+    hash.add(spec.checksum().hash());
+    spec.env().forEach(each -> hash.add(each.definition()));
+    if (inspection == Inspection.RECHECK && spec.inspection().rechecks()) {
+      hash.add("recheck"); // removing `recheck` withdraws its findings
+    }
+    return hash.hex();
+  }
+
+  /// The result that follows this one. Its time always differs, because it identifies the next Job.
+  public InspectionResult next(String hash, InspectionOutcome found, String text, Instant now) {
+    Instant second = now.truncatedTo(ChronoUnit.SECONDS);
+    Instant time = second.equals(at) ? second.plusSeconds(1) : second;
+    return new InspectionResult(hash, found, found == outcome ? since : time, time, text);
+  }
+
+  public boolean present() {
+    return outcome != InspectionOutcome.NONE;
+  }
+}

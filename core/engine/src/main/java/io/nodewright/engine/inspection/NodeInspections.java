@@ -1,0 +1,42 @@
+package io.nodewright.engine.inspection;
+
+import io.nodewright.engine.lifecycle.PackageRef;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The inspection results of a NodeWright's packages on one node, in the annotation `rollout_<nw>`.
+public record NodeInspections(SortedMap<PackageRef, PackageInspections> packages) {
+  public static final NodeInspections NONE = new NodeInspections(new TreeMap<>());
+
+  public NodeInspections {
+    SortedMap<PackageRef, PackageInspections> kept = new TreeMap<>(packages);
+    kept.values().removeIf(PackageInspections.NONE::equals);
+    packages = Collections.unmodifiableSortedMap(kept);
+  }
+
+  public boolean isEmpty() {
+    return packages.isEmpty();
+  }
+
+  public PackageInspections of(PackageRef ref) {
+    return packages.getOrDefault(ref, PackageInspections.NONE);
+  }
+
+  public NodeInspections with(PackageRef ref, PackageInspections changed) {
+    SortedMap<PackageRef, PackageInspections> all = new TreeMap<>(packages);
+    all.put(ref, changed);
+    return new NodeInspections(all);
+  }
+
+  /// The only part that decides whether the node is complete.
+  public List<String> repairableHashes() {
+    return isEmpty()
+        ? List.of()
+        : packages.values().stream()
+            .map(PackageInspections::repairableHash)
+            .filter(hash -> !hash.isEmpty())
+            .toList();
+  }
+}

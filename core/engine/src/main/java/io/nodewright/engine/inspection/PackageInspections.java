@@ -1,0 +1,82 @@
+package io.nodewright.engine.inspection;
+
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// What the inspections of one package version have found on a node.
+///
+/// @param pulledImages the images that the preflight pulled, each with its digest, or with an empty
+///   string if the container runtime reported none
+/// @param requested the number of a pending request from `kubectl nodewright verify`; 0 if none
+/// @param answered the number of the last request that a recheck has answered
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
+public record PackageInspections(
+    SortedMap<Inspection, InspectionResult> results,
+    SortedMap<String, String> pulledImages,
+    long requested,
+    long answered,
+    Repairs repairs) {
+  public static final PackageInspections NONE =
+      new PackageInspections(new TreeMap<>(), ByName.empty(), 0, 0, Repairs.NONE);
+
+  public PackageInspections {
+    results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
+    pulledImages = ByName.copyOf(pulledImages);
+  }
+
+  /// The latest result, even if the package has been edited since.
+  public InspectionResult latest(Inspection inspection) {
+    return results.getOrDefault(inspection, InspectionResult.NONE);
+  }
+
+  /// The result for exactly this version and config; [InspectionResult#NONE] if there is none.
+  public InspectionResult result(Inspection inspection, PackageSpec spec) {
+    InspectionResult latest = latest(inspection);
+    return latest.present() && latest.specHash().equals(InspectionResult.hash(inspection, spec))
+        ? latest
+        : InspectionResult.NONE;
+  }
+
+  /// The hash of the package whose drift may be repaired; empty if there is no such drift.
+  public String repairableHash() {
+    InspectionResult latest = latest(Inspection.RECHECK);
+    return latest.outcome() == InspectionOutcome.DRIFTED
+            && !repairs.running()
+            && !repairs.exhausted()
+        ? latest.specHash()
+        : "";
+  }
+
+  public PackageInspections with(Inspection inspection, InspectionResult result) {
+    SortedMap<Inspection, InspectionResult> all = new TreeMap<>(results);
+    all.put(inspection, result);
+    return toBuilder().results(all).build();
+  }
+
+  public PackageInspections with(Repairs changed) {
+    return toBuilder().repairs(changed).build();
+  }
+
+  /// A copy without these results. The pulled images go with the preflight's.
+  public PackageInspections without(Inspection... inspections) {
+    SortedMap<Inspection, InspectionResult> all = new TreeMap<>(results);
+    Stream.of(inspections).forEach(all::remove);
+    return new PackageInspections(
+        all,
+        all.containsKey(Inspection.PREFLIGHT) ? pulledImages : ByName.empty(),
+        requested,
+        all.containsKey(Inspection.RECHECK) ? answered : 0,
+        repairs);
+  }
+
+  public PackageInspectionsBuilder toBuilder() {
+    return PackageInspectionsBuilder.builder(this);
+  }
+}

@@ -1,0 +1,179 @@
+package io.nodewright.engine.internal.admission;
+
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PendingInspection;
+import io.nodewright.engine.internal.facts.Rechecks;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.InspectionSettings;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Decides which nodes may start a preflight or a recheck. Neither takes a slot in a budget.
+public final class InspectionSchedule {
+  /// Limits the load on the API server when `verify` asks all nodes at once.
+  private static final int MAX_RUNNING_RECHECKS = 50;
+
+  private static final Duration RATE_PERIOD = Duration.ofMinutes(1);
+
+  private static final Set<Reason> NO_OBSTACLE_TO_PREFLIGHT =
+      EnumSet.of(
+          Reason.PREFLIGHT,
+          Reason.PREFLIGHT_FAILED,
+          Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+          Reason.WAITS_FOR_BATCH);
+  private static final Set<Reason> NO_OBSTACLE_TO_RECHECK =
+      EnumSet.of(
+          Reason.PREFLIGHT,
+          Reason.PREFLIGHT_FAILED,
+          Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+          Reason.WAITS_FOR_BATCH,
+          Reason.APPROVAL,
+          Reason.ROLLOUT_STOPPED);
+
+  private final Scope scope;
+  private final Batches batches;
+  private final Instant now;
+  private final SortedMap<String, Turn> turns = new TreeMap<>();
+  private Instant changesAt = Instant.MAX;
+
+  /// What a node may do about inspections, whatever its batch allows.
+  public enum Turn {
+    NONE,
+    /// Start its preflights, and retry inspections that could not start.
+    PREFLIGHT,
+    RECHECK,
+    /// Drop the requests of `verify`, because the node is on hold.
+    DECLINE_REQUESTS
+  }
+
+  public InspectionSchedule(Scope scope, Batches batches) {
+    this.scope = scope;
+    this.batches = batches;
+    this.now = scope.context().now();
+    if (PreflightChecks.apply(scope.context()) && !scope.context().heldByPolicy()) {
+      schedulePreflights();
+    }
+    scheduleRechecks();
+  }
+
+  /// Adds the node's turn to its admission.
+  public NodeAdmission apply(NodeContext node, NodeAdmission admission) {
+    Turn turn = turns.get(node.name());
+    return turn == null || admission.throttled() ? admission : admission.withTurn(turn);
+  }
+
+  /// When the next recheck may start; [Instant#MAX] for never.
+  public Instant changesAt() {
+    return changesAt;
+  }
+
+  /// Batch members get a turn, and so do as many of the following nodes as are running.
+  private void schedulePreflights() {
+    ByName<String> compartmentOf = batches.step().compartmentOf();
+    SortedMap<String, Integer> ahead = new TreeMap<>();
+    batches
+        .running()
+        .filter(i -> RolloutNodes.of(scope.nodes().value(i)).outcome() == RolloutNode.Outcome.NONE)
+        .forEach(i -> ahead.merge(compartmentOf.value(i), 1, Integer::sum));
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      NodeContext node = scope.nodes().value(i);
+      Holds holds = batches.holds(i);
+      if (node.settled()) {
+        continue;
+      }
+      boolean free = heldOnlyBy(holds, NO_OBSTACLE_TO_PREFLIGHT);
+      boolean next =
+          free
+              && !node.member()
+              && !holds.has(Effect.BLOCK)
+              && ahead.merge(compartmentOf.value(i), -1, Integer::sum) >= 0;
+      boolean retries =
+          holds.has(Reason.PREFLIGHT_FAILED) && heldOnlyBy(holds, NO_OBSTACLE_TO_RECHECK);
+      if (next || retries || (free && holds.has(Reason.PREFLIGHT))) {
+        turns.put(node.name(), Turn.PREFLIGHT);
+      }
+    }
+  }
+
+  private void scheduleRechecks() {
+    boolean scheduled =
+        scope.context().packages().values().stream().anyMatch(spec -> spec.inspection().rechecks());
+    List<PendingInspection> all = new ArrayList<>();
+    for (int i = 0; i < scope.nodes().size(); i++) {
+      NodeContext node = scope.nodes().value(i);
+      boolean stored = !node.inspections().isEmpty();
+      if ((scheduled || stored) && heldOnlyBy(batches.holds(i), NO_OBSTACLE_TO_RECHECK)) {
+        all.addAll(Rechecks.of(node));
+      } else if (stored) {
+        turns.put(node.name(), Turn.DECLINE_REQUESTS);
+      }
+    }
+    all.forEach(each -> requeueAt(each.dueAt()));
+    List<PendingInspection> ready =
+        all.stream()
+            .filter(PendingInspection::ready)
+            .sorted(Comparator.comparing(PendingInspection::dueAt))
+            .toList();
+    if (ready.isEmpty()) {
+      return;
+    }
+    long free = MAX_RUNNING_RECHECKS - all.stream().filter(each -> each.job().isPresent()).count();
+    long allowance = allowance(all);
+    for (PendingInspection each : ready) {
+      if (free > 0
+          && (each.requested() || allowance > 0)
+          && turns.put(each.node().name(), Turn.RECHECK) != Turn.RECHECK) {
+        free--;
+        allowance--;
+      }
+    }
+  }
+
+  /// How many scheduled checks may start now. After a pause or an outage many are overdue, and they
+  /// catch up at about twice the usual rate.
+  private long allowance(List<PendingInspection> all) {
+    double usual = 0;
+    int recent = 0;
+    for (PendingInspection each : all) {
+      InspectionSettings settings = each.spec().inspection();
+      usual +=
+          settings.rechecks()
+              ? (double) RATE_PERIOD.toSeconds() / settings.recheckEvery().toSeconds()
+              : 0;
+      Instant countsUntil =
+          each.job().map(JobFacts::created).orElse(each.last().at()).plus(RATE_PERIOD);
+      recent += countsUntil.isAfter(now) ? 1 : 0;
+      requeueAt(countsUntil);
+    }
+    return (long) Math.ceil(2 * usual) - recent;
+  }
+
+  private void requeueAt(Instant time) {
+    if (time.isAfter(now) && time.isBefore(changesAt)) {
+      changesAt = time;
+    }
+  }
+
+  /// MaintenancePolicies limit only disruptions, so they never hold an inspection.
+  private static boolean heldOnlyBy(Holds holds, Set<Reason> harmless) {
+    return holds.all().stream()
+        .map(Held::reason)
+        .allMatch(
+            reason ->
+                reason.category() == Verdict.Category.MAINTENANCE || harmless.contains(reason));
+  }
+}

@@ -1,0 +1,85 @@
+package io.nodewright.engine.internal.admission;
+
+import io.nodewright.engine.internal.admission.Admission.Effect;
+import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.admission.Admission.HoldOption;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PendingInspection;
+import io.nodewright.engine.internal.facts.PendingInspections;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+
+/// Keeps a node in service until its packages are known to run there.
+public final class PreflightChecks {
+  private PreflightChecks() {}
+
+  public static boolean apply(ReconcileContext context) {
+    return context.view().spec().rollout().preflight()
+        || context.packages().values().stream()
+            .anyMatch(spec -> spec.inspection().anyOptionalInterrupt());
+  }
+
+  /// Holds a node on which a package cannot run. Batches skip it only if at least as many nodes
+  /// have passed as have failed. Otherwise the fault is probably in the spec, and would recur
+  /// everywhere.
+  public static AdmissionCheck notFailed(Scope scope) {
+    int lead = 0;
+    for (NodeContext node : scope.representatives().values()) {
+      if (!node.ignored()) {
+        lead += !PendingInspections.failures(node).isEmpty() ? -1 : passed(node) ? 1 : 0;
+      }
+    }
+    // Without a preflight no node is tried ahead of its batch, so one failure is always skipped.
+    int tolerated = scope.context().view().spec().rollout().preflight() ? 0 : 1;
+    Effect effect = lead + tolerated >= 0 ? Effect.BLOCK : Effect.DELAY;
+    return node ->
+        PendingInspections.failures(node).stream()
+            .findFirst()
+            .map(failure -> held(failure, effect))
+            .orElse(Admission.OPEN);
+  }
+
+  private static boolean passed(NodeContext node) {
+    return node.settled()
+        || (!node.inspections().isEmpty()
+            && node.packages().values().stream()
+                .anyMatch(
+                    spec -> node.inspections(spec).result(Inspection.PREFLIGHT, spec).present())
+            && PendingInspections.preflights(node).isEmpty());
+  }
+
+  private static Admission held(PendingInspection failure, Effect effect) {
+    Held held =
+        new Held(
+            effect,
+            Reason.PREFLIGHT_FAILED,
+            "package %s cannot run here: %s"
+                .formatted(failure.spec().ref().shown(), failure.last().message()),
+            "fix the cause or the spec; the operator retries automatically",
+            new Since.At(failure.last().since()),
+            Instant.MAX);
+    return DisruptiveWork.begun(failure.node()) ? held : held.with(HoldOption.RELEASE_CORDON);
+  }
+
+  /// Holds a batch member until its preflights have passed. Other nodes wait for their batch
+  /// anyway.
+  public static Admission finished(NodeContext node) {
+    List<PendingInspection> pending =
+        node.member() ? PendingInspections.preflights(node) : List.of();
+    return pending.isEmpty()
+        ? Admission.OPEN
+        : new Held(
+            Effect.DELAY,
+            Reason.PREFLIGHT,
+            "pulling and validating "
+                + Texts.some(pending.stream().map(each -> each.spec().ref().shown()).toList()),
+            "");
+  }
+}

@@ -1,0 +1,62 @@
+package io.nodewright.engine.internal.admission;
+
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Rechecks;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Groups repairs, so that `pauseAt` applies to them as it does to a rollout. A round begins when
+/// drift is found, and lasts until all drift found within one recheck interval has been repaired.
+public final class RepairRound {
+  private RepairRound() {}
+
+  /// When the current round began; empty if no repair is due or running.
+  public static Optional<Instant> of(Scope scope) {
+    List<PackageSpec> repaired =
+        scope.context().packages().values().stream()
+            .filter(spec -> spec.inspection().repairs())
+            .toList();
+    if (repaired.isEmpty()) {
+      return Optional.empty();
+    }
+    Instant latest =
+        scope.representatives().values().stream()
+            .flatMap(RepairRound::joined)
+            .max(Comparator.naturalOrder())
+            .orElse(Instant.EPOCH);
+    // A node that cannot proceed must not keep its round, and that round's approval, open forever.
+    return scope.representatives().values().stream()
+        .filter(
+            node ->
+                !node.settled()
+                    && !node.ignored()
+                    && node.untolerated().isEmpty()
+                    && !FailedStages.anyFailed(node, node.entries()))
+        .flatMap(
+            node ->
+                node.packages().values().stream()
+                    .filter(spec -> Rechecks.repairing(node, spec))
+                    .map(spec -> roundOf(node, spec, latest)))
+        .min(Comparator.naturalOrder());
+  }
+
+  private static Instant roundOf(NodeContext node, PackageSpec spec, Instant latest) {
+    Instant found = node.inspections(spec).latest(Inspection.RECHECK).since();
+    return !spec.inspection().repairDue()
+            || found.isBefore(latest.plus(spec.inspection().recheckEvery()))
+        ? latest
+        : found;
+  }
+
+  /// The rounds in which the node's packages were last repaired.
+  static Stream<Instant> joined(NodeContext node) {
+    return node.inspections().packages().values().stream().map(each -> each.repairs().round());
+  }
+}

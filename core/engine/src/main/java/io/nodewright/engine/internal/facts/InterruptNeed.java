@@ -1,0 +1,95 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.interrupt.OwedInterrupt;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
+import java.util.Optional;
+
+/// Whether a package's next stage needs a drain, and which interrupt follows, according to the
+/// answers of its `needs-interrupt` step.
+///
+/// @param record the record of the stage that is running or comes next
+public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord record) {
+
+  /// The question that must be answered before the package continues, if any.
+  public Optional<Inspection> question() {
+    if (!optional() || record.stage().after(Stage.CONFIG)) {
+      return Optional.empty();
+    }
+    if (configured()) {
+      return Optional.of(Inspection.STILL_NEEDS_INTERRUPT)
+          .filter(
+              _ -> before() != InspectionOutcome.INTERRUPT && after() == InspectionOutcome.NONE);
+    }
+    boolean answered = before() != InspectionOutcome.NONE && before() != InspectionOutcome.INVALID;
+    return Optional.of(Inspection.NEEDS_INTERRUPT)
+        .filter(_ -> !answered && !node.hasOpenJob(spec.ref()));
+  }
+
+  /// False while the answer is unknown: the stage then waits, and the node stays in service.
+  public boolean needsDrain() {
+    if (!optional() || record.stage().after(Stage.CONFIG) || mandatory() instanceof Interrupt.Of) {
+      return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec));
+    }
+    if (configured()) {
+      return before() == InspectionOutcome.INTERRUPT || after() == InspectionOutcome.INTERRUPT;
+    }
+    if (node.hasOpenJob(spec.ref())) {
+      // A running stage keeps the answer that it started with, even after an edit.
+      return node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).outcome()
+          != InspectionOutcome.LIVE;
+    }
+    return before() == InspectionOutcome.DRAIN || before() == InspectionOutcome.INTERRUPT;
+  }
+
+  /// The interrupt to run, without the optional ones that the host does not need.
+  public Interrupt owed() {
+    return waived() && mandatory() instanceof Interrupt.Of left ? left : declared();
+  }
+
+  /// Whether `config` has completed, and the host needs none of the package's interrupts.
+  public boolean needsNone() {
+    return configured() && waived() && mandatory() instanceof Interrupt.None;
+  }
+
+  /// Whether the stages ran beside workloads, although they take effect only on a drained node.
+  public boolean missedDrain() {
+    return before() == InspectionOutcome.LIVE && after() == InspectionOutcome.DRAIN;
+  }
+
+  private boolean waived() {
+    return optional() && (after() == InspectionOutcome.LIVE || after() == InspectionOutcome.DRAIN);
+  }
+
+  /// Whether an answer could change the interrupt. The step cannot judge an uninstall.
+  private boolean optional() {
+    return spec.inspection().anyOptionalInterrupt()
+        && !record.inUninstallCycle()
+        && !declared().equals(mandatory());
+  }
+
+  private boolean configured() {
+    return record.at(Stage.CONFIG, StageState.COMPLETE) && !record.configOutdated(spec);
+  }
+
+  private Interrupt declared() {
+    return OwedInterrupt.of(spec, record, node.changedKeys(spec));
+  }
+
+  private Interrupt mandatory() {
+    return OwedInterrupt.of(spec.withoutOptionalInterrupts(), record, node.changedKeys(spec));
+  }
+
+  private InspectionOutcome before() {
+    return node.inspections(spec).result(Inspection.NEEDS_INTERRUPT, spec).outcome();
+  }
+
+  private InspectionOutcome after() {
+    return node.inspections(spec).result(Inspection.STILL_NEEDS_INTERRUPT, spec).outcome();
+  }
+}

@@ -1,0 +1,101 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// An inspection whose result a node can use.
+///
+/// @param stages the stages whose steps are validated or checked
+public record PendingInspection(
+    NodeContext node, Inspection kind, PackageSpec spec, List<Stage> stages) {
+  private static final Duration MIN_BACK_OFF = Duration.ofSeconds(30);
+  private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
+
+  public JobKey key() {
+    return JobKey.of(node.context().name(), spec.ref(), kind, node.name());
+  }
+
+  public InspectionResult last() {
+    return node.inspections(spec).result(kind, spec);
+  }
+
+  /// Changes with the package and with each stored result, so a Job's result counts only once.
+  public String id() {
+    return InspectionResult.hash(kind, spec)
+        + "-"
+        + last().at().getEpochSecond()
+        + (requested() ? "-" + node.inspections(spec).requested() : "");
+  }
+
+  /// Whether `kubectl nodewright verify` waits for it.
+  public boolean requested() {
+    return kind == Inspection.RECHECK && node.inspections(spec).requested() != 0;
+  }
+
+  /// Whether the last attempt showed that the package cannot run on the node.
+  public boolean failed() {
+    return last().outcome() == InspectionOutcome.INVALID;
+  }
+
+  public Optional<JobFacts> job() {
+    return node.ownInspections().stream()
+        .filter(
+            job ->
+                !job.deleting()
+                    && job.key().equals(key())
+                    && job.ownerUid().equals(node.context().view().uid())
+                    && job.template().inspectionId().equals(id()))
+        .findFirst();
+  }
+
+  /// The earliest time to start it.
+  public Instant dueAt() {
+    if (kind == Inspection.RECHECK) {
+      return requested() ? Instant.EPOCH : Rechecks.nextAt(node, spec);
+    }
+    InspectionResult last = last();
+    long failing = Duration.between(last.since(), last.at()).toSeconds();
+    return failed()
+        ? last.at()
+            .plusSeconds(Math.clamp(failing, MIN_BACK_OFF.toSeconds(), MAX_BACK_OFF.toSeconds()))
+        : Instant.EPOCH;
+  }
+
+  /// Whether it is due, and neither a Job nor a missing ConfigMap is in the way.
+  public boolean ready() {
+    return !dueAt().isAfter(node.context().now())
+        && blockingJob().isEmpty()
+        && node.context()
+            .configMap(spec.ref())
+            .filter(map -> map.data().equals(spec.configMap()))
+            .isPresent();
+  }
+
+  /// Its own Job, or another that must end first.
+  public Optional<JobFacts> blockingJob() {
+    return node.jobs().stream().filter(this::waitsFor).findFirst();
+  }
+
+  private boolean waitsFor(JobFacts job) {
+    JobKey other = job.key();
+    boolean own = other.nodeWright().equals(node.context().name());
+    boolean exclusive =
+        kind == Inspection.RECHECK
+            || other.inspection() == Inspection.RECHECK
+            || other.stage().isInterrupt()
+            || (own && node.context().view().spec().serial());
+    boolean samePackage = own && other.ref().name().equals(spec.name());
+    return other.equals(key())
+        || (exclusive && job.active())
+        || (samePackage && (job.unfinished() || (!job.processed() && !job.deleting())));
+  }
+}

@@ -1,0 +1,92 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds the inspections that a node needs before its work starts or continues.
+public final class PendingInspections {
+  private PendingInspections() {}
+
+  /// The preflights that have yet to pass. A node whose disruption has begun needs none: they would
+  /// only keep it out of service for longer.
+  public static List<PendingInspection> preflights(NodeContext node) {
+    ReconcileContext context = node.context();
+    if (!context.view().spec().rollout().preflight()
+        || node.settled()
+        || node.unreadable().isPresent()
+        || DisruptiveWork.begun(node)) {
+      return List.of();
+    }
+    List<PendingInspection> all = new ArrayList<>();
+    for (PackageSpec spec : node.packages().values()) {
+      if (node.hasOpenJob(spec.ref()) || (context.view().deleting() && !context.uninstalls(spec))) {
+        continue;
+      }
+      node.drain().nextRecord(spec).ifPresent(next -> all.add(preflight(node, spec, next.stage())));
+      if (spec.undo() == PackageSpec.Undo.REPLACE) {
+        // The earlier version is installed under the same cordon.
+        all.add(
+            preflight(
+                node, context.targets().delivered().getOrDefault(spec.name(), spec), Stage.APPLY));
+      }
+    }
+    all.removeIf(PendingInspections::passed);
+    return all;
+  }
+
+  private static PendingInspection preflight(NodeContext node, PackageSpec spec, Stage next) {
+    List<Stage> stages =
+        switch (next) {
+          case UNINSTALL, UNINSTALL_INTERRUPT -> List.of(Stage.UNINSTALL);
+          case APPLY, UPGRADE -> List.of(next, Stage.CONFIG, Stage.POST_INTERRUPT);
+          case CONFIG, INTERRUPT, POST_INTERRUPT -> List.of(Stage.CONFIG, Stage.POST_INTERRUPT);
+        };
+    boolean interrupts =
+        spec.interrupt() instanceof Interrupt.Of || !spec.configInterrupts().isEmpty();
+    return new PendingInspection(
+        node,
+        Inspection.PREFLIGHT,
+        spec,
+        stages.stream().filter(stage -> interrupts || stage != Stage.POST_INTERRUPT).toList());
+  }
+
+  private static boolean passed(PendingInspection preflight) {
+    NodeContext node = preflight.node();
+    String agent = preflight.spec().agentImage(node.context().settings().agentImage());
+    return preflight.last().outcome() == InspectionOutcome.VALID
+        && node.inspections(preflight.spec()).pulledImages().containsKey(agent);
+  }
+
+  /// The unanswered `needs-interrupt` questions of packages whose dependencies are complete.
+  public static List<PendingInspection> interruptQuestions(NodeContext node) {
+    if (node.settled() || node.unreadable().isPresent()) {
+      return List.of();
+    }
+    List<PendingInspection> all = new ArrayList<>();
+    for (PackageSpec spec : node.packages().values()) {
+      if (spec.inspection().anyOptionalInterrupt()) {
+        node.drain()
+            .nextRecord(spec)
+            .filter(next -> node.drain().runnable(spec, next))
+            .flatMap(next -> new InterruptNeed(node, spec, next).question())
+            .ifPresent(kind -> all.add(new PendingInspection(node, kind, spec, List.of())));
+      }
+    }
+    return all;
+  }
+
+  /// The inspections that have shown that a package cannot run on the node.
+  public static List<PendingInspection> failures(NodeContext node) {
+    return node.inspections().isEmpty()
+        ? List.of()
+        : Stream.concat(preflights(node).stream(), interruptQuestions(node).stream())
+            .filter(PendingInspection::failed)
+            .toList();
+  }
+}

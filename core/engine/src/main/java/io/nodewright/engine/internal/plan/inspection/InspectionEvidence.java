@@ -1,0 +1,159 @@
+package io.nodewright.engine.internal.plan.inspection;
+
+import io.nodewright.engine.action.InspectionJob;
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.PendingInspection;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.Evidence;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.JobTemplate;
+import io.nodewright.engine.lifecycle.PodRejection;
+import io.nodewright.engine.names.ByName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What an inspection's Job has shown.
+///
+/// @param pulledImages the digests of the images that a successful preflight ran
+record InspectionEvidence(
+    InspectionOutcome outcome, String message, SortedMap<String, String> pulledImages) {
+  /// How long to wait for the status of a finished Job's pod, which comes from another watch.
+  private static final Duration POD_STATUS_TIMEOUT = Duration.ofMinutes(2);
+
+  private static final Pattern RESULT = Pattern.compile("result=([a-z]+)(?: .*)?");
+  private static final Pattern IMAGE_ID = Pattern.compile("(.+)@(sha256:[0-9a-f]{64})");
+
+  /// Empty while the Job may still produce a result.
+  static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
+    Instant now = inspection.node().context().now();
+    Evidence evidence = Evidence.of(job, now);
+    return switch (job.phase()) {
+      case JobPhase.Unfinished _, JobPhase.Lost _ ->
+          (evidence.stuck()
+                  ? Optional.of(evidence.cause())
+                  : PodRejection.of(job.notes())
+                      .map(PodRejection::message)
+                      .filter(text -> !text.isEmpty() && job.attempts().isEmpty()))
+              .map(cause -> notStarted(inspection, cause));
+      case JobPhase.Failing _ ->
+          Optional.of(failed(inspection, "its pod did not finish or terminate"))
+              .filter(_ -> !now.isBefore(givesUpAt(job)));
+      case JobPhase.Complete _, JobPhase.Failed _ -> {
+        boolean timedOut =
+            job.phase() instanceof JobPhase.Failed end && end.reason().equals("DeadlineExceeded");
+        yield timedOut
+            ? Optional.of(
+                failed(
+                    inspection,
+                    "it timed out; raise the package's stageTimeout if it needs longer"))
+            : lastPod(job)
+                .map(pod -> ofPod(inspection, job, pod, evidence.cause()))
+                .or(
+                    () ->
+                        Optional.of(failed(inspection, "its pod was deleted"))
+                            .filter(_ -> !now.isBefore(givesUpAt(job))));
+      }
+    };
+  }
+
+  /// When to stop waiting for the pod of a Job that has ended; [Instant#MAX] if it has not ended.
+  static Instant givesUpAt(JobFacts job) {
+    return switch (job.phase()) {
+      case JobPhase.Complete(Instant at) -> at.plus(POD_STATUS_TIMEOUT);
+      case JobPhase.Failed(_, _, Instant at) -> at.plus(POD_STATUS_TIMEOUT);
+      case JobPhase.Failing(Instant since) -> since.plus(POD_STATUS_TIMEOUT);
+      case JobPhase.Unfinished _, JobPhase.Lost _ -> Instant.MAX;
+    };
+  }
+
+  private static Optional<Attempt> lastPod(JobFacts job) {
+    Attempt.Phase phase =
+        job.phase() instanceof JobPhase.Complete ? Attempt.Phase.SUCCEEDED : Attempt.Phase.FAILED;
+    return job.attempts().reversed().stream()
+        .filter(
+            pod -> pod.phase() == phase && (phase == Attempt.Phase.SUCCEEDED || !pod.disrupted()))
+        .findFirst();
+  }
+
+  private static InspectionEvidence ofPod(
+      PendingInspection inspection, JobFacts job, Attempt pod, String cause) {
+    if (!(container(pod, InspectionJob.CONTAINER).map(Attempt.Container::state).orElse(null)
+        instanceof Attempt.ContainerState.Terminated agent)) {
+      return notStarted(inspection, cause.isEmpty() ? "its pod failed" : cause);
+    }
+    Matcher first = RESULT.matcher(agent.message().lines().findFirst().orElse(""));
+    InspectionOutcome outcome =
+        InspectionOutcome.of(inspection.kind(), first.matches() ? first.group(1) : "");
+    String details =
+        agent
+            .message()
+            .lines()
+            .skip(1)
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .collect(Collectors.joining("; "));
+    if (pod.phase() == Attempt.Phase.FAILED) {
+      return failed(inspection, outcome == InspectionOutcome.INVALID ? details : cause);
+    }
+    if (inspection.kind() == Inspection.PREFLIGHT) {
+      // An earlier agent validates nothing, but both images have been pulled and have run.
+      return new InspectionEvidence(InspectionOutcome.VALID, "", digests(job.template(), pod));
+    }
+    return outcome == InspectionOutcome.NONE
+        ? failed(inspection, "the agent reported no result; it may be too old for inspections")
+        : new InspectionEvidence(outcome, details, ByName.empty());
+  }
+
+  /// The package's pod cannot start. Nor could a stage's, so that is no reason to drain the node.
+  static InspectionEvidence notStarted(PendingInspection inspection, String cause) {
+    return inspection.kind() == Inspection.NEEDS_INTERRUPT
+            && !DisruptiveWork.begun(inspection.node())
+        ? new InspectionEvidence(InspectionOutcome.INVALID, cause, ByName.empty())
+        : failed(inspection, cause);
+  }
+
+  private static InspectionEvidence failed(PendingInspection inspection, String cause) {
+    InspectionOutcome outcome =
+        switch (inspection.kind()) {
+          case PREFLIGHT -> InspectionOutcome.INVALID;
+          case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> InspectionOutcome.INTERRUPT;
+          case RECHECK, NONE -> InspectionOutcome.UNKNOWN;
+        };
+    return new InspectionEvidence(outcome, cause, ByName.empty());
+  }
+
+  private static SortedMap<String, String> digests(JobTemplate template, Attempt pod) {
+    SortedMap<String, String> digests = new TreeMap<>();
+    digests.put(
+        template.packageImage(),
+        digest(template.packageImage(), pod, InspectionJob.COPY_CONTAINER));
+    digests.put(template.agentImage(), digest(template.agentImage(), pod, InspectionJob.CONTAINER));
+    return digests;
+  }
+
+  /// Empty unless the digest is that of the image's own repository. A runtime may report any
+  /// repository from which it has pulled the same image, or none.
+  private static String digest(String image, Attempt pod, String name) {
+    Matcher id = IMAGE_ID.matcher(container(pod, name).map(Attempt.Container::imageId).orElse(""));
+    String repository = image.replaceFirst(":[^/]*$", "");
+    return id.matches()
+            && Stream.of("", "docker.io/", "docker.io/library/", "docker-pullable://")
+                .anyMatch(prefix -> id.group(1).equals(prefix + repository))
+        ? id.group(2)
+        : "";
+  }
+
+  private static Optional<Attempt.Container> container(Attempt pod, String name) {
+    return pod.containers().stream().filter(each -> each.name().equals(name)).findFirst();
+  }
+}

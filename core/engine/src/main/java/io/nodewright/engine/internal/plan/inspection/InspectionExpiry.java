@@ -1,0 +1,150 @@
+package io.nodewright.engine.internal.plan.inspection;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.drain.QuietStep;
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.internal.admission.InspectionSchedule;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Rechecks;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageProgress;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/// Drops the stored results that no longer describe the host, and counts its repairs.
+public final class InspectionExpiry {
+  /// After a long wait, the kubelet may have removed the images, or the host may have rebooted.
+  private static final Duration MAX_AGE_AT_CORDON = Duration.ofHours(1);
+
+  private InspectionExpiry() {}
+
+  /// Drops old results if the node is about to be cordoned.
+  ///
+  /// @return whether the cordon must wait for new results
+  public static boolean beforeCordon(NodeContext node, NodePlanBuilder work) {
+    if (node.inspections().isEmpty()
+        || node.record().cordons()
+        || node.unfinishedJob()
+        || !node.drain().needed()
+        || !(node.drain().step() instanceof QuietStep.Cordons)) {
+      return false;
+    }
+    boolean old =
+        node.inspections().packages().values().stream()
+            .flatMap(each -> each.without(Inspection.RECHECK).results().values().stream())
+            .map(InspectionResult::at)
+            .max(Comparator.naturalOrder())
+            .filter(latest -> latest.plus(MAX_AGE_AT_CORDON).isBefore(node.context().now()))
+            .isPresent();
+    if (old) {
+      for (PackageRef ref : node.inspections().packages().keySet()) {
+        work.put(ref, withoutRollout(work.inspections(ref)));
+        work.resultApplied(ref);
+      }
+    }
+    return old;
+  }
+
+  /// Call after the stages are planned, so that one patch has the records and these changes.
+  public static void run(
+      NodeContext node, NodePlanBuilder work, InspectionSchedule.Turn turn, Instant repairRound) {
+    for (PackageRef ref : work.rollout().inspections().packages().keySet()) {
+      PackageSpec spec = node.packages().get(ref.name());
+      PackageInspections stored = work.inspections(ref);
+      if (stored.requested() != 0
+          && (turn == InspectionSchedule.Turn.DECLINE_REQUESTS
+              || Rechecks.of(node).stream().noneMatch(each -> each.spec().ref().equals(ref)))) {
+        stored = stored.toBuilder().requested(0).build();
+      }
+      if (spec == null
+          || !PackageProgress.active(spec, work.entries(), node.context().view().deleting())) {
+        work.put(ref, PackageInspections.NONE);
+      } else if (!spec.ref().equals(ref)) {
+        work.put(ref, node.context().wants(ref) ? stored : PackageInspections.NONE);
+      } else if (spec.inspection().repairDue()) {
+        work.put(ref, repairDue(node, work, spec, stored, repairRound));
+      } else if (!node.context().uninstalls(spec)
+          && PackageProgress.done(spec, work.entries(), List.of())) {
+        work.put(ref, done(node, spec, withoutRollout(stored)));
+      } else {
+        work.put(ref, inProgress(node, work, ref, stored));
+      }
+    }
+  }
+
+  private static PackageInspections repairDue(
+      NodeContext node,
+      NodePlanBuilder work,
+      PackageSpec spec,
+      PackageInspections stored,
+      Instant round) {
+    if (Objects.equals(work.entries().get(spec.ref()), node.entries().get(spec.ref()))) {
+      return stored;
+    }
+    int count = stored.repairs().count() + 1;
+    work.emit(
+        EventType.REPAIR_STARTED,
+        "Package [%s] on node [%s] runs again to repair its drift (repair %d of at most %d)"
+            .formatted(spec.ref().shown(), node.name(), count, Repairs.LIMIT));
+    return stored.with(
+        new Repairs(count, true, node.context().now().truncatedTo(ChronoUnit.SECONDS), round));
+  }
+
+  private static PackageInspections done(
+      NodeContext node, PackageSpec spec, PackageInspections stored) {
+    Repairs repairs = stored.repairs();
+    if (repairs.running()) {
+      // The repair's stages have just passed the same checks.
+      InspectionResult clean =
+          stored
+              .latest(Inspection.RECHECK)
+              .next(
+                  InspectionResult.hash(Inspection.RECHECK, spec),
+                  InspectionOutcome.CLEAN,
+                  "",
+                  node.context().now());
+      return stored
+          .with(Inspection.RECHECK, clean)
+          .with(new Repairs(repairs.count(), false, clean.at(), repairs.round()));
+    }
+    return stored.result(Inspection.RECHECK, spec).present()
+        ? stored
+        : stored.without(Inspection.RECHECK);
+  }
+
+  private static PackageInspections inProgress(
+      NodeContext node, NodePlanBuilder work, PackageRef ref, PackageInspections stored) {
+    PackageInspections kept =
+        stored.repairs().running()
+            ? stored
+            : stored.without(Inspection.RECHECK).with(stored.repairs().cleared());
+    PackageRecord entry = work.entries().get(ref);
+    if (entry == null || entry.stage().before(Stage.CONFIG) || entry.openAt(Stage.CONFIG)) {
+      kept = kept.without(Inspection.STILL_NEEDS_INTERRUPT);
+    }
+    // After a failure, the fix may be another image under the same tag.
+    boolean failed =
+        entry != null
+            && FailedStages.hasFailed(node, entry)
+            && !node.context().uninstalls(Objects.requireNonNull(node.packages().get(ref.name())));
+    return failed ? kept.without(Inspection.PREFLIGHT) : kept;
+  }
+
+  private static PackageInspections withoutRollout(PackageInspections stored) {
+    return stored.without(
+        Inspection.PREFLIGHT, Inspection.NEEDS_INTERRUPT, Inspection.STILL_NEEDS_INTERRUPT);
+  }
+}

@@ -1,0 +1,168 @@
+package io.nodewright.engine.internal.plan.inspection;
+
+import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.InspectionJob;
+import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.action.StageJobBuilder;
+import io.nodewright.engine.internal.admission.InspectionSchedule;
+import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PendingInspection;
+import io.nodewright.engine.internal.facts.PendingInspections;
+import io.nodewright.engine.internal.facts.Rechecks;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.job.StuckPods;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.Evidence;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.Refusal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Runs a node's inspection Jobs. Each is deleted once its result is stored or no longer needed.
+public final class InspectionPlanner {
+  /// Stages wait for a check that hangs, so it gets less time than a stage.
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
+
+  private final NodeContext node;
+  private final NodePlanBuilder work;
+  private final NodeAdmission admission;
+  private final ConfigDelivery configDelivery;
+  private final List<PendingInspection> started = new ArrayList<>();
+
+  public InspectionPlanner(
+      NodeContext node,
+      NodePlanBuilder work,
+      NodeAdmission admission,
+      ConfigDelivery configDelivery) {
+    this.node = node;
+    this.work = work;
+    this.admission = admission;
+    this.configDelivery = configDelivery;
+  }
+
+  /// Call after the stages are planned, which take precedence.
+  public void run() {
+    List<PendingInspection> pending = new ArrayList<>(PendingInspections.preflights(node));
+    pending.addAll(PendingInspections.interruptQuestions(node));
+    pending.addAll(Rechecks.of(node));
+    List<JobFacts> obsolete = new ArrayList<>(node.ownInspections());
+    for (PendingInspection each :
+        node.context().view().paused() ? List.<PendingInspection>of() : pending) {
+      each.job().ifPresent(obsolete::remove);
+      each.job().ifPresentOrElse(job -> follow(each, job), () -> consider(each));
+    }
+    delete(obsolete, work);
+  }
+
+  /// Deletes inspection Jobs, whatever their state.
+  public static void delete(List<JobFacts> jobs, NodePlanBuilder work) {
+    jobs.stream()
+        .filter(job -> !job.deleting())
+        .forEach(job -> work.then(new Action.DeleteJob(job, "its result is no longer needed")));
+  }
+
+  private void follow(PendingInspection inspection, JobFacts job) {
+    Optional<InspectionEvidence> evidence = InspectionEvidence.of(inspection, job);
+    if (evidence.isPresent()) {
+      InspectionRecorder.record(inspection, evidence.get(), work);
+      work.then(new Action.DeleteJob(job, "its result is " + evidence.get().outcome().word()));
+      return;
+    }
+    Instant now = node.context().now();
+    StuckPods.emit(node, work, job, Evidence.of(job, now));
+    Stream.of(
+            Optional.of(InspectionEvidence.givesUpAt(job)),
+            Evidence.settlesAt(job, now),
+            StuckPods.noPodCheckAt(job))
+        .flatMap(Optional::stream)
+        .filter(now::isBefore)
+        .forEach(work::waitUntil);
+  }
+
+  private void consider(PendingInspection inspection) {
+    if (!permitted(inspection)) {
+      return;
+    }
+    Instant now = node.context().now();
+    if (inspection.dueAt().isAfter(now)) {
+      work.waitUntil(inspection.dueAt());
+    }
+    if (!inspection.ready()
+        || configDelivery.aboutToChange(inspection.spec())
+        || conflictsWithPlan(inspection)) {
+      return;
+    }
+    Refusal refusal = node.context().snapshot().refusals().get(inspection.key());
+    if (refusal != null && refusal.retryAt().isAfter(now)) {
+      InspectionRecorder.record(
+          inspection,
+          InspectionEvidence.notStarted(inspection, refusal.object() + ": " + refusal.message()),
+          work);
+      return;
+    }
+    started.add(inspection);
+    work.metadata();
+    work.then(new Action.CreateInspectionJob(job(inspection)));
+  }
+
+  private boolean permitted(PendingInspection inspection) {
+    boolean preflights = admission.turn() == InspectionSchedule.Turn.PREFLIGHT;
+    return switch (inspection.kind()) {
+      case PREFLIGHT -> preflights;
+      case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT ->
+          admission.holds().isOpen() || (preflights && inspection.failed());
+      // A node that may run is about to be repaired, and repeated checks would delay that.
+      case RECHECK ->
+          admission.turn() == InspectionSchedule.Turn.RECHECK
+              && (node.settled() || !admission.holds().isOpen());
+      case NONE -> false;
+    };
+  }
+
+  private boolean conflictsWithPlan(PendingInspection inspection) {
+    boolean alone =
+        inspection.kind() == Inspection.RECHECK || node.context().view().spec().serial();
+    return work.hasUnstoredResult(inspection.spec().ref())
+        || started.stream()
+            .anyMatch(other -> alone || other.spec().name().equals(inspection.spec().name()))
+        || work.actions().stream()
+            .anyMatch(
+                action ->
+                    action instanceof Action.CreateInterruptJob
+                        || action instanceof Action.SuspendJob
+                        || (alone && action instanceof Action.CreateStageJob));
+  }
+
+  private InspectionJob job(PendingInspection inspection) {
+    ReconcileContext context = node.context();
+    PackageSpec spec = inspection.spec();
+    NodeOrder order = node.rollout().orders().get(spec.name());
+    boolean preflight = inspection.kind() == Inspection.PREFLIGHT;
+    boolean mayPull = preflight || inspection.kind() == Inspection.NEEDS_INTERRUPT;
+    StageJob pod =
+        StageJobBuilder.builder()
+            .key(inspection.key())
+            .nodeWrightUid(context.view().uid())
+            .generation(context.view().generation())
+            .spec(spec)
+            // Only the first node to run a stage may see 0.
+            .nodeOrder(!mayPull && order != null && order.assigned() ? order.number() : 1)
+            .timeout(
+                spec.stageTimeout().or(mayPull ? context.settings().stageTimeout() : CHECK_TIMEOUT))
+            .additionalTolerations(context.view().spec().additionalTolerations())
+            .configKeys(context.deliveredKeys(spec))
+            .pulledImages(preflight ? ByName.empty() : node.inspections(spec).pulledImages())
+            .build();
+    return new InspectionJob(pod, inspection.id(), inspection.stages());
+  }
+}

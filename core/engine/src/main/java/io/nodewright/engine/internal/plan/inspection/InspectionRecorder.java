@@ -1,0 +1,96 @@
+package io.nodewright.engine.internal.plan.inspection;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.inspection.PackageInspectionsBuilder;
+import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PendingInspection;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.time.Instant;
+
+/// Stores an inspection's result on the Node, and emits an event if the outcome has changed.
+final class InspectionRecorder {
+  /// Limits on stored messages, in characters. Every Node watcher receives them.
+  private static final int MAX_MESSAGE = 700;
+
+  private static final int MAX_MESSAGES_PER_NODE = 7000;
+
+  private InspectionRecorder() {}
+
+  static void record(
+      PendingInspection inspection, InspectionEvidence evidence, NodePlanBuilder work) {
+    NodeContext node = inspection.node();
+    PackageSpec spec = inspection.spec();
+    String message =
+        abridged(
+            evidence.message(),
+            Math.min(MAX_MESSAGE, MAX_MESSAGES_PER_NODE / node.packages().size()));
+    InspectionResult result =
+        inspection
+            .last()
+            .next(
+                InspectionResult.hash(inspection.kind(), spec),
+                evidence.outcome(),
+                message,
+                node.context().now());
+    PackageInspections stored = work.inspections(spec.ref()).with(inspection.kind(), result);
+    PackageInspectionsBuilder next = stored.toBuilder();
+    if (inspection.kind() == Inspection.PREFLIGHT) {
+      next.pulledImages(evidence.pulledImages());
+    }
+    if (inspection.requested()) {
+      next.answered(stored.requested()).requested(0);
+    }
+    Instant stable =
+        stored
+            .repairs()
+            .last()
+            .plus(spec.inspection().recheckEvery().multipliedBy(Repairs.STABLE_INTERVALS));
+    if (result.outcome() == InspectionOutcome.CLEAN && !result.at().isBefore(stable)) {
+      next.repairs(stored.repairs().cleared());
+    }
+    work.put(spec.ref(), next.build());
+    if (result.outcome() != inspection.last().outcome()) {
+      emit(inspection, result, work);
+    }
+  }
+
+  private static void emit(
+      PendingInspection inspection, InspectionResult result, NodePlanBuilder work) {
+    PackageSpec spec = inspection.spec();
+    String subject =
+        "Package [%s] on node [%s] ".formatted(spec.ref().shown(), inspection.node().name());
+    String cause = result.message().isEmpty() ? "" : ": " + result.message();
+    switch (result.outcome()) {
+      case INVALID -> work.emit(EventType.PREFLIGHT_FAILED, subject + "cannot run" + cause);
+      case INTERRUPT ->
+          work.emit(EventType.INTERRUPT_REQUIRED, subject + "needs its interrupt" + cause);
+      case UNKNOWN -> work.emit(EventType.RECHECK_FAILED, subject + "could not be checked" + cause);
+      case DRIFTED -> {
+        if (spec.inspection().repairs() && work.inspections(spec.ref()).repairs().exhausted()) {
+          work.emit(
+              EventType.REPAIRS_EXHAUSTED,
+              subject
+                  + "has drifted again after %d repairs, and is no longer repaired"
+                      .formatted(Repairs.LIMIT)
+                  + cause);
+        } else {
+          work.emit(EventType.DRIFT_DETECTED, subject + "has drifted" + cause);
+        }
+      }
+      case NONE, VALID, LIVE, DRAIN, CLEAN -> {}
+    }
+  }
+
+  private static String abridged(String text, int limit) {
+    String line = text.replaceAll("\\p{Cc}+", " ").strip();
+    return line.codePointCount(0, line.length()) > limit
+        ? line.substring(0, line.offsetByCodePoints(0, limit)) + " [truncated]"
+        : line;
+  }
+}

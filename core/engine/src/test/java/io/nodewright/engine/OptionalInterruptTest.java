@@ -1,0 +1,155 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.revision.RolloutSettings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OptionalInterruptTest extends InspectionFixture {
+  private static Fixtures.PackageBuilder optional(String config) {
+    return app("1.0.0")
+        .whenRequired()
+        .config("a", config)
+        .onChange("*", Interrupt.Type.REBOOT)
+        .whenRequired("*");
+  }
+
+  private void answer(String before, String after) {
+    NODES.forEach(node -> fleet.hosts().answer(node, before, after));
+  }
+
+  private String stages(String node) {
+    return String.join(" ", ran(node)).replace(" app:1.0.0", "");
+  }
+
+  @ParameterizedTest(name = "{0}, then {1}: {3}")
+  @CsvSource({
+    "live, live, false, apply config",
+    "live, drain, true, apply config config",
+    "live, interrupt, true, apply config reboot post-interrupt",
+    "live, nonsense, true, apply config reboot post-interrupt",
+    "drain, live, true, apply config",
+    "drain, drain, true, apply config",
+    "drain, interrupt, true, apply config reboot post-interrupt",
+    "interrupt, live, true, apply config reboot post-interrupt",
+    "nonsense, live, true, apply config reboot post-interrupt"
+  })
+  void theAnswersDecide(String before, String after, boolean cordoned, String stages) {
+    answer(before, after);
+    fleet.nodeWright(spec(optional("1"))).runToCompletion();
+    assertEquals(stages, stages("n2"));
+    assertEquals(cordoned ? NODES : List.of(), cordons());
+    assertComplete();
+  }
+
+  @Test
+  void liveWorkIgnoresTheWindowButItsInterruptWaitsForIt() {
+    closeWindowFor(DAY);
+    answer("live", "live");
+    fleet.hosts().answer("n1", "live", "interrupt").answer("n2", "interrupt", "interrupt");
+    fleet.nodeWright(spec(optional("1"))).runToCompletion();
+    assertEquals(List.of("n1", "n3", "n4"), reached());
+    assertEquals(List.of(), cordons());
+
+    fleet.loseStatus("nw").wait(DAY);
+    runFor(Duration.ofMinutes(5));
+    assertEquals(List.of("n1", "n2"), cordons());
+    assertEquals("apply config reboot post-interrupt", stages("n1"));
+    assertComplete();
+  }
+
+  @Test
+  void anAnswerDoesNotCarryOverToAnEditOrAReset() {
+    answer("live", "live");
+    fleet.nodeWright(spec(optional("1"))).settle().complete("n1", "app").settle();
+    answer("interrupt", "live");
+    edit(spec(optional("2")).onFailure(RolloutSettings.OnFailure.STOP)).runToCompletion();
+    assertEquals(NODES, cordons());
+
+    answer("live", "live");
+    fleet.allActions().clear();
+    fleet.reset("n1", "nw").runToCompletion();
+    assertEquals("apply config", stages("n1"));
+  }
+
+  @Test
+  void aConfigEditInterruptsOnlyTheNodesThatNeedIt() {
+    answer("live", "live");
+    install(spec(optional("1")));
+    fleet.hosts().answer("n3", "interrupt", "interrupt");
+    edit(spec(optional("2"))).runToCompletion();
+    assertEquals(List.of("n3"), cordons());
+    assertEquals("config", stages("n1"));
+    assertEquals("config reboot post-interrupt", stages("n3"));
+  }
+
+  @Test
+  void anInterruptWithoutWhenStillRuns() {
+    answer("live", "live");
+    install(spec(optional("1")));
+    edit(spec(optional("2").onChange("a", Interrupt.Type.SERVICE, "x"))).runToCompletion();
+    assertEquals("config service post-interrupt", stages("n1"));
+  }
+
+  @Test
+  void packagesShareOneRebootEvenIfOneLearnsOfItLate() {
+    answer("live", "interrupt");
+    fleet
+        .nodeWright(
+            spec(optional("1")).with(aPackage("other", "1.0.0").interrupt(Interrupt.Type.REBOOT)))
+        .runToCompletion();
+    assertEquals(1, Collections.frequency(ran("n1"), "reboot"));
+    assertComplete();
+  }
+
+  @Test
+  void anUninstallIsAlwaysInterrupted() {
+    answer("live", "live");
+    install(spec(optional("1")));
+    edit(spec(optional("1").uninstall(true, true))).runToCompletion();
+    assertEquals("uninstall reboot", stages("n1"));
+  }
+
+  @Test
+  void anImageThatCannotBePulledIsNoReasonToDrain() {
+    fleet
+        .nodeWright(spec(optional("1")))
+        .settle()
+        .waiting("n1", "app", "ImagePullBackOff")
+        .settle();
+    assertEquals("PREFLIGHT_FAILED", fleet.waitReason("n1", ""));
+    assertEquals(List.of(), cordons());
+    runFor(Duration.ofMinutes(1));
+    assertComplete();
+  }
+
+  @Test
+  void withoutAPreflightOneUnsuitableNodeDoesNotHoldTheOthers() {
+    fleet
+        .nodeWright(spec(optional("1")))
+        .settle()
+        .waiting("n1", "app", "ImagePullBackOff")
+        .runToCompletion();
+    assertEquals(List.of("n2", "n3", "n4"), reached());
+  }
+
+  @Test
+  void aFinishedJobWaitsForItsPodsStatus() {
+    answer("live", "live");
+    fleet
+        .nodeWright(spec(optional("1")))
+        .settle()
+        .complete("n1", "app")
+        .loseAttempts("n1", "app")
+        .settle();
+    assertEquals(List.of(), cordons());
+    assertEquals(List.of("n1"), fleet.wait(Duration.ofMinutes(3)).settle().cordoned());
+  }
+}

@@ -1,0 +1,95 @@
+package io.nodewright.engine;
+
+import io.nodewright.engine.action.InspectionJob;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.JobTemplate;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What the agent reports when it inspects a host of a [TestFleet]. By default a package is valid,
+/// needs its interrupt, and has not drifted.
+final class TestHosts {
+  static final String DIGEST = "sha256:" + "a".repeat(64);
+
+  private final Map<String, String> reports = new HashMap<>();
+
+  /// Sets the agent's termination message.
+  TestHosts report(String node, Inspection inspection, String text) {
+    reports.put(node + inspection, text);
+    return this;
+  }
+
+  /// Sets the answers of the `needs-interrupt` step before the first stage and after `config`.
+  TestHosts answer(String node, String before, String after) {
+    return report(node, Inspection.NEEDS_INTERRUPT, "result=" + before)
+        .report(node, Inspection.STILL_NEEDS_INTERRUPT, "result=" + after);
+  }
+
+  static JobFacts job(InspectionJob job, String name, String uid, Instant now) {
+    PackageSpec spec = job.pod().spec();
+    return JobFacts.builder(job.key(), name, uid, now)
+        .ownerUid(job.pod().nodeWrightUid())
+        .template(
+            new JobTemplate(
+                List.of(),
+                spec.pulledImage(),
+                spec.agentImage(Fixtures.settings().agentImage()),
+                spec.env(),
+                spec.resources(),
+                job.pod().configKeys(),
+                job.id()))
+        .build();
+  }
+
+  /// The Job once it has finished.
+  JobFacts inspect(JobFacts job, Instant now) {
+    String usual =
+        switch (job.key().inspection()) {
+          case PREFLIGHT, NONE -> "result=valid";
+          case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> "result=interrupt";
+          case RECHECK -> "result=clean";
+        };
+    String report = reports.getOrDefault(job.key().node() + job.key().inspection(), usual);
+    boolean fails = report.startsWith("result=invalid");
+    List<Attempt.Container> containers =
+        List.of(
+            ended(InspectionJob.COPY_CONTAINER, job.template().packageImage(), 0, "", now),
+            ended(
+                InspectionJob.CONTAINER, job.template().agentImage(), fails ? 1 : 0, report, now));
+    return job.toBuilder()
+        .phase(
+            fails
+                ? new JobPhase.Failed("BackoffLimitExceeded", "", now)
+                : new JobPhase.Complete(now))
+        .attempts(
+            List.of(
+                new Attempt(
+                    job.name(),
+                    job.uid(),
+                    now,
+                    fails ? Attempt.Phase.FAILED : Attempt.Phase.SUCCEEDED,
+                    false,
+                    false,
+                    "",
+                    "",
+                    containers)))
+        .build();
+  }
+
+  private static Attempt.Container ended(
+      String name, String image, int code, String message, Instant now) {
+    return new Attempt.Container(
+        name,
+        image,
+        0,
+        new Attempt.ContainerState.Terminated(code, "", message, now),
+        "",
+        "docker.io/" + image.replaceFirst(":.*", "@" + DIGEST));
+  }
+}
