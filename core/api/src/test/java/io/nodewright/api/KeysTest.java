@@ -33,6 +33,7 @@ class KeysTest {
       nodewright.nvidia.com/first-node
       nodewright.nvidia.com/generation
       nodewright.nvidia.com/ignore
+      nodewright.nvidia.com/inspection-id
       nodewright.nvidia.com/interrupt
       nodewright.nvidia.com/last-logs
       nodewright.nvidia.com/legacy-migrated-at
@@ -53,6 +54,7 @@ class KeysTest {
       nodewright.nvidia.com/package
       nodewright.nvidia.com/packages
       nodewright.nvidia.com/pause
+      nodewright.nvidia.com/pinned-images
       nodewright.nvidia.com/policy-marker
       nodewright.nvidia.com/rebooted_
       nodewright.nvidia.com/resource-id

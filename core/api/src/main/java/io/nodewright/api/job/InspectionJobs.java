@@ -1,5 +1,8 @@
 package io.nodewright.api.job;
 
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -41,11 +44,18 @@ public final class InspectionJobs {
     // Unlike the pod's deadline, the Job's also ends an inspection that no kubelet ever starts.
     PodSpec pod = job.getSpec().getTemplate().getSpec();
     job.getSpec().setActiveDeadlineSeconds(pod.getActiveDeadlineSeconds());
-    pod.setActiveDeadlineSeconds(null);
+    pod.setActiveDeadlineSeconds(null); Stream.concat(init.stream(), pod.getContainers().stream()).forEach(InspectionJobs::requestNothing);
+pod.setPriorityClassName(null); // a critical pod would evict a workload from a node at its pod limit
     return job;
   }
 
-  /// The key of an inspection's Job or Pod; empty for any other object.
+  /// The node has not been drained. If it is full, the kubelet would reject a pod with requests.
+/// An explicit zero keeps a LimitRange from filling them in.
+private static void requestNothing(Container container) {
+  container.setResources(new ResourceRequirementsBuilder(container.getResources()).addToRequests("cpu", new Quantity("0")).addToRequests("memory", new Quantity("0")).build());
+}
+
+/// The key of an inspection's Job or Pod; empty for any other object.
   static Optional<JobKey> key(ObjectMeta meta, String nodeWright, String node) {
     return Inspection.of(NullDefaults.text(NullDefaults.map(meta.getLabels()).get(Keys.STAGE)))
         .flatMap(
