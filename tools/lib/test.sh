@@ -39,7 +39,7 @@ matrix() {
 
 # kills [--short] [MAVEN-ARGUMENT...]
 kills() {
-  local tests='KillDrillTest#endsTheSame,RollbackKillTest'
+  local tests='KillDrillTest#endsTheSame,RollbackKillTest,InspectionKillTest'
   if [ "${1:-}" = --short ]; then
     tests='KillDrillTest#aRerunEndsTheSameAfterOneRound'
     shift

@@ -13,6 +13,7 @@ import io.nodewright.e2e.scenario.MetricsScenario;
 import io.nodewright.e2e.scenario.OperatorResourceUsage;
 import io.nodewright.e2e.scenario.OperatorUpgradeScenario;
 import io.nodewright.e2e.scenario.PackageAuthorScenario;
+import io.nodewright.e2e.scenario.PreflightScenario;
 import io.nodewright.e2e.scenario.RbacAudit;
 import io.nodewright.e2e.scenario.RbacPermission;
 import io.nodewright.e2e.scenario.RebootAllNodesScenario;
@@ -91,6 +92,7 @@ public final class E2eMain implements Callable<Integer> {
   enum Part {
     SAMPLES,
     REBOOTS,
+    PREFLIGHT,
     NO_BUDGET,
     UPGRADE,
     AUTHORS,
@@ -168,7 +170,7 @@ public final class E2eMain implements Callable<Integer> {
           published
               ? ReleasePublisher.publish(project, target)
               : Distribution.install(project.resolve("dist"), target);
-      new Suite(cluster, project, release, phases, selected).run();
+      new Suite(cluster, others, project, release, phases, selected).run();
     }
   }
 
@@ -201,6 +203,7 @@ public final class E2eMain implements Callable<Integer> {
   /// @param release the chart and the plugin under test
   private record Suite(
       RealCluster cluster,
+      TestImages images,
       Path project,
       Distribution release,
       PhaseTimer phases,
@@ -238,6 +241,8 @@ public final class E2eMain implements Callable<Integer> {
                 });
         case REBOOTS ->
             phases.run("reboots, budget kept", () -> new RollingRebootScenario(cluster).rollOut());
+        case PREFLIGHT ->
+            phases.run("preflight", () -> new PreflightScenario(cluster, images).run());
         case NO_BUDGET ->
             phases.run(
                 "reboots without a budget",

@@ -47,6 +47,11 @@ final class BenchCluster implements AutoCloseable {
     return sandbox.client();
   }
 
+  /// How many pods have started so far, on all nodes.
+  int podsStarted() {
+    return stages.pods();
+  }
+
   ChartRelease release() {
     return release;
   }
@@ -73,7 +78,7 @@ final class BenchCluster implements AutoCloseable {
     };
   }
 
-  private static double cpuSeconds(long pid) {
+  static double cpuSeconds(long pid) {
     return ProcessHandle.of(pid)
             .flatMap(process -> process.info().totalCpuDuration())
             .orElseThrow(() -> new IllegalStateException("process " + pid + " has exited"))

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class OperatorRun {
 
   private static final Duration POLL = Duration.ofMillis(500);
-  private static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(30);
+  static final Duration SCRAPE_INTERVAL = Duration.ofSeconds(30);
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(10);
   private static final int LOG_BYTES = 2_000;
 
@@ -63,6 +63,9 @@ final class OperatorRun {
           "completeNodes stale by at most (s)",
           staleness.worst(
               StatusStaleness.completions(cluster.client(), scenario.lastNodeWright())));
+      if (scenario.recheck) {
+        new IdleRun(cluster, operator, () -> scrape(operator, token)).measure(results);
+      }
       try (Stream<String> log = Files.lines(operator.log())) {
         log.filter(line -> !line.contains("\"level\":\"info\""))
             .limit(10)

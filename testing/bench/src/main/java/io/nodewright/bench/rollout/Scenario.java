@@ -30,6 +30,11 @@ final class Scenario {
   boolean policy;
 
   @Option(
+      names = "--recheck",
+      description = "Recheck every 24h. Afterwards, measure the idle operator and a restart.")
+  boolean recheck;
+
+  @Option(
       names = "--memory",
       paramLabel = "MIB",
       description = "Memory limit (default: the chart's for this many nodes).")
@@ -81,12 +86,14 @@ final class Scenario {
               version: 1.0.0
               image: nodewright.local/p
               %s
+              %s
         """
         .formatted(
             number,
             number,
             budget == 100 ? "" : "interruptionBudget: {percent: %d}".formatted(budget),
-            drain ? "interrupt: {type: service, services: [containerd]}" : "");
+            drain ? "interrupt: {type: service, services: [containerd]}" : "",
+            recheck ? "recheck: {every: 24h}" : "");
   }
 
   /// A MaintenancePolicy that never delays a node, so that only the cost of its checks is measured.

@@ -40,4 +40,8 @@ final class StageTimes implements HollowStep.Rule {
     return gaps.stream().sorted().skip(gaps.size() * (long) percent / 100).findFirst().orElse(0L)
         / 1e9;
   }
+
+  synchronized int pods() {
+    return latest.size() + gaps.size();
+  }
 }

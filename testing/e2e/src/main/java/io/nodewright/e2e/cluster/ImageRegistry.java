@@ -16,10 +16,12 @@ public final class ImageRegistry implements AutoCloseable {
 
   private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 
-  private final Process process;
+  private final ProcessBuilder command;
+  private Process process;
 
-  private ImageRegistry(Process process) {
-    this.process = process;
+  private ImageRegistry(ProcessBuilder command) throws IOException {
+    this.command = command;
+    this.process = launch(command);
   }
 
   /// Starts an empty registry and waits until it is ready.
@@ -40,14 +42,23 @@ public final class ImageRegistry implements AutoCloseable {
             .redirectOutput(folder.resolve("registry.log").toFile());
     builder.environment().clear();
     builder.environment().put("OTEL_TRACES_EXPORTER", "none");
-    ImageRegistry registry = new ImageRegistry(ChildProcesses.start(builder));
+    return new ImageRegistry(builder);
+  }
+
+  /// Starts the registry again after [#close], with the images that it had.
+  public void restart() throws IOException {
+    process = launch(command);
+  }
+
+  private static Process launch(ProcessBuilder command) throws IOException {
+    Process started = ChildProcesses.start(command);
     try {
       Await.until("the registry responds", READY_WITHIN, ImageRegistry::answers);
     } catch (IllegalStateException e) {
-      registry.close();
+      started.destroyForcibly();
       throw e;
     }
-    return registry;
+    return started;
   }
 
   @Override

@@ -42,6 +42,7 @@ public final class RealCluster implements AutoCloseable {
   private final ControlPlaneSettings settings;
   private final KubernetesClient client;
   private final ControlPlane plane;
+  private final ImageRegistry registry;
 
   private RealCluster(Path folder, Path binaries) throws IOException {
     this.folder = folder;
@@ -65,6 +66,10 @@ public final class RealCluster implements AutoCloseable {
               .withConfig(Config.fromKubeconfig(plane.kubeconfig().toFile()))
               .build();
       started.push(client);
+      registry =
+          ImageRegistry.start(
+              binaries.resolve(KubeProgram.REGISTRY.name()), folder.resolve("registry"));
+      started.push(registry);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -94,16 +99,7 @@ public final class RealCluster implements AutoCloseable {
     StaleMounts.unmount(folder);
     Folders.remove(folder);
     Files.createDirectories(folder);
-    RealCluster cluster = new RealCluster(folder, binaries);
-    try {
-      cluster.started.push(
-          ImageRegistry.start(
-              binaries.resolve(KubeProgram.REGISTRY.name()), folder.resolve("registry")));
-    } catch (IOException | RuntimeException e) {
-      cluster.close();
-      throw e;
-    }
-    return cluster;
+    return new RealCluster(folder, binaries);
   }
 
   /// Adds `count` nodes and waits until they are ready.
@@ -134,6 +130,10 @@ public final class RealCluster implements AutoCloseable {
 
   public KubernetesClient client() {
     return client;
+  }
+
+  public ImageRegistry registry() {
+    return registry;
   }
 
   public Helm helm() {

@@ -6,6 +6,7 @@ import io.nodewright.e2e.cluster.RealCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the test cluster's NodeWrights.
@@ -55,6 +56,20 @@ public record NodeWrightClient(RealCluster cluster) {
   /// The status of NodeWright `name`; empty when it has none yet.
   public String status(String name) {
     return text(read(name).get("status", "status"));
+  }
+
+  /// The message of a condition; empty if the NodeWright does not have it.
+  public String message(String name, String type) {
+    return read(name).get("status", "conditions") instanceof List<?> conditions
+        ? conditions.stream()
+            .flatMap(
+                each ->
+                    each instanceof Map<?, ?> map && type.equals(map.get("type"))
+                        ? Stream.of(text(map.get("message")))
+                        : Stream.empty())
+            .findFirst()
+            .orElse("")
+        : "";
   }
 
   private Map<?, ?> nodeStatuses(String name) {

@@ -38,6 +38,13 @@ public final class HollowRuntime implements ContainerRuntime {
     return true;
   }
 
+  /// A hollow node has no files, so it never drifts.
+  private static String report(Container container) {
+    return container.getArgs() != null && container.getArgs().indexOf("recheck") == 0
+        ? "result=clean"
+        : "";
+  }
+
   private final class HollowPod implements PodSandbox {
     private final Pod pod;
 
@@ -50,7 +57,7 @@ public final class HollowRuntime implements ContainerRuntime {
       HollowStep step = rule.of(pod, container, attempt);
       String id =
           "hollow://%s/%s/%d".formatted(pod.getMetadata().getUid(), container.getName(), attempt);
-      return new StartOutcome.Started(new HollowContainer(id, step));
+      return new StartOutcome.Started(new HollowContainer(id, step, report(container)));
     }
 
     @Override
@@ -64,9 +71,9 @@ public final class HollowRuntime implements ContainerRuntime {
     private final Instant startedAt = Instant.now();
     private final CompletableFuture<ContainerExit> exit = new CompletableFuture<>();
 
-    private HollowContainer(String id, HollowStep step) {
+    private HollowContainer(String id, HollowStep step, String message) {
       this.id = id;
-      ContainerExit end = ContainerExit.of(step.exitCode(), "", startedAt.plus(step.takes()));
+      ContainerExit end = ContainerExit.of(step.exitCode(), message, startedAt.plus(step.takes()));
       if (step.takes().isZero()) {
         exit.complete(end);
       } else {

@@ -156,9 +156,14 @@ final class KillDrill implements AutoCloseable {
 
   /// Restarts the operator after each kill, until the condition holds and the operator is idle.
   void await(String what, BooleanSupplier reached) throws IOException, InterruptedException {
+    await(what, reached, IDLE_TIME);
+  }
+
+  void await(String what, BooleanSupplier reached, Duration idle)
+      throws IOException, InterruptedException {
     kills.resetIdleTimer(); // give the operator time to see the change
     Instant end = Instant.now().plus(TIMEOUT);
-    while (!leaderReady() || kills.idleTime().compareTo(IDLE_TIME) < 0 || !reached.getAsBoolean()) {
+    while (!leaderReady() || kills.idleTime().compareTo(idle) < 0 || !reached.getAsBoolean()) {
       if (kills.died(POLL_INTERVAL)) {
         restartOperator();
         end = Instant.now().plus(TIMEOUT);

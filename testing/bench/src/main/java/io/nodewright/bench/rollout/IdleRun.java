@@ -1,0 +1,38 @@
+package io.nodewright.bench.rollout;
+
+import io.nodewright.sandbox.OperatorProcess;
+import java.io.IOException;
+import java.time.Duration;
+
+/// Measures an operator that has only rechecks to run, and then restarts it.
+record IdleRun(BenchCluster cluster, OperatorProcess operator, Runnable scrape) {
+  /// Lets the rollout's last events and status be written.
+  private static final Duration SETTLE = Duration.ofSeconds(30);
+
+  private static final Duration IDLE = Duration.ofMinutes(6);
+  private static final Duration AFTER_RESTART = Duration.ofMinutes(1);
+
+  void measure(Results.Column results) throws IOException, InterruptedException {
+    System.err.printf("measuring the idle operator for %d minutes%n", IDLE.toMinutes());
+    Thread.sleep(SETTLE);
+    double cpu = BenchCluster.cpuSeconds(operator.pid());
+    int pods = cluster.podsStarted();
+    for (long i = IDLE.dividedBy(OperatorRun.SCRAPE_INTERVAL); i > 0; i--) {
+      Thread.startVirtualThread(scrape);
+      Thread.sleep(OperatorRun.SCRAPE_INTERVAL);
+    }
+    results.put(
+        "idle CPU, operator (% of a core)",
+        100 * (BenchCluster.cpuSeconds(operator.pid()) - cpu) / IDLE.toSeconds());
+    results.put("rechecks while idle", cluster.podsStarted() - pods);
+
+    pods = cluster.podsStarted();
+    operator.kill();
+    operator.restart();
+    Thread.sleep(AFTER_RESTART);
+    if (!operator.ready()) {
+      throw new IOException("the operator is not ready after its restart");
+    }
+    results.put("rechecks in the minute after a restart", cluster.podsStarted() - pods);
+  }
+}
