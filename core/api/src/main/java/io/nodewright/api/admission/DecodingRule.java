@@ -1,15 +1,20 @@
 package io.nodewright.api.admission;
 
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.ResourceOverrides;
+import io.nodewright.api.v1alpha1.RolloutOptions;
 import io.nodewright.api.value.Durations;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Quantities;
+import io.nodewright.engine.revision.PauseStep;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Rejects durations and quantities that cannot be parsed. The CRD schema types them as strings.
+/// Rejects durations, quantities and percentages that cannot be parsed. The CRD schema types them
+/// as strings.
 final class DecodingRule implements NodeWrightRule {
 
   @Override
@@ -22,7 +27,24 @@ final class DecodingRule implements NodeWrightRule {
       duration("spec.drainConfig.volumeDetachTimeout", drain.volumeDetachTimeout(), found);
     }
     write.packages().forEach((name, each) -> ofPackage("spec.packages." + name, each, found));
+    RolloutOptions rollout = write.spec().rollout();
+    if (rollout != null) {
+      pauseAt(NullDefaults.list(rollout.pauseAt()), found);
+    }
     return found;
+  }
+
+  private static void pauseAt(List<IntOrString> steps, List<Violation> found) {
+    for (int i = 0; i < steps.size(); i++) {
+      String text = steps.get(i) == null ? "" : String.valueOf(steps.get(i).getValue());
+      if (PauseStep.parse(text).isEmpty()) {
+        found.add(
+            violation(
+                "spec.rollout.pauseAt[" + i + "]",
+                text,
+                "is not valid; use a number of nodes from 1, or a percentage from 1% to 99%"));
+      }
+    }
   }
 
   private static void ofPackage(String path, PackageDefinition stored, List<Violation> found) {

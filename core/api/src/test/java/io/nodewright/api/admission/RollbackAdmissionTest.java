@@ -11,6 +11,8 @@ import io.nodewright.engine.revision.RevisionId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which downgrades the webhook accepts as rollbacks.
 class RollbackAdmissionTest {
@@ -55,6 +57,20 @@ class RollbackAdmissionTest {
                 "{\"from\":\"%s\",\"to\":\"%s\"}".formatted(id(newer), id(older))));
 
     assertEquals("", review().refusal());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0%", "100%", "12.5%", "half"})
+  void aBadPauseStepIsRejectedWithTheValidRange(String step) {
+    NodeWright created =
+        Yaml.read(
+            NodeWright.class,
+            "{metadata: {name: nw}, spec: {rollout: {pauseAt: [1, '%s']}}}".formatted(step));
+
+    String refusal = NodeWrightRules.onCreate(created, Surroundings.NONE).refusal();
+
+    assertTrue(
+        refusal.contains("pauseAt[1]: \"" + step + "\"") && refusal.contains("1% to 99%"), refusal);
   }
 
   private Review review() {
