@@ -532,7 +532,6 @@ spec:
                         x-kubernetes-int-or-string: true
                         minimum: 1
                         maximum: 1000000
-                        pattern: "^([1-9][0-9]{0,5}|[1-9][0-9]?%)$"
                       type: array
                       maxItems: 20
                       x-kubernetes-list-type: atomic

@@ -65,7 +65,8 @@ schema:
       add:
         maxItems: 20
         x-kubernetes-list-type: atomic
-        items: {minimum: 1, maximum: 1000000, pattern: '^([1-9][0-9]{0,5}|[1-9][0-9]?%)$'}
+        # The webhook and the operator check percentages. A pattern would hide their message.
+        items: {minimum: 1, maximum: 1000000}
 
     - at: [spec.sequencing]
       add: {enum: [all, node]}

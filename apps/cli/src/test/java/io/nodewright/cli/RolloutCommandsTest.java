@@ -182,7 +182,8 @@ class RolloutCommandsTest {
     assertContains(succeeds("rollout undo app --to-revision 1"), "already at revision 1");
     assertContains(
         rejection(manifest("1.0.0", false, "pauseAt: [\"100%\"]", REBOOT)),
-        "spec.rollout.pauseAt[0]");
+        "spec.rollout.pauseAt[0]",
+        "a percentage from 1% to 99%");
   }
 
   private void returnToFirstRevision(String onFailure) throws IOException {
