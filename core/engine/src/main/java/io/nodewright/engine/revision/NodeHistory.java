@@ -65,6 +65,30 @@ public record NodeHistory(List<NodeRun> runs) {
         .findFirst();
   }
 
+  /// Whether older runs may have been dropped. Assumes that no run takes over half of the space.
+  public boolean mayBeTruncated() {
+    return runs.size() >= MAX_RUNS
+        || runs.stream().mapToInt(NodeHistory::chars).sum() > MAX_CHARS / 2;
+  }
+
+  /// Whether both have the same stages and results, regardless of timing and of the packages'
+  /// order.
+  public boolean sameWork(NodeHistory other) {
+    if (runs.size() != other.runs.size()) {
+      return false;
+    }
+    for (int i = 0; i < runs.size(); i++) {
+      NodeRun mine = runs.get(i);
+      NodeRun theirs = other.runs.get(i);
+      if (mine.result() != theirs.result()
+          || mine.packages().size() != theirs.packages().size()
+          || !mine.packages().containsAll(theirs.packages())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static int chars(NodeRun run) {
     return CHARS_PER_RUN
         + run.packages().stream()

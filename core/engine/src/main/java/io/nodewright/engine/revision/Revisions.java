@@ -95,17 +95,21 @@ public record Revisions(List<RevisionView> all) {
   public List<PackageSpec> leftToUndo(SortedMap<String, PackageSpec> wanted) {
     List<PackageSpec> left = new ArrayList<>();
     Set<String> seen = new TreeSet<>();
+    Set<String> undone = new TreeSet<>();
     for (RevisionView revision : all) {
       boolean rolledBack = revision.state().result() == RevisionState.Result.ROLLED_BACK;
       for (PackageSpec spec : revision.packages().values()) {
         PackageSpec now = wanted.get(spec.name());
         boolean latest = seen.add(now == null ? spec.name() : spec.ref().key());
         boolean owesUninstall = spec.uninstallEnabled() && !spec.uninstallApply();
-        if (latest
-            && (now == null
-                ? owesUninstall
-                : Version.lower(now.ref().version(), spec.ref().version())
-                    && (owesUninstall || rolledBack))) {
+        // A rollback also goes past the versions before the one that it undoes.
+        boolean intermediate = undone.contains(spec.name());
+        if (now == null
+            ? intermediate || (latest && owesUninstall)
+            : latest
+                && Version.lower(now.ref().version(), spec.ref().version())
+                && (owesUninstall || rolledBack || intermediate)) {
+          undone.add(spec.name());
           left.add(spec);
         }
       }

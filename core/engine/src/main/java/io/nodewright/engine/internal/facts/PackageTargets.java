@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -56,6 +57,20 @@ public record PackageTargets(
     boolean earlier = spec == null || !spec.ref().equals(map.ref());
     return !map.deleting()
         && (map.ownerUid().equals(view.uid()) || (earlier && map.ownerUid().isEmpty()));
+  }
+
+  /// [#delivered], with the interrupts that a rollback owes on a node with this history.
+  SortedMap<String, PackageSpec> deliveredTo(NodeHistory history) {
+    if (rollback.abandoned().isEmpty()) {
+      return delivered;
+    }
+    SortedMap<String, PackageSpec> specs = new TreeMap<>(delivered);
+    specs.replaceAll(
+        (_, spec) -> {
+          RollbackInterrupts owed = new RollbackInterrupts(spec, rollback, history);
+          return uninstalls(spec) ? owed.forUninstall() : owed.forInstall();
+        });
+    return specs;
   }
 
   boolean uninstalls(PackageSpec spec) {

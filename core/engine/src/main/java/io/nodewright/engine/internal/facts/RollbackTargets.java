@@ -34,7 +34,7 @@ final class RollbackTargets {
     SortedMap<String, PackageSpec> all = new TreeMap<>(earlier);
     Set<String> seen = new TreeSet<>();
     for (PackageSpec abandoned : rollback.abandoned()) {
-      if (earlier.containsKey(abandoned.name())) {
+      if (all.containsKey(abandoned.name())) {
         all.computeIfPresent(
             abandoned.name(), (_, spec) -> withInterruptsOf(abandoned, spec, rollback));
       } else if (seen.add(abandoned.name()) && abandoned.uninstallEnabled()) {
@@ -66,7 +66,7 @@ final class RollbackTargets {
         : spec.withConfigInterrupts(interrupts);
   }
 
-  private static Interrupt.Of merge(Interrupt.Of one, Interrupt.Of other) {
+  static Interrupt.Of merge(Interrupt.Of one, Interrupt.Of other) {
     return Merge.of(List.of(one, other)) instanceof Interrupt.Of both ? both : one;
   }
 

@@ -4,6 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.admission.CanaryProgress;
 import io.nodewright.engine.internal.facts.CurrentRevision;
+import io.nodewright.engine.internal.facts.IntermediateRevisions;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.NodePlan;
@@ -193,6 +194,7 @@ public final class RevisionActions {
     for (NodeView node : context.snapshot().nodes().values()) {
       needed.addAll(node.record(context.name()).rollout().value().history().revisionsOnHost());
     }
+    needed.addAll(IntermediateRevisions.toKeep(current.stored(), needed));
     // The highest number stays, so that it is not given to another revision.
     long highest = all.stream().mapToLong(RevisionView::number).max().orElseThrow();
     all.reversed().stream()
