@@ -11,6 +11,7 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.snapshot.NodeRecord;
 import java.util.Collections;
 import java.util.List;
@@ -63,9 +64,11 @@ public record NodePackages(
         cleared.put(kept.ref().name(), kept);
       }
     }
-    SortedMap<String, PackageSpec> specs = targets.delivered();
+    NodeHistory history = record.rollout().value().history();
+    SortedMap<String, PackageSpec> delivered = targets.deliveredTo(history);
+    SortedMap<String, PackageSpec> specs = delivered;
     SortedMap<String, List<String>> changedKeys = new TreeMap<>();
-    for (PackageSpec spec : targets.delivered().values()) {
+    for (PackageSpec spec : delivered.values()) {
       entries.computeIfPresent(spec.ref(), (_, entry) -> adopt(entry, spec, targets, managed));
       PackageRecord kept = cleared.get(spec.name());
       if (kept != null
@@ -82,6 +85,11 @@ public record NodePackages(
                     kept.ref().equals(spec.ref()) || !targets.rollback().undoes()
                         ? List.of()
                         : kept.keysOwedBy(spec))));
+      } else if (targets.rollback().undoes()
+          && CurrentRecords.named(entries, spec.name()).isEmpty()) {
+        // An abandoned uninstall leaves no backup.
+        changedKeys.put(
+            spec.name(), new RollbackInterrupts(spec, targets.rollback(), history).changedKeys());
       }
       PackageSpec target = withRepair(target(spec, entries, targets), entries, record, targets);
       specs = target == spec ? specs : PackageTargets.with(specs, target);
