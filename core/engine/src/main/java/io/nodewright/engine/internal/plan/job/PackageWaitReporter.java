@@ -113,7 +113,13 @@ public final class PackageWaitReporter {
         .held(spec)
         .ifPresentOrElse(
             why -> report(spec, Reason.CONFIG_CHANGE_HELD, "done; " + why),
-            () -> report(spec, Reason.COMPLETE, "done"));
+            () ->
+                report(
+                    spec,
+                    Reason.COMPLETE,
+                    spec.undo() == PackageSpec.Undo.REMOVE
+                        ? "not installed (rolled back)"
+                        : "done"));
   }
 
   /// Reports that the package waits for the node to be cordoned and drained.
