@@ -270,4 +270,16 @@ class CommandsOnServerTest {
             java.util.Arrays.stream(words), java.util.Arrays.stream(more))
         .toArray(String[]::new);
   }
+
+  @Test
+  @DisplayName("a failed package that has left the spec is abandoned, not erroring")
+  void abandonedPackage() {
+    cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE.replace("grub", "dropped")));
+
+    String table = cluster.run("node", "status", "-o", "wide").out();
+    JsonNode rows = JSON.readTree(cluster.run("node", "status", "-o", "json").out());
+
+    assertTrue(table.contains("abandoned") && !table.contains("erroring"), table);
+    assertEquals("[]", rows.at("/0/erroringPackages").toString());
+  }
 }

@@ -39,6 +39,20 @@ record NodeRow(
     };
   }
 
+  /// Whether the entry's stage will never finish, because its package has left the spec. The entry
+  /// stays as a record of what the host may have.
+  boolean abandoned(PackageRecord entry) {
+    return nodeWright != null
+        && !nodeWright.spec().packages().containsKey(entry.ref().name())
+        && entry.state().open()
+        && !entry.inUninstallCycle();
+  }
+
+  /// The entry's cells in a table of packages.
+  List<String> cells(PackageRecord entry) {
+    return PackageRows.cells(entry, abandoned(entry) ? "abandoned" : entry.state().word());
+  }
+
   int restarts() {
     return entries().stream().mapToInt(PackageRecord::restarts).sum();
   }

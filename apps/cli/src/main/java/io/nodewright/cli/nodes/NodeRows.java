@@ -135,7 +135,7 @@ public final class NodeRows {
       List<List<String>> middles =
           row.entries().isEmpty()
               ? List.of(List.of("", "", "", "", "", ""))
-              : row.entries().stream().map(PackageRows::cells).toList();
+              : row.entries().stream().map(row::cells).toList();
       for (List<String> middle : middles) {
         List<String> cells = new ArrayList<>(List.of(row.node().name(), row.name()));
         cells.addAll(middle);
@@ -164,7 +164,7 @@ public final class NodeRows {
       json.put("restarts", row.restarts());
       ArrayNode erroring = json.putArray("erroringPackages");
       row.entries().stream()
-          .filter(entry -> entry.state() == StageState.ERRORING)
+          .filter(entry -> entry.state() == StageState.ERRORING && !row.abandoned(entry))
           .forEach(entry -> erroring.add(shown(entry)));
     }
     return document;

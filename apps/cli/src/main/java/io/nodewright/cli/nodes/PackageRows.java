@@ -54,7 +54,7 @@ public final class PackageRows {
     Table table = new Table(headings);
     for (Row row : rows) {
       List<String> cells = new ArrayList<>(List.of(row.node()));
-      List<String> all = cells(row.entry());
+      List<String> all = cells(row.entry(), row.entry().state().word());
       cells.addAll(wide ? all : all.subList(0, 4));
       table.add(cells);
     }
@@ -86,12 +86,12 @@ public final class PackageRows {
   }
 
   /// The cells for name, version, stage, state, restarts and image, in that order.
-  static List<String> cells(PackageRecord entry) {
+  static List<String> cells(PackageRecord entry, String state) {
     return List.of(
         entry.ref().name(),
         entry.ref().version(),
         entry.stage().word(),
-        entry.state().word(),
+        state,
         Integer.toString(entry.restarts()),
         entry.image());
   }
