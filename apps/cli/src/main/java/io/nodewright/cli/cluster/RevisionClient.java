@@ -7,6 +7,7 @@ import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +19,30 @@ import tools.jackson.databind.JsonNode;
 
 /// Reads the ControllerRevisions in the operator's namespace.
 public record RevisionClient(Lister api, String namespace) {
-  /// Whether the engine's decisions about the NodeWright depend on its revisions. They are read
-  /// only then, so that other commands need no RBAC permission for them.
+  /// Whether the engine's decisions about the NodeWright are known to depend on its revisions. Only
+  /// then is a missing RBAC permission for them an error.
   public static boolean neededFor(NodeWrightView nodeWright) {
     return nodeWright.mayRollBack() || nodeWright.spec().rollout().mayHalt();
   }
 
   /// The revisions of all NodeWrights, by name.
   public SortedMap<String, RevisionView> all() {
+    return byName(api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view));
+  }
+
+  /// The revisions for a snapshot of these NodeWrights. Any of them may still owe the uninstalls of
+  /// a rollback whose annotation is gone.
+  public SortedMap<String, RevisionView> forSnapshot(Collection<NodeWrightView> nodeWrights) {
+    return nodeWrights.stream().anyMatch(RevisionClient::neededFor)
+        ? all()
+        : byName(
+            api.listIfAllowed(
+                path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view));
+  }
+
+  private static SortedMap<String, RevisionView> byName(List<RevisionView> revisions) {
     SortedMap<String, RevisionView> byName = new TreeMap<>();
-    api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view)
-        .forEach(each -> byName.put(each.name(), each));
+    revisions.forEach(each -> byName.put(each.name(), each));
     return byName;
   }
 

@@ -45,14 +45,27 @@ public final class WatchCache implements AutoCloseable {
     private CachedLister() {}
 
     @Override
+    public <T, V> List<V> listIfAllowed(String path, Class<T> kind, Function<T, Optional<V>> view) {
+      ListWatch<V> watch = watch(path, kind, view);
+      List<V> items = watch.items();
+      return watch.failure().filter(ApiFailure::forbidden).isPresent()
+          ? items
+          : list(path, kind, view);
+    }
+
     @SuppressWarnings("unchecked") // Lister requires the same view for the same path
-    public <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view) {
+    private <T, V> ListWatch<V> watch(String path, Class<T> kind, Function<T, Optional<V>> view) {
       Entry entry =
           watches.compute(
               path,
               (_, old) ->
                   new Entry(old == null ? start(path, kind, view) : old.watch(), Instant.now()));
-      ListWatch<V> watch = (ListWatch<V>) Objects.requireNonNull(entry).watch();
+      return (ListWatch<V>) Objects.requireNonNull(entry).watch();
+    }
+
+    @Override
+    public <T, V> List<V> list(String path, Class<T> kind, Function<T, Optional<V>> view) {
+      ListWatch<V> watch = watch(path, kind, view);
       List<V> items = watch.items();
       watch.failure().ifPresent(failure -> failures.put(path, failure));
       if (!watch.listed()) {

@@ -90,9 +90,7 @@ final class SnapshotReader {
         new PodsSeen(new TreeMap<>(), guarded(nodeWrights), new TreeMap<>()),
         new TreeMap<>(),
         maintenancePolicies(nodeWrights.values()),
-        nodeWrights.values().stream().anyMatch(RevisionClient::neededFor)
-            ? new RevisionClient(api, namespace).all()
-            : new TreeMap<>());
+        new RevisionClient(api, namespace).forSnapshot(nodeWrights.values()));
   }
 
   /// The agent image of the newest Job, as a guess when the operator's setting is unknown. A wrong

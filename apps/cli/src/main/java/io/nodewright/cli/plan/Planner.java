@@ -43,12 +43,13 @@ public final class Planner {
     this.before = cluster.nodeWrights().all();
     this.resources =
         new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input);
-    if (cluster.nodeWrights().all().values().stream().anyMatch(RevisionClient::neededFor)) {
-      notices.tryRead(
-          "Approvals and rollbacks",
-          () ->
-              new RevisionClient(api, namespace).all().values().forEach(cluster.revisions()::add));
-    }
+    notices.tryRead(
+        "Approvals and rollbacks",
+        () ->
+            new RevisionClient(api, namespace)
+                .forSnapshot(cluster.nodeWrights().all().values())
+                .values()
+                .forEach(cluster.revisions()::add));
     if (!input.skippedKinds().isEmpty()) {
       notices.skip("Other kinds in the input", String.join(", ", input.skippedKinds()));
     }

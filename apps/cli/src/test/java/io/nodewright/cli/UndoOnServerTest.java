@@ -1,0 +1,122 @@
+package io.nodewright.cli;
+
+import static io.nodewright.cli.MaintenancePolicyTestBase.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.Keys;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.sandbox.process.Await;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.json.JsonMapper;
+
+/// What the plugin reports about a rollback, on hollow nodes.
+@Tag("sandbox")
+@ExtendWith(PlanCluster.Shared.class)
+record UndoOnServerTest(PlanCluster cluster) {
+  private static final String PACKAGES =
+      "packages: {tool: {version: %s, image: example/tool, uninstall: {enabled: true}}}";
+
+  @AfterEach
+  void cleanUp() {
+    cluster.deleteNodeWrights();
+  }
+
+  @Test
+  void planAndExplainSeeAnOwedUninstallWithoutTheAnnotation() throws IOException {
+    String extra = "packages: {tool: {version: 1.0.0, image: example/tool}%s}";
+    cluster.rollOut("owed", PlanCluster.nodeWright("owed", "0", extra.formatted("")));
+    cluster.rollOut(
+        "owed",
+        PlanCluster.nodeWright(
+            "owed",
+            "0",
+            extra.formatted(
+                ", extra: {version: 2.0.0, image: example/extra, uninstall: {enabled: true}}")));
+    cluster.patchNode(0, "{\"spec\":{\"taints\":[{\"key\":\"held\",\"effect\":\"NoSchedule\"}]}}");
+    try {
+      succeeds("rollout undo owed --yes");
+      Await.until(
+          "the rollback is recorded",
+          PlanCluster.TIMEOUT,
+          () -> succeeds("rollout history owed").contains("RolledBack"));
+      annotate("owed", Keys.ROLLBACK_TO, "null");
+
+      assertContains(succeeds("explain owed"), "0/1 nodes complete");
+      assertContains(
+          cluster
+              .plan(
+                  PlanCluster.nodeWright(
+                      "owed",
+                      "0",
+                      extra.formatted(""),
+                      "additionalTolerations: [{key: held, operator: Exists}]"))
+              .out(),
+          "extra:2.0.0  uninstall");
+    } finally {
+      cluster.patchNode(0, "{\"spec\":{\"taints\":null}}");
+    }
+  }
+
+  @Test
+  void undoExplainsThatThereIsNothingToReturnTo() {
+    cluster.sandbox.apply(PlanCluster.nodeWright("only", "none", PACKAGES.formatted("1.0.0")));
+    Await.until(
+        "the revision is stored",
+        PlanCluster.TIMEOUT,
+        () -> cluster.run("rollout", "history", "only", "--revision", "1").code() == 0);
+
+    assertContains(succeeds("rollout undo only --to-revision 1"), "already at revision 1");
+    assertContains(cluster.run("rollout", "undo", "only").err(), "no earlier revision");
+
+    String id =
+        RevisionId.of(
+            NodeWrightViews.of(
+                    cluster.client().resources(NodeWright.class).withName("only").require())
+                .spec()
+                .packages());
+    annotate(
+        "only",
+        Keys.ROLLED_BACK,
+        JsonMapper.shared()
+            .writeValueAsString("{\"from\":\"%s\",\"to\":\"0123456789abcdef\"}".formatted(id)));
+    assertContains(cluster.run("rollout", "undo", "only").err(), "no longer exists");
+  }
+
+  @Test
+  void undoNamesTheOtherNodeWrightsInItsPlan() {
+    cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("1.0.0")));
+    cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("2.0.0")));
+    assertFalse(succeeds("rollout undo undone --dry-run").contains("other NodeWrights"));
+
+    cluster.sandbox.apply(
+        PlanCluster.nodeWright(
+            "pending", "2 3", "rollout: {pauseAt: [1]}", PACKAGES.formatted("1.0.0")));
+
+    assertContains(succeeds("rollout undo undone --dry-run"), "other NodeWrights: pending.");
+  }
+
+  private void annotate(String name, String key, String json) {
+    cluster
+        .client()
+        .resources(NodeWright.class)
+        .withName(name)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\"%s\":%s}}}".formatted(key, json));
+  }
+
+  private String succeeds(String command) {
+    CommandResult result = cluster.run(command.split(" ", -1));
+    assertEquals(0, result.code(), result::toString);
+    return result.out();
+  }
+}
