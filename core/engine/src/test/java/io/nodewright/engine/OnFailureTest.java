@@ -181,6 +181,20 @@ class OnFailureTest extends RevisionFixture {
     fleet.settle();
     assertEquals(List.of(), reached());
     assertTrue(message("Stalled").contains("no longer exists"), message("Stalled"));
+    assertTrue(
+        message("RolledBack").contains("restore its ControllerRevisions"), message("RolledBack"));
+  }
+
+  @Test
+  void aRollbackInProgressIsNotReportedAsFinished() {
+    install(rollingBack(app("1.0.0")));
+    edit(rollingBack(app("2.0.0")));
+
+    fail("n1");
+
+    assertTrue(
+        message("RolledBack").startsWith("revision 2 is being rolled back to revision 1"),
+        message("RolledBack"));
   }
 
   @Test

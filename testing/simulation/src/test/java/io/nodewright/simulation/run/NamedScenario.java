@@ -202,6 +202,7 @@ enum NamedScenario {
   FAILED_VERSION_IS_ROLLED_BACK(RollbackScenarios.versionFailsOnTheThirdNode("Rollback")),
   UNHEALTHY_CONFIG_IS_UNDONE(RollbackScenarios.configFailsAHealthCheck("Stop")),
   UNHEALTHY_CONFIG_IS_ROLLED_BACK(RollbackScenarios.configFailsAHealthCheck("Rollback")),
+  INTERMEDIATE_VERSION_IS_UNDONE(RollbackScenarios.canaryBootedAnIntermediateVersion()),
   STATUS_LOST_AROUND_AN_APPROVAL(RollbackScenarios.statusLostAroundAnApproval());
 
   @SuppressWarnings("ImmutableEnumChecker") // only read after construction

@@ -38,6 +38,18 @@ final class RollbackScenarios {
         .at(305, new UserAction.FailHealthCheck("n0", false));
   }
 
+  /// The canary boots 2.0.0, and then only restarts a service for 3.0.0.
+  static ScenarioBuilder canaryBootedAnIntermediateVersion() {
+    return nodes(2)
+        .rollout("Stop", 1)
+        .pruningRevisions()
+        .faultsEndAt(400)
+        .at(40, new UserAction.Approve("alpha"))
+        .at(100, new UserAction.UpgradeWithInterrupt("alpha", "aide", "2.0.0", "reboot"))
+        .at(250, new UserAction.UpgradeWithInterrupt("alpha", "aide", "3.0.0", "service"))
+        .at(350, new UserAction.Undo("alpha"));
+  }
+
   /// The status is lost while the canary waits, and again just after it is approved.
   static ScenarioBuilder statusLostAroundAnApproval() {
     return nodes(4)

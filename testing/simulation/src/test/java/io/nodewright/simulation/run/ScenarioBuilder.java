@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -71,6 +72,17 @@ final class ScenarioBuilder {
                     new RolloutOptions(
                         Stream.of(pauseAt).map(IntOrString::new).toList(), onFailure, null))
                 .build());
+  }
+
+  /// Keeps as few revisions as possible. Call it after [#rollout].
+  ScenarioBuilder pruningRevisions() {
+    return alpha(
+        spec -> {
+          RolloutOptions options = Objects.requireNonNull(spec.rollout());
+          return spec.toBuilder()
+              .rollout(new RolloutOptions(options.pauseAt(), options.onFailure(), 1))
+              .build();
+        });
   }
 
   /// Adds a DeploymentPolicy that starts one node at a time and stops at the first failure.
