@@ -69,6 +69,22 @@ groups:
         annotations:
           summary: 'NodeWright {{ $labels.nodewright_name }}: a MaintenancePolicy has held {{ $value }} nodes for over an hour without progress.'
           runbook: docs/operations/alerts.md#nodewrightmaintenanceheld
+      - alert: NodeWrightDrifted
+        expr: sum by (nodewright_name, package_name) (max by (nodewright_name, package_name, reason) (nodewright_drift_nodes{reason=~"DriftDetected|RepairsExhausted"})) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'NodeWright {{ $labels.nodewright_name }}: package {{ $labels.package_name }} has drifted on {{ $value }} nodes.'
+          runbook: docs/operations/alerts.md#nodewrightdrifted
+      - alert: NodeWrightRecheckFailed
+        expr: sum by (nodewright_name, package_name) (max by (nodewright_name, package_name, reason) (nodewright_drift_nodes{reason="CheckFailed"})) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'NodeWright {{ $labels.nodewright_name }}: package {{ $labels.package_name }} cannot be checked for drift on {{ $value }} nodes.'
+          runbook: docs/operations/alerts.md#nodewrightrecheckfailed
       - alert: NodeWrightOperatorDown
         expr: absent(leader_election_master_status{name="3c22c1ae.nvidia.com"} == 1)
         for: 5m

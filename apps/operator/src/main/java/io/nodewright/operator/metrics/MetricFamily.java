@@ -8,6 +8,7 @@ enum MetricFamily {
   NODE_STATUS("node_status_count", "Nodes by their status for the NodeWright.", "status"),
   NODE_TARGET("node_target_count", "Nodes that the NodeWright selects.", LabelNames.NODEWRIGHT),
   WAITING("waiting_nodes", "Nodes by their most severe wait reason.", "reason severity"),
+  DRIFT("drift_nodes", "Nodes by the drift state of the package.", "package_name reason"),
   REVISION("revision", "Number of the revision in effect.", LabelNames.NODEWRIGHT),
 
   CONDITION(
@@ -85,7 +86,7 @@ enum MetricFamily {
 
   /// Whether the gauge predates the rename from Skyhook.
   boolean hasLegacyAlias() {
-    return this != WAITING && this != REVISION && this != CONDITION;
+    return this != WAITING && this != REVISION && this != CONDITION && this != DRIFT;
   }
 
   String help() {

@@ -1,5 +1,6 @@
 package io.nodewright.operator.metrics;
 
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -21,6 +22,7 @@ import io.nodewright.engine.status.Verdicts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,6 +39,7 @@ final class MetricSamples {
   private final @Nullable PolicyView policy;
   private final PublishedStatus status;
   private final List<Verdict> waits;
+  private final List<DriftFinding> drift;
   private @Nullable List<Sample> counted;
 
   /// @param policy the NodeWright's DeploymentPolicy; null if it has none or it is missing
@@ -45,7 +48,9 @@ final class MetricSamples {
       NodeWrightView subject,
       @Nullable PolicyView policy,
       PublishedStatus status,
-      List<Verdict> waits) {
+      List<Verdict> waits,
+      List<DriftFinding> drift) {
+    this.drift = drift;
     this.waits = waits;
     this.subject = subject;
     this.policy = policy;
@@ -55,8 +60,14 @@ final class MetricSamples {
   /// Whether the samples were computed from these objects. They are immutable, so `==` is enough.
   @SuppressWarnings("ReferenceEquality")
   boolean computedFrom(
-      NodeWrightView otherSubject, @Nullable PolicyView otherPolicy, PublishedStatus other) {
-    return subject == otherSubject && policy == otherPolicy && status == other;
+      NodeWrightView otherSubject,
+      @Nullable PolicyView otherPolicy,
+      PublishedStatus other,
+      List<DriftFinding> otherDrift) {
+    return subject == otherSubject
+        && policy == otherPolicy
+        && status == other
+        && drift == otherDrift;
   }
 
   /// Computes the samples on the first call, and caches them.
@@ -101,7 +112,19 @@ final class MetricSamples {
     }
     packages().forEach((ref, package_) -> samples.addAll(package_.samples(ref)));
     status.compartments().forEach((name, each) -> samples.addAll(compartment(name, each)));
+    samples.addAll(driftSamples());
     return List.copyOf(samples);
+  }
+
+  private List<Sample> driftSamples() {
+    Map<List<String>, Integer> counts = new LinkedHashMap<>();
+    drift.forEach(
+        each -> counts.merge(List.of(each.packageName(), each.state().word()), 1, Integer::sum));
+    return counts.entrySet().stream()
+        .map(
+            each ->
+                sample(MetricFamily.DRIFT, each.getValue(), each.getKey().toArray(String[]::new)))
+        .toList();
   }
 
   /// Packages that have state on some node, plus those that the spec installs. An uninstalled

@@ -44,10 +44,12 @@ final class NodeWrightMetrics implements MultiCollector {
     }
     PolicyView policy = seen.policies().get(subject.spec().deploymentPolicy());
     MetricSamples before = byName.get(subject.name());
-    if (before == null || !before.computedFrom(subject, policy, decision.status())) {
+    if (before == null
+        || !before.computedFrom(subject, policy, decision.status(), decision.drift())) {
       byName.put(
           subject.name(),
-          new MetricSamples(subject, policy, decision.status(), decision.verdicts()));
+          new MetricSamples(
+              subject, policy, decision.status(), decision.verdicts(), decision.drift()));
     }
   }
 

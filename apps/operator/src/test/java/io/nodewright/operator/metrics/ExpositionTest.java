@@ -251,11 +251,12 @@ class ExpositionTest {
     NodeWrightView subject = Objects.requireNonNull(fleet.nodeWrights().get("tuning"));
     PolicyView policy = fleet.policies().get("careful");
     PublishedStatus status = busy.decision().status();
-    MetricSamples numbers = new MetricSamples(subject, policy, status, List.of());
+    MetricSamples numbers = new MetricSamples(subject, policy, status, List.of(), List.of());
     assertSame(numbers.samples(), numbers.samples());
-    assertTrue(numbers.computedFrom(subject, policy, status));
-    assertFalse(numbers.computedFrom(subject, policy, busy.decision().status()));
-    assertFalse(numbers.computedFrom(subject, busy().fleet().policies().get("careful"), status));
+    assertTrue(numbers.computedFrom(subject, policy, status, List.of()));
+    assertFalse(numbers.computedFrom(subject, policy, busy.decision().status(), List.of()));
+    assertFalse(
+        numbers.computedFrom(subject, busy().fleet().policies().get("careful"), status, List.of()));
   }
 
   /// Keeps only the lines of NodeWright metrics.

@@ -7,15 +7,18 @@ import static io.nodewright.operator.metrics.ReconcileFixture.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +38,20 @@ class SeriesLifecycleTest {
   private final OperatorMetrics metrics =
       new OperatorMetrics(
           true, leads::get, name -> !gone.contains(name), "lease", new RequestCounter());
+
+  @Test
+  void driftSeriesFollowTheFindingsEvenIfTheStatusIsUnchanged() {
+    FleetSnapshot fleet = aNodeWright().fleet();
+    Decision idle = aNodeWright().decision();
+    for (DriftFinding.State state : DriftFinding.State.values()) {
+      DriftFinding finding = new DriftFinding("n1", "kernel", state, Instant.EPOCH, "", "");
+      metrics.decided(fleet, idle.toBuilder().drift(List.of(finding)).build());
+      assertEquals(Set.of(state.word()), scrape().values("nodewright_drift_nodes", "reason"));
+      assertEquals(Set.of(), scrape().metrics("skyhook_drift"));
+    }
+    metrics.decided(fleet, idle);
+    assertEquals(Set.of(), scrape().metrics("nodewright_drift_nodes"));
+  }
 
   @Test
   void aWaitingNodeCountsOnceUnderItsMostSevereReason() {

@@ -49,6 +49,8 @@ class AlertsTest {
     String lead = "leader_election_master_status{name=\"%s\",pod=\"%s\"}";
     String held = "nodewright_waiting_nodes{nodewright_name=\"tuning\",reason=\"%s\"}";
     String condition = "nodewright_rollout_condition{nodewright_name=\"tuning\",condition=\"%s\"}";
+    String drift =
+        "nodewright_drift_nodes{nodewright_name=\"tuning\",package_name=\"base\",reason=\"%s\"}";
     String ours = "3c22c1ae.nvidia.com";
     return Stream.of(
         row("NodeWrightNodesErroring", nodes.formatted("erroring"), "2x600", "6m", true),
@@ -68,6 +70,13 @@ class AlertsTest {
             "3x600",
             "61m",
             false),
+        row("NodeWrightDrifted", drift.formatted("DriftDetected"), "1x600", "6m", true),
+        row("NodeWrightDrifted", drift.formatted("RepairsExhausted"), "1x600", "6m", true),
+        row("NodeWrightDrifted", drift.formatted("Repairing"), "1x600", "61m", false),
+        row("NodeWrightDrifted", drift.formatted("CheckFailed"), "1x600", "61m", false),
+        row("NodeWrightRecheckFailed", drift.formatted("CheckFailed"), "1x600", "61m", true),
+        row("NodeWrightRecheckFailed", drift.formatted("CheckFailed"), "1x600", "59m", false),
+        row("NodeWrightRecheckFailed", drift.formatted("NotChecked"), "1x600", "61m", false),
         row("NodeWrightRolloutStopped", stop, "1x600", "2m", true),
         row("NodeWrightRolloutStopped", stop, "0x600", "30m", false),
         row("NodeWrightRolledBack", condition.formatted("RolledBack"), "1x600", "2m", true),
