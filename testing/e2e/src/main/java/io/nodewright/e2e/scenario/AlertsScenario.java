@@ -35,7 +35,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
   /// NodeWrights that provoke the alerts: one fails and stops its rollout, one selects only an
   /// ignored node, one has an unreadable state annotation, and one hangs. The failing one selects
   /// all nodes to stay below the default `safetyLimit`: once half of the nodes have finished,
-  /// failures no longer stop a rollout.
+  /// failures no longer stop a rollout. Two more complete, and then drift or cannot be checked.
   private static final String SITUATIONS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -78,6 +78,22 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
         nodeSelectors: {matchLabels: {alarm: "3"}}
         packages:
           trouble: {version: 1.0.0, image: IMAGE, configMap: {kind: hangs}}
+      ---
+      apiVersion: nodewright.nvidia.com/v1alpha1
+      kind: NodeWright
+      metadata: {name: alarm-drifts}
+      spec:
+        nodeSelectors: {matchLabels: {alarm: "1"}}
+        packages:
+          trouble: {version: 1.0.0, image: IMAGE, recheck: {every: 30s}, configMap: {kind: drifts}}
+      ---
+      apiVersion: nodewright.nvidia.com/v1alpha1
+      kind: NodeWright
+      metadata: {name: alarm-unchecked}
+      spec:
+        nodeSelectors: {matchLabels: {alarm: "1"}}
+        packages:
+          trouble: {version: 1.0.0, image: IMAGE, recheck: {every: 30s}, configMap: {kind: dies}}
       """;
 
   /// Provokes the alerts, checks them and cleans up.
