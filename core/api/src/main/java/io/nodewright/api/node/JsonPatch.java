@@ -3,6 +3,7 @@ package io.nodewright.api.node;
 import io.nodewright.engine.rollout.Taint;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
@@ -10,6 +11,10 @@ import tools.jackson.core.ObjectWriteContext;
 ///
 /// @param operations in order; empty if there is nothing to change
 public record JsonPatch(List<PatchOperation> operations) {
+
+  /// The API server compares a `test` value with its own encoding byte for byte, and Go escapes
+  /// these characters.
+  private static final Pattern ESCAPED_BY_GO = Pattern.compile("[<>&\\x{2028}\\x{2029}]");
 
   public JsonPatch {
     operations = List.copyOf(operations);
@@ -36,7 +41,9 @@ public record JsonPatch(List<PatchOperation> operations) {
       operations.forEach(each -> write(json, each));
       json.writeEndArray();
     }
-    return text.toString();
+    return ESCAPED_BY_GO
+        .matcher(text.toString())
+        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
   }
 
   private static void write(JsonGenerator json, PatchOperation operation) {
