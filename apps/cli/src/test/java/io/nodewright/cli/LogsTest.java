@@ -1,11 +1,13 @@
 package io.nodewright.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.nodewright.api.Keys;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.KubeconfigOverrides;
 import io.nodewright.cli.cluster.LogPrinter;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// `package logs` against a fake API server, mostly for a Job with two attempts.
 class LogsTest {
@@ -96,6 +100,16 @@ class LogsTest {
         "==> gpu2/try-a [grub-apply] <==",
         run("--failed", "first").out().lines().findFirst().orElse(""));
     assertTrue(run("-v").out().contains("==> gpu2/try-a [grub-init] <=="));
+  }
+
+  @Test
+  void anInspectionIsShownOnlyIfItIsNamed() {
+    JsonNode pods = JsonMapper.shared().readTree(TWO_ATTEMPTS);
+    pods.withObject("/items/0/metadata/labels").put(Keys.STAGE, "recheck");
+    cluster.answers(PODS, pods.toString());
+
+    assertFalse(cluster.run(LOGS).out().contains("try-b"));
+    assertTrue(run("--stage", "recheck").out().contains("try-b"));
   }
 
   @Test

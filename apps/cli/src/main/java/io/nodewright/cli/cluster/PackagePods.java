@@ -3,6 +3,7 @@ package io.nodewright.cli.cluster;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.job.PackageIdentity;
+import io.nodewright.engine.lifecycle.Inspection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,7 +38,7 @@ public final class PackagePods {
   /// Selects the pods of a package.
   ///
   /// @param node empty for all nodes
-  /// @param stage empty for all stages
+  /// @param stage a stage or an inspection; empty for all stages, but no inspection
   public record Query(
       String nodeWright, String packageName, String node, String stage, AttemptFilter attempts) {}
 
@@ -74,7 +75,7 @@ public final class PackagePods {
     for (JsonNode pod :
         api.json("/api/v1/namespaces/" + namespace + "/pods?" + labels(wanted) + field)
             .path("items")) {
-      if (belongs(pod, wanted.packageName())) {
+      if (matches(pod, wanted)) {
         pods.add(read(pod));
       }
     }
@@ -100,7 +101,7 @@ public final class PackagePods {
                           .path("spec")
                           .path("nodeName")
                           .stringValue(""));
-      if (there && belongs(job, wanted.packageName()) && !finished(job)) {
+      if (there && matches(job, wanted) && !finished(job)) {
         return true;
       }
     }
@@ -139,6 +140,12 @@ public final class PackagePods {
     String stage = wanted.stage().isEmpty() ? "" : "," + Keys.STAGE + "=" + wanted.stage();
     return "labelSelector="
         + ApiClient.encoded(Keys.NAME + "=" + Names.labelValue(wanted.nodeWright()) + stage);
+  }
+
+  private static boolean matches(JsonNode object, Query wanted) {
+    String stage = object.at("/metadata/labels").path(Keys.STAGE).stringValue("");
+    return (Inspection.of(stage).isEmpty() || stage.equals(wanted.stage()))
+        && belongs(object, wanted.packageName());
   }
 
   /// Matches on the package annotation, or on the package label if the annotation is missing.

@@ -5,6 +5,7 @@ import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.cluster.OperatorDeployment;
 import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.Explanation.Finding;
@@ -13,13 +14,17 @@ import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 @Command(
     name = "explain",
@@ -102,9 +107,10 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private void explainNodeWright(Explanation fleet, String name, Instant now) {
-    List<Finding> findings = fleet.of(name, now);
+    Explanation.Report report = fleet.of(name, now);
+    List<Finding> findings = report.findings();
     if (session.format().machineReadable()) {
-      session.printDocument(ExplainRenderer.document(findings));
+      session.printDocument(report.document());
       return;
     }
     fleet.nodeWright(name).ifPresent(view -> session.console().result(header(view)));
@@ -113,6 +119,7 @@ final class ExplainCommand implements Callable<Integer> {
       return;
     }
     ExplainRenderer.lines(findings, false, now).forEach(session.console()::result);
+    DriftText.lines(report.drift(), now).forEach(session.console()::result);
   }
 
   private static String header(NodeWrightView view) {
@@ -127,7 +134,8 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private void explainNodes(Explanation fleet, List<String> nodes, String only, Instant now) {
-    List<Finding> all = new ArrayList<>();
+    ArrayNode all = JsonNodeFactory.instance.arrayNode();
+    Map<String, Explanation.Report> reports = new HashMap<>();
     for (String node : nodes) {
       List<NodeWrightView> concerning =
           fleet.nodeWrightsOf(node).stream()
@@ -137,24 +145,22 @@ final class ExplainCommand implements Callable<Integer> {
         session.console().result("node " + node + ": no NodeWright selects it");
       }
       for (NodeWrightView view : concerning) {
-        List<Finding> findings =
-            fleet.of(view.name(), now).stream()
-                .filter(
-                    each -> each.verdict().node().equals(node) || each.verdict().node().isEmpty())
-                .toList();
-        all.addAll(findings);
+        Explanation.Report report =
+            reports.computeIfAbsent(view.name(), name -> fleet.of(name, now)).on(node);
+        all.addAll(report.document());
         if (!session.format().machineReadable()) {
           session
               .console()
               .result(
                   "node %s, NodeWright %s: %s"
                       .formatted(node, view.name(), fleet.status(view, node)));
-          ExplainRenderer.lines(findings, true, now).forEach(session.console()::result);
+          ExplainRenderer.lines(report.findings(), true, now).forEach(session.console()::result);
+          DriftText.lines(report.drift(), now).forEach(session.console()::result);
         }
       }
     }
     if (session.format().machineReadable()) {
-      session.printDocument(ExplainRenderer.document(all));
+      session.printDocument(all);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.nodewright.cli.cluster.PackagePods;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.UsageFailure;
 import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.engine.lifecycle.Inspection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,7 +40,10 @@ final class LogsCommand implements Callable<Integer> {
   @Option(names = "--node", paramLabel = "<node>", description = "Only this node (exact name).")
   private String node = "";
 
-  @Option(names = "--stage", paramLabel = "<stage>", description = "Only this stage.")
+  @Option(
+      names = "--stage",
+      paramLabel = "<stage>",
+      description = "Only this stage, or a running inspection such as recheck.")
   private @Nullable String stageText;
 
   @Option(
@@ -83,7 +87,7 @@ final class LogsCommand implements Callable<Integer> {
             name,
             packageName,
             ResourceKind.NODE.strip(node),
-            stageText == null ? "" : StageArguments.stage(stageText, StageArguments.STAGES).word(),
+            stageText == null ? "" : stage(stageText),
             attempts());
     PackagePods pods =
         new PackagePods(
@@ -99,6 +103,12 @@ final class LogsCommand implements Callable<Integer> {
       streams.print(found);
     }
     return streams.incomplete() ? 1 : 0;
+  }
+
+  private static String stage(String word) {
+    return Inspection.of(word).isPresent()
+        ? word
+        : StageArguments.stage(word, StageArguments.STAGES).word();
   }
 
   private PackagePods.AttemptFilter attempts() {

@@ -56,9 +56,11 @@ final class RolloutApproveCommand implements Callable<Integer> {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
     RolloutStatus status = nodeWright.status().rollout();
+    String id = RevisionId.of(nodeWright.spec().packages());
+    // A round of repairs appends its start time to the revision's ID.
     Approval approval =
         Approval.parse(status.pendingApproval())
-            .filter(each -> each.revisionId().equals(RevisionId.of(nodeWright.spec().packages())))
+            .filter(each -> each.revisionId().startsWith(id))
             .orElseThrow(
                 () ->
                     new Failure(
@@ -75,8 +77,12 @@ final class RolloutApproveCommand implements Callable<Integer> {
     session
         .resultPrinter()
         .result(
-            "NodeWright \"%s\": revision %d approved at the pauseAt step %s"
-                .formatted(name, status.revision(), approval.step().text()));
+            "NodeWright \"%s\": %srevision %d approved at the pauseAt step %s"
+                .formatted(
+                    name,
+                    approval.revisionId().equals(id) ? "" : "the repair of drift from ",
+                    status.revision(),
+                    approval.step().text()));
     ChangeReport report = new ChangeReport();
     report.changed(name);
     session.finish(report, "rollout approve", name);

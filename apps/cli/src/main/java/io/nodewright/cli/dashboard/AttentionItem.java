@@ -1,6 +1,7 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.ViewQuery.Link;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// An entry in the list of problems that need attention: the nodes of one NodeWright that wait for
-/// the same reason.
+/// the same reason, or have the same drift state.
 ///
 /// @param cause the wait reason of the first node, shown for the whole group
 /// @param example the node that `cause` comes from; empty if all nodes have the same message
@@ -36,6 +37,11 @@ record AttentionItem(
           .collect(Collectors.groupingBy(Verdict::reason, TreeMap::new, Collectors.toList()))
           .values()
           .forEach(same -> all.add(group(rollout, same, query, now)));
+      rollout.members().values().stream()
+          .flatMap(each -> each.drift().stream())
+          .collect(Collectors.groupingBy(DriftFinding::state, TreeMap::new, Collectors.toList()))
+          .values()
+          .forEach(same -> all.add(driftGroup(rollout, same, query, now)));
     }
     all.sort(Comparator.comparing(AttentionItem::rank).reversed());
     return all;
@@ -46,6 +52,31 @@ record AttentionItem(
     Verdict first = same.getFirst();
     List<String> names =
         same.stream().map(Verdict::node).filter(name -> !name.isEmpty()).distinct().toList();
+    List<Link> links = links(rollout, names, first.reason().word(), query);
+    boolean alike =
+        names.size() < 2 || same.stream().allMatch(each -> each.message().equals(first.message()));
+    return new AttentionItem(
+        rollout.name(),
+        first.reason().severity(),
+        WaitReasonDisplay.of(rollout, first, now),
+        alike ? "" : first.node(),
+        links);
+  }
+
+  private static AttentionItem driftGroup(
+      Rollout rollout, List<DriftFinding> same, ViewQuery query, Instant now) {
+    DriftFinding first = same.getFirst();
+    List<String> names = same.stream().map(DriftFinding::node).distinct().toList();
+    return new AttentionItem(
+        rollout.name(),
+        WaitReasonDisplay.rank(first.state()),
+        WaitReasonDisplay.of(rollout, first, now),
+        names.size() < 2 ? "" : first.node(),
+        links(rollout, names, first.state().word(), query));
+  }
+
+  private static List<Link> links(
+      Rollout rollout, List<String> names, String reason, ViewQuery query) {
     List<Link> links = new ArrayList<>();
     names.stream()
         .limit(MAX_LISTED_NODES)
@@ -55,18 +86,8 @@ record AttentionItem(
           query
               .withoutFilters()
               .with("nodewright", rollout.name())
-              .toggle(
-                  "reason",
-                  first.reason().word(),
-                  String.format(Locale.ROOT, "All %,d nodes", names.size())));
+              .toggle("reason", reason, String.format(Locale.ROOT, "All %,d nodes", names.size())));
     }
-    boolean alike =
-        names.size() < 2 || same.stream().allMatch(each -> each.message().equals(first.message()));
-    return new AttentionItem(
-        rollout.name(),
-        first.reason().severity(),
-        WaitReasonDisplay.of(rollout, first, now),
-        alike ? "" : first.node(),
-        links);
+    return links;
   }
 }

@@ -27,13 +27,16 @@ record DashboardSnapshot(
     FleetSnapshot snapshot = explanation.snapshot().inEffect();
     List<Rollout> rollouts = new ArrayList<>();
     for (NodeWrightView view : snapshot.nodeWrights().values()) {
-      List<Verdict> reasons =
-          explanation.of(view.name(), now).stream().map(Explanation.Finding::verdict).toList();
+      Explanation.Report report = explanation.of(view.name(), now);
+      List<Verdict> reasons = report.findings().stream().map(Explanation.Finding::verdict).toList();
       // If some data could not be read, the computed wait reasons would be wrong. Use the ones that
       // the operator published in the NodeWright's status instead.
       rollouts.add(
           Rollout.of(
-              view, snapshot, read.complete() ? reasons : HeldNodes.of(view.status()).waits()));
+              view,
+              snapshot,
+              read.complete() ? reasons : HeldNodes.of(view.status()).waits(),
+              report.drift()));
     }
     rollouts.sort(Comparator.comparing(rollout -> rollout.view().place()));
     return new DashboardSnapshot(snapshot, rollouts, read.failures(), read.complete(), now);

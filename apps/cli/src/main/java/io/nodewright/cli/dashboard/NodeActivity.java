@@ -8,6 +8,7 @@ import io.nodewright.cli.cluster.PackagePods.StepContainer;
 import io.nodewright.cli.cluster.WatchCache;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.OperatorEvents;
+import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
@@ -74,7 +75,9 @@ record NodeActivity(List<Log> logs, List<Event> events, List<String> eventProble
         warning,
         event.reason(),
         event.count() > 1 ? event.count() : 0,
-        warning ? redaction.apply(event.message()) : event.message());
+        warning || event.reason().equals(EventType.INTERRUPT_REQUIRED.reason())
+            ? redaction.apply(event.message())
+            : event.message());
   }
 
   private static Log log(

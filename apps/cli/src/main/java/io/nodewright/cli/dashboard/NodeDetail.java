@@ -58,10 +58,13 @@ record NodeDetail(
             .filter(each -> each.packageName().isEmpty())
             .map(Verdict::message)
             .toList();
-    return Stream.concat(member.reasons().stream(), rollout.reasons().stream())
-        .filter(each -> each.packageName().isEmpty() || !ofNode.contains(each.message()))
-        .map(each -> WaitReasonDisplay.of(rollout, each, now))
-        .distinct()
+    Stream<WaitReasonDisplay> waits =
+        Stream.concat(member.reasons().stream(), rollout.reasons().stream())
+            .filter(each -> each.packageName().isEmpty() || !ofNode.contains(each.message()))
+            .map(each -> WaitReasonDisplay.of(rollout, each, now))
+            .distinct();
+    return Stream.concat(
+            waits, member.drift().stream().map(each -> WaitReasonDisplay.of(rollout, each, now)))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.Rollout.Member;
 import io.nodewright.cli.dashboard.ViewQuery.Link;
+import io.nodewright.cli.explain.DriftText;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.snapshot.NodeView;
 import java.util.ArrayList;
@@ -87,7 +88,9 @@ record NodeMap(
         earlier.compartment().isEmpty() ? later.compartment() : earlier.compartment(),
         Stream.concat(earlier.reasons().stream(), later.reasons().stream())
             .sorted(Rollout.MOST_RELEVANT_FIRST)
-            .toList());
+            .toList(),
+        DriftText.notable(
+            Stream.concat(earlier.drift().stream(), later.drift().stream()).toList()));
   }
 
   /// A search term that contains `=` matches labels; any other matches the node name.
@@ -103,8 +106,7 @@ record NodeMap(
   }
 
   private static boolean hasReason(Member member, String reason) {
-    return reason.isEmpty()
-        || member.reasons().stream().anyMatch(each -> each.reason().word().equals(reason));
+    return reason.isEmpty() || member.reasonWords().anyMatch(reason::equals);
   }
 
   private static String zone(Member member) {
@@ -123,8 +125,14 @@ record NodeMap(
     List<Tile> tiles = new ArrayList<>();
     for (Member member : members) {
       String name = member.node().name();
-      String reason = member.reasons().isEmpty() ? "" : member.reasons().getFirst().reason().word();
-      tiles.add(new Tile(name, member.status(), reason, member.stuck(), name.equals(query.node())));
+      String reason = member.reasonWords().findFirst().orElse("");
+      tiles.add(
+          new Tile(
+              name,
+              member.status(),
+              reason,
+              member.stuck() || member.drifted(),
+              name.equals(query.node())));
     }
     int done = (int) tiles.stream().filter(tile -> tile.status() == StatusStyle.COMPLETE).count();
     return new Group(title, done, tiles.size(), tiles);

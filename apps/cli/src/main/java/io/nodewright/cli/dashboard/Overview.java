@@ -39,6 +39,7 @@ record Overview(
       int total,
       int percent,
       int stuck,
+      int drifted,
       List<Segment> segments) {}
 
   /// One status's part of a progress bar. `start` and `width` are percentages.
@@ -110,6 +111,7 @@ record Overview(
         total,
         done * 100 / Math.max(1, total),
         (int) rollout.members().values().stream().filter(Rollout.Member::stuck).count(),
+        (int) rollout.members().values().stream().filter(Rollout.Member::drifted).count(),
         segments);
   }
 

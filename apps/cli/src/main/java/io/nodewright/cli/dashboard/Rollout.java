@@ -1,6 +1,7 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.nodes.PublishedNodeStatus;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.rollout.Compartments;
@@ -42,14 +43,37 @@ record Rollout(
   ///
   /// @param compartment empty without a DeploymentPolicy
   /// @param reasons most relevant first
-  record Member(NodeView node, StatusStyle status, String compartment, List<Verdict> reasons) {
+  /// @param drift the packages that have drifted or could not be checked, most severe first
+  record Member(
+      NodeView node,
+      StatusStyle status,
+      String compartment,
+      List<Verdict> reasons,
+      List<DriftFinding> drift) {
+    boolean drifted() {
+      return drift.stream().anyMatch(each -> each.state().drifted());
+    }
+
+    /// The names of its wait reasons, and then of its drift states.
+    Stream<String> reasonWords() {
+      return Stream.concat(
+          reasons.stream().map(each -> each.reason().word()),
+          drift.stream().map(each -> each.state().word()));
+    }
+
     boolean stuck() {
       return !reasons.isEmpty()
           && reasons.getFirst().reason().severity().compareTo(Severity.BLOCKED) >= 0;
     }
   }
 
-  static Rollout of(NodeWrightView view, FleetSnapshot snapshot, List<Verdict> verdicts) {
+  static Rollout of(
+      NodeWrightView view,
+      FleetSnapshot snapshot,
+      List<Verdict> verdicts,
+      List<DriftFinding> findings) {
+    Map<String, List<DriftFinding>> drift =
+        findings.stream().collect(Collectors.groupingBy(DriftFinding::node));
     Map<String, List<Verdict>> reasons =
         verdicts.stream()
             .filter(each -> each.reason() != Verdict.Reason.COMPLETE)
@@ -75,7 +99,8 @@ record Rollout(
               node,
               StatusStyle.of(status),
               compartments.getOrDefault(node.name(), ""),
-              reasons.getOrDefault(node.name(), List.of())));
+              reasons.getOrDefault(node.name(), List.of()),
+              drift.getOrDefault(node.name(), List.of())));
     }
     return new Rollout(
         view,

@@ -1,18 +1,21 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.KubectlSuggestion;
 import io.nodewright.cli.explain.Remedy;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/// A wait reason prepared for display, with the same remedy and diagnostic command as `explain`.
+/// A wait reason or drift finding, with the same remedy and diagnostic command as `explain`.
 record WaitReasonDisplay(
     String title,
     String severity,
+    String badge,
     String packageName,
     String message,
     String age,
@@ -22,18 +25,44 @@ record WaitReasonDisplay(
   static WaitReasonDisplay of(Rollout rollout, Verdict verdict, Instant now) {
     boolean quotesError =
         switch (verdict.reason()) {
-          case RETRYING, TIMED_OUT, WAITS_FOR_INTERRUPT, REFUSED, POD_REJECTED -> true;
+          case RETRYING, TIMED_OUT, WAITS_FOR_INTERRUPT, REFUSED, POD_REJECTED, PREFLIGHT_FAILED ->
+              true;
           default -> false;
         };
+    String severity = verdict.reason().severity().name().toLowerCase(Locale.ROOT);
     return new WaitReasonDisplay(
         verdict.reason().word(),
-        verdict.reason().severity().name().toLowerCase(Locale.ROOT),
+        severity,
+        severity,
         verdict.packageName(),
         quotesError ? rollout.redaction().apply(verdict.message()) : verdict.message(),
         verdict.since() instanceof Since.At(var time)
-            ? ExplainRenderer.formatAge(Duration.between(time, now))
+            ? "for " + ExplainRenderer.formatAge(Duration.between(time, now))
             : "",
         Remedy.of(rollout.name(), verdict, false),
         KubectlSuggestion.of(rollout.name(), verdict));
+  }
+
+  static WaitReasonDisplay of(Rollout rollout, DriftFinding finding, Instant now) {
+    String age = DriftText.age(finding, now);
+    return new WaitReasonDisplay(
+        finding.state().word(),
+        rank(finding.state()).name().toLowerCase(Locale.ROOT),
+        finding.state().drifted() ? "drifted" : "unknown",
+        finding.packageName(),
+        rollout.redaction().apply(finding.message()),
+        age.isEmpty() ? "" : "checked " + age + " ago",
+        finding.remedy(),
+        DriftText.details(finding));
+  }
+
+  /// The severity of the wait reasons with which a drift state is sorted and colored.
+  static Verdict.Severity rank(DriftFinding.State state) {
+    return switch (state) {
+      case CLEAN, NOT_CHECKED -> Verdict.Severity.NONE;
+      case UNKNOWN, REPAIRING -> Verdict.Severity.HELD;
+      case DRIFTED -> Verdict.Severity.BLOCKED;
+      case REPAIRS_EXHAUSTED -> Verdict.Severity.FAILED;
+    };
   }
 }

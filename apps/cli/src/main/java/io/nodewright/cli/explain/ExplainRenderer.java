@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -78,7 +79,10 @@ public final class ExplainRenderer {
   private static void lines(
       List<String> lines, GroupKey subject, List<Finding> same, boolean ofOneNode, Instant now) {
     Finding first = same.getFirst();
-    String nodes = ofOneNode || first.verdict().node().isEmpty() ? "" : nodes(same);
+    String nodes =
+        ofOneNode || first.verdict().node().isEmpty()
+            ? ""
+            : nodes(same.stream().map(each -> each.verdict().node()));
     String about = subject.about();
     String head = nodes.isEmpty() || about.isEmpty() ? nodes + about : nodes + ", " + about;
     lines.add(
@@ -119,8 +123,8 @@ public final class ExplainRenderer {
     return document;
   }
 
-  private static String nodes(List<Finding> same) {
-    List<String> names = same.stream().map(each -> each.verdict().node()).sorted().toList();
+  static String nodes(Stream<String> nodes) {
+    List<String> names = nodes.sorted().toList();
     String listed = String.join(", ", names.subList(0, Math.min(MAX_LISTED_NODES, names.size())));
     return names.size() > MAX_LISTED_NODES
         ? "%d nodes (%s, …)".formatted(names.size(), listed)

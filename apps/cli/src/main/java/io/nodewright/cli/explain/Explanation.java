@@ -7,6 +7,7 @@ import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.Engine;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import tools.jackson.databind.node.ArrayNode;
 
 /// Explains what nodes are waiting for by running the engine on the current cluster state. It uses
 /// the operator's code and settings, so it reaches the same decisions.
@@ -57,6 +59,26 @@ public final class Explanation {
 
   /// A wait reason of a package, a node or a whole NodeWright, with that NodeWright's name.
   public record Finding(String nodeWright, Verdict verdict) {}
+
+  /// What the engine reports about one NodeWright.
+  ///
+  /// @param drift the packages that have drifted or could not be checked, most severe first
+  public record Report(String nodeWright, List<Finding> findings, List<DriftFinding> drift) {
+    /// The part that concerns one node.
+    public Report on(String node) {
+      return new Report(
+          nodeWright,
+          findings.stream()
+              .filter(each -> each.verdict().node().equals(node) || each.verdict().node().isEmpty())
+              .toList(),
+          drift.stream().filter(each -> each.node().equals(node)).toList());
+    }
+
+    /// The entries for JSON or YAML output.
+    public ArrayNode document() {
+      return ExplainRenderer.document(findings).addAll(DriftText.document(nodeWright, drift));
+    }
+  }
 
   /// The cluster as it was read.
   public FleetSnapshot snapshot() {
@@ -98,10 +120,10 @@ public final class Explanation {
     return Optional.ofNullable(seen.nodeWrights().get(name));
   }
 
-  public List<Finding> of(String nodeWright, Instant now) {
+  public Report of(String nodeWright, Instant now) {
     Optional<Verdict> hold = nodeWright(nodeWright).flatMap(MigrationHold::waitReason);
     if (hold.isPresent()) {
-      return List.of(new Finding(nodeWright, hold.get()));
+      return new Report(nodeWright, List.of(new Finding(nodeWright, hold.get())), List.of());
     }
     Decision first = decide(seen, nodeWright, now);
     SortedSet<String> wanted = new TreeSet<>(first.podsWanted());
@@ -110,9 +132,11 @@ public final class Explanation {
     HeldNodes stored =
         HeldNodes.of(
             nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
-    return decision.verdicts().stream()
-        .map(each -> new Finding(nodeWright, withStoredDetails(nodeWright, each, stored)))
-        .toList();
+    List<Finding> findings =
+        decision.verdicts().stream()
+            .map(each -> new Finding(nodeWright, withStoredDetails(nodeWright, each, stored)))
+            .toList();
+    return new Report(nodeWright, findings, DriftText.notable(decision.drift()));
   }
 
   /// Runs the engine, assuming that no node is waiting for the API server or the Job controller.

@@ -1,6 +1,7 @@
 package io.nodewright.cli.explain;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.Names;
 import io.nodewright.engine.status.Verdict;
 
 /// Suggests a kubectl command that shows more about a wait reason.
@@ -30,11 +31,14 @@ public final class KubectlSuggestion {
           node.isEmpty() ? resource : PLUGIN + "node status " + node + flag + " -o wide";
       case CONFIG_CHANGE_HELD, CONFIG_CHANGE_OPENING, WAITS_FOR_CONFIG_MAP, UNINSTALL_SUPERSEDED ->
           ofPackage;
-      case WAITS_FOR_JOB_TO_GO, NAME_TAKEN, REFUSED, WAITS_FOR_WRITE ->
+      case WAITS_FOR_JOB_TO_GO, NAME_TAKEN, REFUSED, WAITS_FOR_WRITE, PREFLIGHT_FAILED ->
           node.isEmpty() ? resource : PLUGIN + "events " + node;
 
       case LEFTOVER_POD -> "kubectl get pods -A --field-selector spec.nodeName=" + node;
       case POD_PENDING -> "kubectl describe jobs,pods -A -l " + Keys.NAME + "=" + nodeWright;
+      case PREFLIGHT, INSPECTING ->
+          "kubectl get jobs,pods -A -L %s -l %s=%s"
+              .formatted(Keys.STAGE, Keys.NODE, Names.labelValue(node));
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
