@@ -36,7 +36,7 @@ class PlanAccuracyTest {
   void installUpgradeConfigChangeUninstallAndDeletion() throws IOException {
     cluster.startPod("evicted", 3);
     assertEquals(
-        new Plan.Summary(true, 3, 2, 3, 0, 1, 2),
+        new Plan.Summary(true, 3, 2, 3, 0, 1, 2, false),
         applyAsPlanned(tune("1.0.0", "a", false)).summary());
     assertEquals(List.of(), cluster.client().pods().inNamespace("default").list().getItems());
     assertEquals(0, cluster.plan(tune("1.0.0", "a", false), "--detailed-exitcode").code());

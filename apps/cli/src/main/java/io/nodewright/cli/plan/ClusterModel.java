@@ -4,6 +4,8 @@ import io.nodewright.api.Names;
 import io.nodewright.api.node.NodePatches;
 import io.nodewright.api.node.TaintPatches;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.action.InspectionJob;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -18,6 +20,7 @@ import io.nodewright.engine.snapshot.PolicyView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 
 /// A copy of the cluster in memory, on which the engine's actions take effect immediately.
@@ -78,7 +81,7 @@ record ClusterModel(
         case Action.TaintNode taint -> nodes.patch(taint.seen().name(), TaintPatches.of(taint));
         case Action.SetNodeConditions conditions -> nodes.setConditions(conditions);
         case Action.CreateStageJob(var job) -> jobs.create(job, settings.agentImage(), now);
-        case Action.CreateInspectionJob(var job) -> jobs.create(job, settings.agentImage(), now);
+        case Action.CreateInspectionJob(var job) -> ignored += inspect(job, now) ? 0 : 1;
         case Action.CreateInterruptJob(var job) -> jobs.create(job, settings.agentImage(), now);
         case Action.EndInterruptJob end ->
             jobs.end(end.seen(), new JobPhase.Failed("BackoffLimitExceeded", end.cause(), now));
@@ -126,6 +129,23 @@ record ClusterModel(
       }
     }
     return ignored < sequence.size();
+  }
+
+  /// Returns whether the model changed.
+  private boolean inspect(InspectionJob job, Instant now) {
+    NodeView node = nodes.get(job.key().node());
+    if (InspectionModel.runs(job, node)) {
+      jobs.create(job, settings.agentImage(), now);
+      return true;
+    }
+    // A recheck that stayed due would keep a batch member from its repair's preflight.
+    NodeWrightView owner = Objects.requireNonNull(nodeWrights.all().get(job.key().nodeWright()));
+    if (job.key().inspection() == Inspection.RECHECK
+        && owner.status().nodePriority().containsKey(node.name())) {
+      nodes.putRollout(node.name(), owner.name(), InspectionModel.postponed(job, node, now));
+      return true;
+    }
+    return false;
   }
 
   /// Like the operator, keeps the data of a ConfigMap that already exists.

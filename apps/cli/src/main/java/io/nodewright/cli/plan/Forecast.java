@@ -82,6 +82,7 @@ final class Forecast {
     this.cluster = cluster;
     this.now = now;
     this.windows = new ClosedWindowWaitLog(cluster);
+    cluster.jobs().removeInspections();
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
         .forEach(view -> logs.put(view.name(), new RolloutLog(view, cluster)));
@@ -206,7 +207,9 @@ final class Forecast {
 
   private boolean reconcile(NodeWrightView view, RolloutLog log) {
     Decision decision = engine.decide(cluster.snapshot(), view.name(), now, decisionCache);
-    latest.put(view.name(), decision);
+    if (latest.put(view.name(), decision) == null) {
+      log.driftAtStart(decision.drift());
+    }
     midBatch &= MidBatchFastForward.mayFollow(view, decision);
     boolean changed = cluster.perform(decision.own(), now);
     changed |= performOnNodes(decision);
@@ -249,6 +252,10 @@ final class Forecast {
 
   private void jobCompleted(JobFacts job) {
     JobKey key = job.key();
+    if (key.inspects()) {
+      Optional.ofNullable(logs.get(key.nodeWright())).ifPresent(log -> log.inspected(key));
+      return;
+    }
     roundsWithoutJob = 0;
     jumpsWithoutJob = 0;
     if (runs.merge(key, 1, Integer::sum) > MAX_RUNS_OF_A_STAGE) {

@@ -36,6 +36,16 @@ final class JobModel {
     store(job.key().node(), jobs);
   }
 
+  /// Drops the cluster's inspection Jobs. The engine asks for them again, so that
+  /// [InspectionModel#runs] applies to them too.
+  void removeInspections() {
+    all().values().stream()
+        .flatMap(List::stream)
+        .filter(job -> job.key().inspects())
+        .toList()
+        .forEach(this::remove);
+  }
+
   void remove(JobFacts job) {
     store(job.key().node(), others(job));
   }

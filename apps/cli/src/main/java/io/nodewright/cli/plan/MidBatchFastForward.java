@@ -36,9 +36,11 @@ final class MidBatchFastForward {
   }
 
   /// Whether the next round may be fast-forwarded. True if this decision only advances nodes that
-  /// have already started, which cannot affect any other node.
+  /// have already started, which cannot affect any other node. Preflights also run outside the
+  /// batch.
   static boolean mayFollow(NodeWrightView view, Decision decision) {
-    return decision.status().nodePriority().equals(view.status().nodePriority())
+    return !view.spec().rollout().preflight()
+        && decision.status().nodePriority().equals(view.status().nodePriority())
         && decision.own().stream()
             .allMatch(
                 each -> each instanceof Action.WriteStatus || each instanceof Action.RecordEvent)

@@ -8,12 +8,14 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.node.PatchOperation;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.RolloutRecord;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,6 +72,14 @@ final class NodeModel {
   void patch(String name, JsonPatch patch) {
     Node node = object(name);
     patch.operations().forEach(operation -> apply(node, operation));
+    refresh(node);
+  }
+
+  void putRollout(String name, String nodeWright, RolloutRecord rollout) {
+    Node node = object(name);
+    node.getMetadata()
+        .getAnnotations()
+        .put(Keys.rollout(nodeWright), RolloutAnnotation.write(rollout));
     refresh(node);
   }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 ///
 /// @param blockers waits that need a user to act or a workload to finish
 /// @param waits delays that end by themselves, and approvals
+/// @param drift what the latest rechecks have found, whether or not it will be repaired
 /// @param windows the MaintenancePolicies whose windows a rollout waits for
 /// @param unchecked anything that could not be read or predicted
 public record Plan(
@@ -16,6 +17,7 @@ public record Plan(
     List<Rollout> rollouts,
     List<WaitCause> blockers,
     List<WaitCause> waits,
+    List<WaitCause> drift,
     List<NextWindows> windows,
     List<String> warnings,
     List<String> unchecked) {
@@ -25,6 +27,7 @@ public record Plan(
   /// @param changes whether any object in the input would change or still has work to do
   /// @param nodes nodes that run at least one stage
   /// @param maxNodesDown the most nodes cordoned for a rollout at one time
+  /// @param upperBound whether the counts include interrupts that a host may not need
   public record Summary(
       boolean changes,
       int nodes,
@@ -32,7 +35,8 @@ public record Plan(
       int reboots,
       int serviceRestarts,
       int evictions,
-      int maxNodesDown) {}
+      int maxNodesDown,
+      boolean upperBound) {}
 
   /// An object in the input, and how it changes.
   public record Resource(String kind, String name, Change change) {}

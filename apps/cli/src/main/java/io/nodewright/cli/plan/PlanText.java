@@ -26,6 +26,7 @@ public final class PlanText {
     text.summary(plan);
     text.holds("Blockers", plan.blockers());
     text.holds("Waits", plan.waits());
+    text.holds("Drift", plan.drift());
     text.section(
         "Next windows",
         plan.windows().stream()
@@ -39,7 +40,11 @@ public final class PlanText {
 
   private void summary(Plan plan) {
     Plan.Summary sum = plan.summary();
-    if (!sum.changes()) {
+    int drifted =
+        (int) plan.drift().stream().flatMap(each -> each.nodes().stream()).distinct().count();
+    if (!sum.changes() && drifted > 0) {
+      lines.add("No changes, but drift was found on %s.".formatted(count(drifted, "node")));
+    } else if (!sum.changes()) {
       lines.add(
           plan.blockers().isEmpty() ? "No changes." : "No changes, but existing work is blocked.");
     }
@@ -58,6 +63,9 @@ public final class PlanText {
                       : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
     } else if (sum.changes()) {
       lines.add("Plan: no stage runs on any node.");
+    }
+    if (sum.upperBound()) {
+      lines.add("These counts are upper bounds: a host may skip an interrupt with when: Required.");
     }
     if (!plan.unchecked().isEmpty()) {
       lines.add("This plan may be incomplete; see Unchecked.");

@@ -71,6 +71,7 @@ public final class Planner {
     List<Plan.Rollout> rollouts = new ArrayList<>();
     List<Plan.WaitCause> blockers = new ArrayList<>();
     List<Plan.WaitCause> waits = new ArrayList<>();
+    List<Plan.WaitCause> drift = new ArrayList<>();
     boolean changes = resources.stream().anyMatch(each -> each.change() != Plan.Change.UNCHANGED);
     Optional<String> level = restrictivePodSecurity();
     for (RolloutLog log : forecast.rollouts()) {
@@ -90,6 +91,7 @@ public final class Planner {
       level.filter(_ -> log.ranStages()).ifPresent(each -> blockers.add(podSecurity(view, each)));
       blockers.addAll(forecast.blockers().of(view.name()));
       waits.addAll(forecast.waits().of(view.name()));
+      drift.addAll(log.drift());
     }
     for (Plan.WaitCause blocker : blockers) {
       waits.removeIf(
@@ -98,11 +100,12 @@ public final class Planner {
                   && wait.reason().equals(blocker.reason()));
     }
     return new Plan(
-        summary(changes, rollouts, forecast.maxNodesDown()),
+        summary(changes, rollouts, forecast),
         resources,
         rollouts,
         blockers,
         waits,
+        drift,
         forecast.windows().of(rollouts.stream().map(Plan.Rollout::nodeWright).toList(), now),
         notices.warnings(),
         notices.unchecked());
@@ -211,7 +214,7 @@ public final class Planner {
   }
 
   private static Plan.Summary summary(
-      boolean changes, List<Plan.Rollout> rollouts, int maxNodesDown) {
+      boolean changes, List<Plan.Rollout> rollouts, Forecast.Result forecast) {
     List<Plan.Group> groups = rollouts.stream().flatMap(each -> each.groups().stream()).toList();
     return new Plan.Summary(
         changes,
@@ -221,7 +224,8 @@ public final class Planner {
         interrupts(groups, Interrupt.Type.SERVICE)
             + interrupts(groups, Interrupt.Type.RESTART_ALL_SERVICES),
         rollouts.stream().mapToInt(each -> each.evictions().size()).sum(),
-        maxNodesDown);
+        forecast.maxNodesDown(),
+        forecast.rollouts().stream().anyMatch(RolloutLog::assumedInterrupt));
   }
 
   private static int interrupts(List<Plan.Group> groups, Interrupt.Type type) {

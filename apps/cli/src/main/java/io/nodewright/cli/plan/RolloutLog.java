@@ -1,7 +1,10 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.engine.inspection.DriftFinding;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -26,6 +29,8 @@ final class RolloutLog {
   private final List<Plan.Batch> batches = new ArrayList<>();
   private final SortedMap<String, StagesAndInterrupts> work = new TreeMap<>();
   private final Map<String, List<String>> awaitingWork = new HashMap<>();
+  private final WaitReasonLog drift = new WaitReasonLog();
+  private boolean assumedInterrupt;
   private PublishedStatus previous = PublishedStatus.NONE;
 
   private record StagesAndInterrupts(
@@ -72,6 +77,25 @@ final class RolloutLog {
               new Plan.Disruption(
                   type.word(), type == Interrupt.Type.SERVICE ? services : List.of()));
     }
+  }
+
+  void driftAtStart(List<DriftFinding> findings) {
+    findings.stream()
+        .filter(each -> each.state().drifted())
+        .forEach(each -> drift.add(nodeWright.name(), each));
+  }
+
+  List<Plan.WaitCause> drift() {
+    return drift.of(nodeWright.name());
+  }
+
+  void inspected(JobKey key) {
+    assumedInterrupt |= key.inspection() != Inspection.PREFLIGHT;
+  }
+
+  /// Whether an interrupt was counted that a host may not need.
+  boolean assumedInterrupt() {
+    return assumedInterrupt && ranStages();
   }
 
   boolean ranStages() {

@@ -1,6 +1,8 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.explain.Remedy;
+import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.status.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,19 +11,30 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Wait reasons met during a forecast, grouped by cause.
+/// Wait reasons or drift met during a forecast, grouped by cause.
 final class WaitReasonLog {
   private final Map<Cause, SortedSet<String>> nodes = new LinkedHashMap<>();
 
-  private record Cause(String nodeWright, Verdict.Reason reason, String message, String remedy) {}
+  private record Cause(String nodeWright, String reason, String message, String remedy) {}
 
   void add(String nodeWright, Verdict wait) {
     Cause cause =
-        new Cause(nodeWright, wait.reason(), wait.message(), Remedy.of(nodeWright, wait, true));
+        new Cause(
+            nodeWright, wait.reason().word(), wait.message(), Remedy.of(nodeWright, wait, true));
     SortedSet<String> held = nodes.computeIfAbsent(cause, _ -> new TreeSet<>());
     if (!wait.node().isEmpty()) {
       held.add(wait.node());
     }
+  }
+
+  void add(String nodeWright, DriftFinding drift) {
+    Cause cause =
+        new Cause(
+            nodeWright,
+            drift.state().word(),
+            "package %s: %s".formatted(drift.packageName(), drift.message()),
+            DriftText.remedyForAnyNode(drift));
+    nodes.computeIfAbsent(cause, _ -> new TreeSet<>()).add(drift.node());
   }
 
   List<Plan.WaitCause> of(String nodeWright) {
@@ -32,7 +45,7 @@ final class WaitReasonLog {
             holds.add(
                 new Plan.WaitCause(
                     nodeWright,
-                    cause.reason().word(),
+                    cause.reason(),
                     cause.message(),
                     cause.remedy(),
                     List.copyOf(held)));

@@ -40,7 +40,8 @@ class ForecastTest {
       deploymentPolicy: zones           | serial: true                      | ''
       priority: 1, sequencing: all      | deploymentPolicy: zones           | ''
       interruptionBudget: {percent: 50} | priority: 1                       | maxUnavailable: 30%, soak: 1h
-      interruptionBudget: {count: 4}    | deploymentPolicy: zones           | topology: {key: zone, maxDomains: 1}
+      rollout: {preflight: true}, deploymentPolicy: zones | rollout: {preflight: true} | maxUnavailable: 2
+          interruptionBudget: {count: 4}    | deploymentPolicy: zones           | topology: {key: zone, maxDomains: 1}
       """)
   void installConfigChangeAndDeletion(String first, String second, String maintenance) {
     ClusterModel fast = cluster(maintenance);
@@ -89,7 +90,7 @@ class ForecastTest {
     }
   }
 
-  private static ClusterModel cluster(String maintenance) {
+  static ClusterModel cluster(String maintenance) {
     ClusterModel cluster =
         new ClusterModel(
             EngineSettings.standard("agent", "v0.21.0"),
@@ -113,7 +114,7 @@ class ForecastTest {
     return cluster;
   }
 
-  private static <T> T parse(String yaml, Class<T> type) {
+  static <T> T parse(String yaml, Class<T> type) {
     return YAMLMapper.shared().readValue(yaml, type);
   }
 }
