@@ -80,7 +80,7 @@ class CommandLineTest {
   @Test
   @DisplayName("an empty argument, as from an unset shell variable, is rejected")
   void emptyName() {
-    for (String command : List.of("resume", "reset", "explain", "wait")) {
+    for (String command : List.of("resume", "reset", "explain", "wait", "verify")) {
       CommandResult result = CommandResult.of(NO_KUBECONFIG, command, "");
       assertEquals(1, result.code());
       assertTrue(result.err().startsWith("Error: argument 1 is empty\nUsage: "), result::err);
@@ -229,6 +229,9 @@ class CommandLineTest {
             "node status --context gone",
             "completion tcsh",
             "wait a --for done",
+            "verify",
+            "verify a --timeout soon",
+            "verify a --unknown",
             "node list --skyhook a --nodewright b")) {
       String[] words = line.split(" ", -1);
       errors.add(CommandResult.of(NO_KUBECONFIG, words), words);

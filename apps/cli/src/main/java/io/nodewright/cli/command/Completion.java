@@ -112,6 +112,7 @@ final class Completion {
           "lifecycle enable",
           "reset",
           "wait",
+          "verify",
           "rollout history",
           "rollout undo",
           "rollout approve",

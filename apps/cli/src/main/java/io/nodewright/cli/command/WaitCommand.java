@@ -1,7 +1,6 @@
 package io.nodewright.cli.command;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Durations;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Failure;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -58,11 +58,7 @@ final class WaitCommand implements Callable<Integer> {
       description = "Wait for these nodes only (exact names); repeatable.")
   private List<String> nodes = new ArrayList<>();
 
-  @Option(
-      names = "--timeout",
-      paramLabel = "<duration>",
-      description = "How long to wait; 0 waits indefinitely (default: 30m).")
-  private String timeout = "30m";
+  @Mixin private TimeoutFlag timeout = new TimeoutFlag();
 
   @Parameters(arity = "0..*", hidden = true)
   private List<String> arguments = new ArrayList<>();
@@ -78,13 +74,7 @@ final class WaitCommand implements Callable<Integer> {
         Status.of(wanted)
             .orElseThrow(
                 () -> new UsageFailure("invalid --for \"" + wanted + "\": no such status"));
-    Duration limit =
-        Durations.parse(timeout)
-            .filter(each -> !each.isNegative())
-            .orElseThrow(
-                () ->
-                    new UsageFailure(
-                        "invalid --timeout \"" + timeout + "\": expected a duration like 30m"));
+    Duration limit = timeout.value();
     nodes.replaceAll(ResourceKind.NODE::strip);
     long end = System.nanoTime() + limit.toNanos();
     String lastProgress = "";
@@ -119,7 +109,7 @@ final class WaitCommand implements Callable<Integer> {
       if (!limit.isZero() && System.nanoTime() - end > 0) {
         throw new Failure(
             "timed out after %s; for details, run kubectl nodewright explain %s"
-                .formatted(timeout, name));
+                .formatted(timeout.text(), name));
       }
       pause();
     }

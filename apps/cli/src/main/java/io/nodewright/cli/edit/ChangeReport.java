@@ -3,6 +3,7 @@ package io.nodewright.cli.edit;
 import io.nodewright.cli.console.JsonYamlPrinter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,6 +34,16 @@ public final class ChangeReport {
 
   public void batchReset() {
     batchReset = true;
+  }
+
+  /// Passes each skipped object's name, and the reason.
+  public void forEachSkipped(BiConsumer<String, String> action) {
+    skipped.forEach(each -> action.accept(each.node(), each.text()));
+  }
+
+  /// Passes each failed object's name, and the error.
+  public void forEachFailed(BiConsumer<String, String> action) {
+    failed.forEach(each -> action.accept(each.node(), each.text()));
   }
 
   public boolean anyFailed() {
