@@ -63,4 +63,9 @@ public interface FaultPlan {
   default String podCreationRefused(String job) {
     return "";
   }
+
+  /// Whether the agent reports an error instead of the result of this inspection.
+  default boolean inspectionFails(StepInfo step) {
+    return false;
+  }
 }

@@ -1,5 +1,7 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 
@@ -17,7 +19,7 @@ final class BatchMembershipInvariant implements Invariant {
     for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
       NodeWrightView nodeWright = context.state().nodeWrights().get(entry.nodeWright());
       // Skip uninstalls: after a reset, they are recorded before the node joins a batch.
-      if (!entry.created()
+      if (!(entry.created() || reapplies(entry))
           || entry.after().getFirst().inUninstallCycle()
           || nodeWright == null
           || !context.knewLatest("NodeWright", entry.nodeWright())
@@ -30,5 +32,12 @@ final class BatchMembershipInvariant implements Invariant {
             id(), context.at(), entry + " starts on a node that is not in the stored batch");
       }
     }
+  }
+
+  /// Whether a completed package starts over, as in a repair.
+  private static boolean reapplies(PackageRecordChange entry) {
+    return entry.sentBack()
+        && entry.before().getFirst().state() == StageState.COMPLETE
+        && entry.after().getFirst().openAt(Stage.APPLY);
   }
 }

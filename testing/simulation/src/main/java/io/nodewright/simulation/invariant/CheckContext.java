@@ -1,10 +1,12 @@
 package io.nodewright.simulation.invariant;
 
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.operator.ClientNames;
 import io.nodewright.simulation.server.Change;
 import java.time.Duration;
@@ -70,8 +72,24 @@ record CheckContext(
     return possible(TrackedFlag.rollingBack(nodeWright));
   }
 
-  /// The operator's Job that the change creates; empty for any other change.
+  /// The stage or interrupt Job that the change creates; empty for any other change.
   Optional<JobFacts> createdJob(Change<?> change) {
+    return createdJobOrInspection(change).filter(job -> !job.key().inspects());
+  }
+
+  /// The NodeWright for which the change cordons a schedulable node.
+  Optional<NodeWrightView> cordonedFor(Change<?> change) {
+    return change.before() instanceof Node before
+            && change.after() instanceof Node after
+            && !UncordonInvariant.cordoned(before)
+            && UncordonInvariant.cordoned(after)
+        ? ClientNames.nodeWright(change.who())
+            .filter(name -> after.getMetadata().getAnnotations().containsKey(Keys.cordon(name)))
+            .map(state.nodeWrights()::get)
+        : Optional.empty();
+  }
+
+  Optional<JobFacts> createdJobOrInspection(Change<?> change) {
     return change.before() == null && change.after() instanceof Job created
         ? state.views().job(created)
         : Optional.empty();
@@ -83,6 +101,6 @@ record CheckContext(
       boolean was = state.views().job(before).filter(JobFacts::suspended).isPresent();
       return state.views().job(after).filter(job -> was && job.active());
     }
-    return createdJob(change);
+    return createdJobOrInspection(change);
   }
 }

@@ -127,8 +127,12 @@ public final class ClusterState {
     return Collections.unmodifiableSortedMap(nodeWrights);
   }
 
-  /// The operator's Jobs, in no particular order.
+  /// The stage and interrupt Jobs, in no particular order.
   Collection<JobFacts> jobs() {
+    return jobs.values().stream().filter(job -> !job.key().inspects()).toList();
+  }
+
+  Collection<JobFacts> jobsAndInspections() {
     return jobs.values();
   }
 
@@ -395,7 +399,7 @@ public final class ClusterState {
 
   private void job(Change<?> change) {
     JobFacts before = jobs.remove(change.name());
-    if (before != null && before.unfinished()) {
+    if (before != null && before.unfinished() && !before.key().inspects()) {
       workedUntil.put(
           new NodeWrightOnNode(before.key().nodeWright(), before.key().node()), change.at());
     }

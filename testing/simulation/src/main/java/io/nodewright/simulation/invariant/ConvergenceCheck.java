@@ -6,6 +6,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.RolloutStatus;
@@ -14,6 +15,8 @@ import io.nodewright.engine.status.Status;
 import io.nodewright.simulation.node.Host;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.user.RuntimeRequiredTaints;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,6 +25,9 @@ import java.util.function.Function;
 /// Invariant `V-live`: rollouts finish. The nodes, statuses and hosts then match the specs, and no
 /// cordon or other temporary state is left over.
 public final class ConvergenceCheck {
+
+  /// Rechecks never stop, so one that is younger than this does not count as a leftover.
+  private static final Duration RECHECK_TIME = Duration.ofSeconds(30);
 
   private final ClusterState state;
   private final Function<String, Optional<Host>> hosts;
@@ -33,7 +39,7 @@ public final class ConvergenceCheck {
   }
 
   /// Describes the first difference from the goal state; empty if the cluster has converged.
-  public Optional<String> missing() {
+  public Optional<String> missing(Instant now) {
     for (NodeWrightView nodeWright : state.nodeWrights().values()) {
       Optional<String> missing = missing(nodeWright);
       if (missing.isPresent()) {
@@ -46,7 +52,11 @@ public final class ConvergenceCheck {
         return missing;
       }
     }
-    for (JobFacts job : state.jobs()) {
+    for (JobFacts job : state.jobsAndInspections()) {
+      if (job.key().inspection() == Inspection.RECHECK
+          && job.created().plus(RECHECK_TIME).isAfter(now)) {
+        continue;
+      }
       if (job.unfinished()) {
         return Optional.of("Job " + job.name() + " is unfinished");
       }

@@ -1,10 +1,11 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.server.Change;
 
-/// Invariant `V-exclusive`: while an interrupt Job is active, no other Job of the operator is
-/// active on its node.
+/// Invariant `V-exclusive`: while an interrupt or recheck Job is active, no other Job of the
+/// operator is active on its node.
 final class ExclusiveInterruptInvariant implements Invariant {
 
   @Override
@@ -18,12 +19,11 @@ final class ExclusiveInterruptInvariant implements Invariant {
     if (job == null || !CheckContext.byOperator(change)) {
       return;
     }
-    for (JobFacts other : context.state().jobs()) {
+    for (JobFacts other : context.state().jobsAndInspections()) {
       if (other.name().equals(job.name())) {
         continue;
       }
-      boolean interrupts = job.key().stage().isInterrupt() || other.key().stage().isInterrupt();
-      if (!interrupts || !other.key().node().equals(job.key().node())) {
+      if (!(runsAlone(job) || runsAlone(other)) || !other.key().node().equals(job.key().node())) {
         continue;
       }
       findings.checked(id());
@@ -34,5 +34,9 @@ final class ExclusiveInterruptInvariant implements Invariant {
             "%s starts on %s while %s runs".formatted(job.name(), job.key().node(), other.name()));
       }
     }
+  }
+
+  private static boolean runsAlone(JobFacts job) {
+    return job.key().stage().isInterrupt() || job.key().inspection() == Inspection.RECHECK;
   }
 }

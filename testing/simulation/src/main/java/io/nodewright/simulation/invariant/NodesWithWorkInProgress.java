@@ -25,6 +25,7 @@ final class NodesWithWorkInProgress {
       state
           .views()
           .job(created)
+          .filter(job -> !job.key().inspects())
           .ifPresent(job -> started(job.key().nodeWright(), state.nodes().get(job.key().node())));
     }
     if (!(change.after() instanceof Node after)) {

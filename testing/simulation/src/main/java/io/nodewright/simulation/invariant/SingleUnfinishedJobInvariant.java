@@ -22,13 +22,13 @@ final class SingleUnfinishedJobInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
-    Optional<JobFacts> job = context.createdJob(change);
+    Optional<JobFacts> job = context.createdJobOrInspection(change);
     if (job.isEmpty()) {
       return;
     }
     findings.checked(id());
     String process = ClientNames.process(change.who());
-    context.state().jobs().stream()
+    context.state().jobsAndInspections().stream()
         .filter(other -> other.unfinished() && same(other, job.get()))
         .filter(other -> !ofNextLeader(other, process, context))
         .findFirst()

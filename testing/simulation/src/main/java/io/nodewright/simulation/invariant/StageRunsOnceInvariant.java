@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
@@ -21,10 +23,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Invariant `V-once`: a stage that has completed on a host runs there again only if:
 ///
 /// - the package's spec or config changed;
+/// - a recheck found drift, with `onDrift: Repair`, or the host asked for a drain after `config`;
 /// - a user edited the node's state, or a Job whose result was not yet recorded; or
 /// - the host rebooted under `REAPPLY_ON_REBOOT`.
 final class StageRunsOnceInvariant implements Invariant {
@@ -47,6 +51,7 @@ final class StageRunsOnceInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
+    InspectionReport.of(context.state(), change).ifPresent(report -> inspected(context, report));
     if (change.kind() == Kind.JOB) {
       job(context, change);
     } else if (change.kind() == Kind.NODEWRIGHT && CheckContext.setsGoal(change)) {
@@ -98,6 +103,17 @@ final class StageRunsOnceInvariant implements Invariant {
                   .formatted(run.stage().word(), run.ref(), node, before.at(), before.job()));
         }
       }
+    }
+  }
+
+  private void inspected(CheckContext context, InspectionReport report) {
+    JobKey key = report.key();
+    Function<Stage, RunKey> run =
+        stage -> new RunKey(key.node(), report.job().ownerUid(), key.ref().key(), stage.word());
+    if (report.callsForRepair(context.state())) {
+      ended.remove(run.apply(Stage.APPLY));
+    } else if (key.inspection() == Inspection.STILL_NEEDS_INTERRUPT && report.says("drain")) {
+      ended.remove(run.apply(Stage.CONFIG));
     }
   }
 

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 /// Invariant `V-rollback`: a rollback starts no stage on a node that has had the earlier revision
 /// all along.
 final class UntouchedNodesInvariant implements Invariant {
-  /// The revision that a node had when its NodeWright was last Ready, until its records change.
+  /// The revision that a node had when its NodeWright was last Ready, until its records change or
+  /// it needs a repair.
   private final Map<NodeWrightOnNode, String> unchanged = new HashMap<>();
 
   private record NodeWrightOnNode(String nodeWright, String node) {}
@@ -27,6 +28,12 @@ final class UntouchedNodesInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
+    InspectionReport.of(context.state(), change)
+        .filter(report -> report.callsForRepair(context.state()))
+        .ifPresent(
+            report ->
+                unchanged.remove(
+                    new NodeWrightOnNode(report.key().nodeWright(), report.key().node())));
     if (change.after() instanceof NodeWright stored) {
       NodeWrightView view = context.state().views().nodeWright(stored);
       if (CheckContext.byOperator(change)

@@ -26,6 +26,7 @@ final class Mutations {
   private final DrainMutations drains;
   private final RolloutMutations rollouts;
   private final RecordMutations records;
+  private final InspectionMutations inspections;
   private final Safeguards safeguards;
 
   Mutations(Safeguards safeguards) {
@@ -33,15 +34,20 @@ final class Mutations {
     this.drains = new DrainMutations(safeguards);
     this.rollouts = new RolloutMutations(safeguards);
     this.records = new RecordMutations(safeguards);
+    this.inspections = new InspectionMutations(safeguards);
   }
 
   Decision decide(
       FleetSnapshot all, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
-    FleetSnapshot seen = records.seen(rollouts.seen(drains.seen(all), nodeWright), nodeWright);
+    FleetSnapshot seen =
+        records.seen(
+            rollouts.seen(drains.seen(inspections.seen(all, nodeWright)), nodeWright), nodeWright);
     if (!safeguards.on(Safeguard.SLOT_KEPT)) {
       seen = BudgetAndReadyMutations.freeingSlots(seen);
     }
-    Decision decision = drains.decision(engine.decide(seen, nodeWright, now, memory, maxStarts));
+    Decision decision =
+        inspections.decision(
+            drains.decision(engine.decide(seen, nodeWright, now, memory, maxStarts)));
     if (!safeguards.on(Safeguard.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
     }

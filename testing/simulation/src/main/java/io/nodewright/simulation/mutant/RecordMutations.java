@@ -110,7 +110,7 @@ final class RecordMutations {
         .build();
   }
 
-  private static FleetSnapshot withRecords(
+  static FleetSnapshot withRecords(
       FleetSnapshot seen, String subject, UnaryOperator<NodeRecord> change) {
     SortedMap<String, NodeView> nodes = new TreeMap<>(seen.nodes());
     nodes.replaceAll(

@@ -95,6 +95,22 @@ public enum Safeguard {
   READY_AFTER_CONFIG("ready-after-config"),
   /// Before it starts, the agent removes the "step done" files of the package's other versions.
   STALE_MARKERS("stale-markers"),
+  /// With `rollout.preflight`, a node is cordoned only after its preflights.
+  PREFLIGHT("preflight"),
+  /// Without that field, no preflight runs.
+  PREFLIGHT_OPT_IN("preflight-opt-in"),
+  /// Stages run the images that the preflight has pulled.
+  PINNED_IMAGES("pinned-images"),
+  /// A host that answers `live` is not drained.
+  FIRST_ANSWER("first-answer"),
+  /// A host that asks for a drain or an interrupt only after `config` gets it.
+  SECOND_ANSWER("second-answer"),
+  /// A recheck waits for the Jobs of other NodeWrights, and they wait for it.
+  RECHECK_ALONE("recheck-alone"),
+  /// A repair also runs the steps that are marked as done.
+  REPAIR_ALL_STEPS("repair-all-steps"),
+  /// `pauseAt` applies to repairs.
+  REPAIR_APPROVAL("repair-approval"),
   /// An unchanged status is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");
 

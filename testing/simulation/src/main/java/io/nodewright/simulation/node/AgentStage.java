@@ -66,7 +66,7 @@ final class AgentStage {
 
   private void startNext(StepCompletionTracker journal, Host.StageRun run) throws AgentFailure {
     while (!remaining.isEmpty()) {
-      if (journal.decide(remaining.getFirst().step(), false) != StepDecision.SKIP) {
+      if (journal.decide(remaining.getFirst().step(), identity.alwaysRun()) != StepDecision.SKIP) {
         kubelet.host().stepStarted(remaining.getFirst(), run);
         return;
       }

@@ -28,8 +28,13 @@ record ContainerRecord(State state, List<State.Terminated> before, int restarts)
   }
 
   ContainerRecord ends(int code, String reason, Instant now) {
+    return ends(code, reason, "", now);
+  }
+
+  ContainerRecord ends(int code, String reason, String message, Instant now) {
     Instant started = state instanceof State.Running(Instant since) ? since : now;
-    return new ContainerRecord(new State.Terminated(code, reason, started, now), before, restarts);
+    return new ContainerRecord(
+        new State.Terminated(code, reason, message, started, now), before, restarts);
   }
 
   boolean succeeded() {
@@ -54,6 +59,7 @@ record ContainerRecord(State state, List<State.Terminated> before, int restarts)
 
     record Running(Instant since) implements State {}
 
-    record Terminated(int code, String reason, Instant since, Instant at) implements State {}
+    record Terminated(int code, String reason, String message, Instant since, Instant at)
+        implements State {}
   }
 }

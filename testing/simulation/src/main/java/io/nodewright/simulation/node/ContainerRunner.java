@@ -189,14 +189,7 @@ final class ContainerRunner {
   private void work(int index, StepInfo step) {
     switch (kubelet.faults().step(step)) {
       case StepOutcome.Exits(Duration takes, int code) when code == 0 ->
-          timer =
-              kubelet.after(
-                  takes,
-                  ENDS,
-                  () -> {
-                    steps.succeeded(step, files.config());
-                    ended(index, 0, "Completed");
-                  });
+          timer = kubelet.after(takes, ENDS, () -> worked(index, step));
       case StepOutcome.Exits(Duration takes, int code) -> {
         kubelet.counts().fired(code == KILLED ? "step killed" : "step failed");
         timer = kubelet.after(takes, ENDS, () -> ended(index, code, "Error"));
@@ -220,8 +213,19 @@ final class ContainerRunner {
     }
   }
 
+  private void worked(int index, StepInfo step) {
+    steps.succeeded(step, files.config());
+    String message = steps.report(step, files.config());
+    boolean invalid = message.startsWith("result=invalid");
+    ended(index, invalid ? 1 : 0, invalid ? "Error" : "Completed", message);
+  }
+
   private void ended(int index, int code, String reason) {
-    containers.change(index, record -> record.ends(code, reason, kubelet.now()));
+    ended(index, code, reason, "");
+  }
+
+  private void ended(int index, int code, String reason, String message) {
+    containers.change(index, record -> record.ends(code, reason, message, kubelet.now()));
     kubelet.whenUp(this, () -> afterEnd(index, code));
   }
 

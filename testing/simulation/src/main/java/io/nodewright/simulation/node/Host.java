@@ -4,15 +4,20 @@ import io.nodewright.agent.host.AgentStateDirectory;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.simulation.fault.Activation;
+import io.nodewright.simulation.random.SeededRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /// The disk of one machine: which stages actually ran there, and the files that they left. It
 /// survives Pods, reboots and the deletion of the Node. A replacement machine with the same name
@@ -28,6 +33,8 @@ public final class Host {
   private final Map<String, List<String>> podsOfJob = new HashMap<>();
   private final Map<String, Integer> starts = new HashMap<>();
   private final List<Listener> listeners = new ArrayList<>();
+  private final ImageCache images = new ImageCache();
+  private Activation activation = Activation.INTERRUPT;
 
   /// Registers a listener, which is called synchronously as stages progress.
   public void listen(Listener listener) {
@@ -73,6 +80,55 @@ public final class Host {
   public Instant configChanged(PackageInstallKey installation, String key) {
     PackageFiles files = packages.get(installation);
     return files == null ? Instant.MIN : files.configChanged(key);
+  }
+
+  public ImageCache images() {
+    return images;
+  }
+
+  public void setActivation(Activation needed) {
+    activation = needed;
+  }
+
+  /// Edits one of the package's files, if it has any. Only a recheck notices.
+  public void editByHand(PackageInstallKey installation) {
+    Optional.ofNullable(packages.get(installation)).ifPresent(PackageFiles::editByHand);
+  }
+
+  /// Whether a check of the package against `wanted` fails.
+  public boolean drifted(PackageInstallKey installation, InstalledFiles wanted) {
+    PackageFiles files = packages.get(installation);
+    return files == null || files.edited() || !files.contents().equals(wanted);
+  }
+
+  /// What these files need. Never [Activation#VARYING].
+  Activation activation(InstalledFiles files) {
+    return activation == Activation.VARYING
+        ? new SeededRandom(0)
+            .pick(
+                List.copyOf(EnumSet.range(Activation.INTERRUPT, Activation.LATE_DRAIN)),
+                files.version(),
+                files.config())
+        : activation;
+  }
+
+  /// Whether the kernel and all services run with these files.
+  boolean loaded(PackageInstallKey installation, InstalledFiles files) {
+    return running.everywhere(installation, files);
+  }
+
+  /// Puts the package's files into effect, if that takes no interrupt on this host.
+  void reload(PackageInstallKey installation, BooleanSupplier drained) {
+    InstalledFiles files = installed(installation);
+    boolean reloads =
+        switch (activation(files)) {
+          case LIVE -> true;
+          case DRAIN, LATE_DRAIN -> drained.getAsBoolean();
+          case INTERRUPT, LATE_INTERRUPT, VARYING -> false;
+        };
+    if (reloads) {
+      running.reloaded(installation, files);
+    }
   }
 
   void began(StageRun run) {

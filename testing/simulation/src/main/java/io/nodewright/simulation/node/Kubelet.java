@@ -22,12 +22,10 @@ import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /// The kubelet of one machine. It runs the Pods bound to its node, and reports their status and the
@@ -47,7 +45,7 @@ public final class Kubelet {
   private final NodeStatusWriter nodeStatus;
   private final Map<String, PodWorker> workers = new LinkedHashMap<>();
   private final Map<ContainerRunner, Runnable> deferred = new LinkedHashMap<>();
-  private final Set<String> images = new HashSet<>();
+
   private boolean up;
 
   Kubelet(
@@ -235,12 +233,12 @@ public final class Kubelet {
   /// Pulls the container's image if necessary, and returns whether it is available.
   boolean pull(PodInfo pod, Container container, int misses) {
     String image = NullDefaults.text(container.getImage());
-    if (images.contains(image) && "IfNotPresent".equals(container.getImagePullPolicy())) {
+    if (!host().images().needsRegistry(container)) {
       return true;
     }
     boolean there = faults.imageAvailable(pod, image, misses);
     if (there) {
-      images.add(image);
+      host().images().pulled(image);
     }
     return there;
   }

@@ -34,9 +34,8 @@ final class LoadedFiles {
   /// Marks a first installation's config as loaded without a restart. Only later edits need one,
   /// through `configInterrupts`.
   void firstConfigured(PackageInstallKey installation, SortedMap<String, String> config) {
-    List<Map<PackageInstallKey, InstalledFiles>> all = new ArrayList<>(atRestartOf.values());
-    all.addAll(List.of(atBoot, atRestartOfAll));
-    for (Map<PackageInstallKey, InstalledFiles> loaded : all) {
+
+    for (Map<PackageInstallKey, InstalledFiles> loaded : all()) {
       InstalledFiles before = loaded.getOrDefault(installation, InstalledFiles.NOTHING);
       loaded.put(installation, new InstalledFiles(before.version(), config, before.configured()));
     }
@@ -57,5 +56,19 @@ final class LoadedFiles {
     return loaded.stream()
         .map(each -> each.getOrDefault(installation, InstalledFiles.NOTHING))
         .toList();
+  }
+
+  void reloaded(PackageInstallKey installation, InstalledFiles files) {
+    all().forEach(loaded -> loaded.put(installation, files));
+  }
+
+  boolean everywhere(PackageInstallKey installation, InstalledFiles files) {
+    return all().stream().allMatch(loaded -> files.equals(loaded.get(installation)));
+  }
+
+  private List<Map<PackageInstallKey, InstalledFiles>> all() {
+    List<Map<PackageInstallKey, InstalledFiles>> all = new ArrayList<>(atRestartOf.values());
+    all.addAll(List.of(atBoot, atRestartOfAll));
+    return all;
   }
 }

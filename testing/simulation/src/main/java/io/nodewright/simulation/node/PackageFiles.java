@@ -22,6 +22,7 @@ final class PackageFiles {
   private final SortedMap<String, String> config = new TreeMap<>();
   private final Map<String, Instant> configChanged = new HashMap<>();
   private boolean configChecked;
+  private boolean edited;
 
   /// The versions whose uninstall removes all of the package's files: the last configured version
   /// and any installed since. Uninstalling another version removes only that version's files. An
@@ -43,7 +44,10 @@ final class PackageFiles {
   void finish(PackageStep script, Host.StageRun run) {
     String version = run.ref().version();
     switch (script) {
-      case INSTALL_PAYLOAD, UPGRADE_PAYLOAD -> payload = version;
+      case INSTALL_PAYLOAD, UPGRADE_PAYLOAD -> {
+        payload = version;
+        edited = false;
+      }
       case INSTALL_LINKS, UPGRADE_LINKS -> {
         links = version;
         if (!removers.isEmpty()) {
@@ -93,6 +97,15 @@ final class PackageFiles {
 
   private boolean removes(String version, String file) {
     return removers.isEmpty() || file.equals(PARTIAL + version) || file.equals(version);
+  }
+
+  /// Edits the payload, whose step the agent skips unless it is told to run every step.
+  void editByHand() {
+    edited = !payload.isEmpty();
+  }
+
+  boolean edited() {
+    return edited;
   }
 
   void configChecked() {

@@ -181,6 +181,7 @@ final class PodContainers {
                 new ContainerRecord.State.Terminated(
                     NullDefaults.number(ended.getExitCode(), 0),
                     NullDefaults.text(ended.getReason()),
+                    NullDefaults.text(ended.getMessage()),
                     Times.parse(ended.getStartedAt()).orElse(Instant.EPOCH),
                     Times.parse(ended.getFinishedAt()).orElse(Instant.EPOCH)),
                 List.of(),

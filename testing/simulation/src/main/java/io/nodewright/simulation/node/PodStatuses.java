@@ -72,6 +72,9 @@ final class PodStatuses {
     ContainerStatus status = new ContainerStatus();
     status.setName(container.getName());
     status.setImage(container.getImage());
+    if (init && record.everRan()) {
+      status.setImageID(ImageCache.imageId(NullDefaults.text(container.getImage())));
+    }
     status.setReady(init ? record.succeeded() : runs);
     status.setStarted(runs);
     status.setRestartCount(record.restarts());
@@ -96,10 +99,18 @@ final class PodStatuses {
         running.setStartedAt(Times.text(since));
         state.setRunning(running);
       }
-      case ContainerRecord.State.Terminated(int code, String reason, Instant since, Instant at) -> {
+      case ContainerRecord.State.Terminated(
+              int code,
+              String reason,
+              String message,
+              Instant since,
+              Instant at) -> {
         ContainerStateTerminated ended = new ContainerStateTerminated();
         ended.setExitCode(code);
         ended.setReason(reason);
+        if (!message.isEmpty()) {
+          ended.setMessage(message);
+        }
         ended.setStartedAt(Times.text(since));
         ended.setFinishedAt(Times.text(at));
         state.setTerminated(ended);

@@ -4,9 +4,11 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.simulation.fault.PodInfo;
 import io.nodewright.simulation.fault.StepInfo;
 import io.nodewright.simulation.fault.StepInfo.Step;
+import io.nodewright.simulation.server.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +25,7 @@ final class PodSteps {
   private final int attempt;
   private final Optional<StageIdentity> identity;
   private final Optional<AgentStage> agent;
+  private final Optional<InspectionPod> inspection;
 
   PodSteps(Kubelet kubelet, Pod pod) {
     this.kubelet = kubelet;
@@ -35,6 +38,7 @@ final class PodSteps {
             .orElse("");
     this.attempt = kubelet.host().registerPod(job, pod.getMetadata().getUid());
     this.identity = StageIdentity.of(pod);
+    this.inspection = InspectionPod.of(pod);
     this.agent =
         identity
             .filter(each -> !each.packaged().stage().isInterrupt())
@@ -53,6 +57,9 @@ final class PodSteps {
 
   /// Records that the init container at this index has started.
   StepInfo begin(int index, SortedMap<String, String> config) {
+    if (inspection.isPresent()) {
+      return beginInspection(inspection.get(), index == 0 ? Step.COPY : Step.WORK);
+    }
     Step step = step(index);
     String stage = identity.map(each -> each.packaged().stage().word()).orElse("");
     String nodeWright = identity.map(each -> each.packaged().nodeWright()).orElse("");
@@ -77,6 +84,53 @@ final class PodSteps {
     return new StepInfo(facts(), nodeWright, name, version, stage, step, earlier, kubelet.now());
   }
 
+  private StepInfo beginInspection(InspectionPod of, Step step) {
+    String word = of.kind().word();
+    int earlier =
+        kubelet
+            .host()
+            .countStart(String.join("|", of.nodeWright(), of.ref().key(), word, step.name()));
+    return new StepInfo(
+        facts(),
+        of.nodeWright(),
+        of.ref().name(),
+        of.ref().version(),
+        word,
+        step,
+        earlier,
+        kubelet.now());
+  }
+
+  /// The termination message of a step that ran to its end. Only an inspection has one.
+  String report(StepInfo step, SortedMap<String, String> config) {
+    return inspection
+        .filter(_ -> step.step() == Step.WORK)
+        .map(
+            each ->
+                each.report(
+                    kubelet.host(),
+                    pod.getSpec().getInitContainers().getLast(),
+                    config,
+                    kubelet.faults().inspectionFails(step)))
+        .orElse("");
+  }
+
+  /// Whether no replica has been running here since before this Pod.
+  private boolean drained() {
+    return kubelet.server().list(Kind.POD).stream()
+        .noneMatch(
+            other ->
+                kubelet.node().equals(other.getSpec().getNodeName())
+                    && !PodWorker.terminal(other)
+                    && other
+                            .getMetadata()
+                            .getCreationTimestamp()
+                            .compareTo(pod.getMetadata().getCreationTimestamp())
+                        < 0
+                    && NullDefaults.list(other.getMetadata().getOwnerReferences()).stream()
+                        .anyMatch(owner -> "ReplicaSet".equals(owner.getKind())));
+  }
+
   /// Applies the effects of a successful step to the host.
   void succeeded(StepInfo step, SortedMap<String, String> config) {
     if (identity.isEmpty()) {
@@ -87,6 +141,9 @@ final class PodSteps {
       case COPY -> {}
       case WORK, INTERRUPT -> {
         agent.ifPresent(each -> AgentCall.run(() -> each.finish(run)));
+        if (run.stage() == Stage.CONFIG) {
+          kubelet.host().reload(run.installation(), this::drained);
+        }
         kubelet.host().worked(run);
       }
       case CHECK -> {

@@ -9,6 +9,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.job.AttemptViews;
 import io.nodewright.api.job.JobViews;
 import io.nodewright.api.node.NodeStates;
+import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
@@ -107,6 +108,19 @@ final class ChangeSummary {
                                   entry.restarts() == 0 ? "" : " " + entry.restarts())));
           case NodeState.Unreadable _ -> facts.put(key, each.getValue());
         }
+      } else if (key.startsWith("rollout_")) {
+        RolloutAnnotation.read(each.getValue())
+            .inspections()
+            .packages()
+            .forEach(
+                (ref, stored) ->
+                    stored
+                        .results()
+                        .forEach(
+                            (kind, result) ->
+                                facts.put(
+                                    "%s of %s in %s".formatted(kind.word(), ref.key(), key),
+                                    result.outcome().word())));
       } else if (key.startsWith("status_")) {
         facts.put(key, each.getValue());
       }

@@ -22,6 +22,11 @@ public final class CoverageReport {
           "V-revert",
           "V-approval",
           "V-rollback",
+          "V-preflight",
+          "V-registry",
+          "V-needless",
+          "V-opt-in",
+          "V-drift",
           "V-order",
           "V-taint",
           "V-stop",
@@ -143,6 +148,8 @@ public final class CoverageReport {
           "action LeaderTakeover",
           "action Taint",
           "action Undo",
+          "action Verify",
+          "action EditHost",
           "action Approve");
 
   private final FaultCounts faults = new FaultCounts();

@@ -4,6 +4,7 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.ConvergenceCheck;
+import io.nodewright.simulation.invariant.DriftCheck;
 import io.nodewright.simulation.invariant.Findings;
 import io.nodewright.simulation.invariant.Invariants;
 import io.nodewright.simulation.mutant.Safeguards;
@@ -47,8 +48,6 @@ public final class ScenarioRun {
   /// The time allowed for final writes after the cluster has converged.
   private static final Duration STRAGGLERS = Duration.ofSeconds(15);
 
-  private static final Duration QUIET = Duration.ofMinutes(25);
-
   private final Scenario scenario;
   private final SimulatedSystem system;
   private final WriteFaultPlan plan;
@@ -56,8 +55,9 @@ public final class ScenarioRun {
   private final Findings findings = new Findings();
   private final Invariants invariants;
   private final ConvergenceCheck convergence;
+  private final DriftCheck drift;
   private final HotLoopDetector hotLoop;
-  private long operatorChanges;
+
   private @Nullable Change<?> lastOperatorChange;
 
   private ScenarioRun(
@@ -72,6 +72,7 @@ public final class ScenarioRun {
         new Invariants(
             scenario, system.queue(), system.cluster().server(), system.origin(), hosts, findings);
     this.convergence = new ConvergenceCheck(invariants.state(), hosts);
+    this.drift = new DriftCheck(invariants.state(), hosts, scenario);
     this.hotLoop = new HotLoopDetector(scenario.nodes().size(), scenario.nodeWrights().size());
     system.cluster().server().observe(this::changed);
   }
@@ -171,18 +172,20 @@ public final class ScenarioRun {
     Instant nextPoll = faultsEnd.plus(PENDING);
     Instant repair = faultsEnd.plus(REPAIR);
     findings.checked("V-live");
+    findings.checked(DriftCheck.ID);
     while (true) {
       nextPoll = nextPoll.plus(POLL_INTERVAL);
       if (!runUntil(nextPoll)) {
         return false;
       }
-      Optional<String> missing = convergence.missing().or(this::slotInUse);
+      Optional<String> unfinished = convergence.missing(nextPoll).or(this::slotInUse);
+      Optional<String> missing = unfinished.or(drift::missing);
       if (missing.isEmpty()) {
         return true;
       }
       if (nextPoll.isAfter(end)) {
         findings.violated(
-            "V-live",
+            unfinished.isPresent() ? "V-live" : DriftCheck.ID,
             system.queue().now(),
             "not settled %d minutes after the last fault: %s"
                 .formatted(bound.toMinutes(), missing.get()));
@@ -210,42 +213,23 @@ public final class ScenarioRun {
       return;
     }
     findings.checked("V-quiet");
-    long changesBefore = operatorChanges;
-    long writesBefore = plan.writes();
-    long events =
-        system.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
+    var quiet = new QuietPeriod(system.cluster().server(), invariants.state(), plan);
     Instant nextPoll = system.queue().now();
-    Instant end = nextPoll.plus(QUIET);
-    while (nextPoll.isBefore(end) && plan.writes() == writesBefore) {
+    Instant end = nextPoll.plus(quiet.length());
+    while (nextPoll.isBefore(end) && quiet.violation().isEmpty()) {
       nextPoll = nextPoll.plus(POLL_INTERVAL);
       if (!runUntil(nextPoll)) {
         return;
       }
     }
-    if (operatorChanges > changesBefore || plan.writes() > writesBefore) {
-      findings.violated(
-          "V-quiet",
-          system.queue().now(),
-          "%d writes in a settled cluster, %d of them changes, the last one: %s"
-              .formatted(
-                  plan.writes() - writesBefore,
-                  operatorChanges - changesBefore,
-                  shown(lastOperatorChange)));
-    }
-    long after =
-        system.cluster().server().events().counts().values().stream().mapToInt(each -> each).sum();
-    if (after > events) {
-      findings.violated(
-          "V-quiet",
-          system.queue().now(),
-          "%d events in a settled cluster".formatted(after - events));
-    }
-    convergence
-        .missing()
+    Instant now = system.queue().now();
+    quiet
+        .violation()
+        .or(() -> Optional.of(quiet.newEvents() + " events").filter(_ -> quiet.newEvents() > 0))
+        .or(() -> convergence.missing(now))
+        .or(drift::missing)
         .ifPresent(
-            missing ->
-                findings.violated(
-                    "V-quiet", system.queue().now(), "not settled any more: " + missing));
+            problem -> findings.violated("V-quiet", now, "in a settled cluster: " + problem));
   }
 
   private static String shown(@Nullable Change<?> change) {
@@ -256,7 +240,7 @@ public final class ScenarioRun {
 
   private void changed(Change<?> change) {
     if (ClientNames.isOperator(change.who())) {
-      operatorChanges++;
+
       lastOperatorChange = change;
     }
     observer.changed(change);

@@ -34,8 +34,9 @@ public final class SimulateMain {
         --seed S      print the timeline of one seed
         --without ..  omit these disturbances from that seed
         --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), both,
-                      budgets, maintenance, changes (edits, downgrades, resets, lost statuses)
-                      or rollbacks (approvals, onFailure, undo)
+                      budgets, maintenance, changes (edits, downgrades, resets, lost statuses),
+                      rollbacks (approvals, onFailure, undo)
+                      or inspections (preflight, when: Required, recheck)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
 

@@ -67,6 +67,9 @@ public sealed interface Fault {
   /// @param version empty for all versions
   record NodesFail(String nodeWright, String version, double share) implements Fault {}
 
+  /// The agent reports an error for some inspections.
+  record InspectionErrors(String node, double share) implements Fault {}
+
   /// Steps take up to `most` longer.
   record SlowSteps(String node, Duration most) implements Fault {}
 

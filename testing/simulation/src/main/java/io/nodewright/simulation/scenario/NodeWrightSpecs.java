@@ -9,8 +9,10 @@ import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.v1alpha1.RolloutOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,15 @@ public final class NodeWrightSpecs {
         .interruptionBudget(policy.isEmpty() ? budget : null)
         .deploymentPolicy(policy.isEmpty() ? null : policy)
         .deploymentPolicyOptions(policy.isEmpty() ? null : options)
+        .build();
+  }
+
+  public static NodeWrightSpec withPreflight(NodeWrightSpec from) {
+    RolloutOptions old =
+        Objects.requireNonNullElse(from.rollout(), new RolloutOptions(null, null, null));
+    return from.toBuilder()
+        .rollout(
+            new RolloutOptions(old.pauseAt(), old.onFailure(), old.revisionHistoryLimit(), true))
         .build();
   }
 

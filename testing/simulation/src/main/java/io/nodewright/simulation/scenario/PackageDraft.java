@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinitionBuilder;
+import io.nodewright.api.v1alpha1.RecheckSettings;
 import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.nodewright.api.value.NullDefaults;
 import java.util.List;
@@ -57,6 +58,31 @@ public final class PackageDraft {
   public PackageDraft configInterrupt(String pattern, String type) {
     builder.configInterrupts(
         with(builder.configInterrupts(), pattern, interruptOf(type, "config-unit")));
+    return this;
+  }
+
+  /// Sets `when: Required` on the interrupt, if there is one.
+  public PackageDraft optionalInterrupt() {
+    InterruptDefinition own = builder.interrupt();
+    builder.interrupt(own == null ? null : optional(own));
+    return this;
+  }
+
+  /// Sets `when: Required` on all `configInterrupts`.
+  public PackageDraft optionalConfigInterrupts() {
+    NullDefaults.map(builder.configInterrupts())
+        .forEach(
+            (key, each) ->
+                builder.configInterrupts(with(builder.configInterrupts(), key, optional(each))));
+    return this;
+  }
+
+  private static InterruptDefinition optional(InterruptDefinition from) {
+    return new InterruptDefinition(from.type(), from.services(), "Required");
+  }
+
+  public PackageDraft recheck(String every, String onDrift) {
+    builder.recheck(new RecheckSettings(every, onDrift));
     return this;
   }
 

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.scenario;
 
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.PodAdmission;
@@ -189,6 +190,7 @@ public class ScenarioFaults implements FaultPlan {
             when step.step() == StepInfo.Step.WORK
                 && nodeWright.equals(step.nodeWright())
                 && isFor(version, step.version())
+                && Inspection.of(step.stage()).isEmpty()
                 && random.happens(share, "node fails", window.id(), step.node()) -> {
           counts.fired("random node failure");
           return new StepOutcome.Exits(takes, 1);
@@ -197,6 +199,17 @@ public class ScenarioFaults implements FaultPlan {
       }
     }
     return new StepOutcome.Exits(takes, 0);
+  }
+
+  @Override
+  public boolean inspectionFails(StepInfo step) {
+    return windows.stream()
+        .anyMatch(
+            window ->
+                on(window, step.at())
+                    && window.fault() instanceof Fault.InspectionErrors(String node, double share)
+                    && isFor(node, step.node())
+                    && random.happens(share, "inspection", window.id(), step.pod().uid()));
   }
 
   @Override

@@ -32,6 +32,9 @@ public final class ScenarioGenerator {
   /// One in this many of the other small scenarios is of the kind [ScenarioKind#ROLLBACKS].
   private static final int ROLLBACKS = 20;
 
+  /// One in this many of the remaining small scenarios is of the kind [ScenarioKind#INSPECTIONS].
+  private static final int INSPECTIONS = 16;
+
   /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
 
@@ -53,6 +56,9 @@ public final class ScenarioGenerator {
     }
     if (size == ScenarioSize.SMALL && changes.roll(ROLLBACKS, "rollbacks") == 0) {
       return RollbackGenerator.of(seed, size);
+    }
+    if (size == ScenarioSize.SMALL && changes.roll(INSPECTIONS, "inspections") == 0) {
+      return InspectionGenerator.of(seed, size);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0

@@ -20,6 +20,8 @@ public enum ScenarioKind {
 
   /// Changes that fail, with `pauseAt`, `onFailure` and `rollout undo`, in a small cluster.
   ROLLBACKS("rollbacks"),
+  /// Preflights, optional interrupts and rechecks, added to a small scenario of another kind.
+  INSPECTIONS("inspections"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -62,6 +64,7 @@ public enum ScenarioKind {
           MaintenanceGenerator.extend(ScenarioGenerator.interrupting(seed, size(seed)));
       case CHANGES -> ChangeScenarioGenerator.of(seed, size(seed));
       case ROLLBACKS -> RollbackGenerator.of(seed, size(seed));
+      case INSPECTIONS -> InspectionGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -69,7 +72,8 @@ public enum ScenarioKind {
   /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
   public ScenarioSize size(long seed) {
     ScenarioSize size = ScenarioSize.of(new SeededRandom(seed));
-    if ((this == CHANGES || this == ROLLBACKS) && size != ScenarioSize.TINY) {
+    if ((this == CHANGES || this == ROLLBACKS || this == INSPECTIONS)
+        && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }
     return (this == INTERRUPTS || this == BUDGETS || this == MAINTENANCE)

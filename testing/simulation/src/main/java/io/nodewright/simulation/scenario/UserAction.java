@@ -1,6 +1,7 @@
 package io.nodewright.simulation.scenario;
 
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
+import io.nodewright.simulation.fault.Activation;
 import java.time.Duration;
 
 /// Something that a user, tool, machine or process does to the cluster. An action on a missing
@@ -111,7 +112,16 @@ public sealed interface UserAction {
   /// The plugin's `rollout approve` command.
   record Approve(String nodeWright) implements UserAction {}
 
+  /// The plugin's `verify` command. If `node` is empty, it checks all nodes.
+  record Verify(String nodeWright, String node) implements UserAction {}
+
   // Actions on nodes and machines.
+
+  /// Sets what a host needs before a change takes effect.
+  record SetActivation(String node, Activation activation) implements UserAction {}
+
+  /// Edits a package's file on a host.
+  record EditHost(String node, String nodeWright, String name) implements UserAction {}
 
   /// Adds a machine in the zone `east`.
   record AddNode(String node) implements UserAction {}

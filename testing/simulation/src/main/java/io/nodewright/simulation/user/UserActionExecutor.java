@@ -23,6 +23,7 @@ public final class UserActionExecutor {
   private final NodeWrightCommands commands;
   private final RolloutCommands rollouts;
   private final NodeUserActions nodes;
+  private final InspectionActions inspections;
   private final OwnedObjectUserActions objects;
   private final OperatorProcesses operators;
   private final FaultCounts counts;
@@ -42,6 +43,7 @@ public final class UserActionExecutor {
     this.rollouts = new RolloutCommands(cluster.server().as(PERSON));
     this.nodes = new NodeUserActions(cluster, machines, queue);
     this.objects = new OwnedObjectUserActions(cluster.server(), queue);
+    this.inspections = new InspectionActions(cluster);
     this.operators = operators;
     this.counts = counts;
   }
@@ -136,6 +138,9 @@ public final class UserActionExecutor {
         return records.resetPackage(name, of);
       }
       case UserAction.ResetBatches(String name) -> commands.resetBatches(name);
+      case UserAction.Verify command -> inspections.verify(command);
+      case UserAction.SetActivation set -> inspections.setActivation(set);
+      case UserAction.EditHost edit -> inspections.edit(edit);
       case UserAction.AddNode(String node) -> nodes.add(node);
       case UserAction.AddTaintedNode add -> nodes.addTainted(add);
       case UserAction.AddRuntimeRequiredTaint(String node) -> nodes.addRuntimeRequiredTaint(node);

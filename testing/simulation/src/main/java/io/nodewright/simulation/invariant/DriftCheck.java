@@ -1,0 +1,98 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.NodeInspections;
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.node.InspectionPod;
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Invariant `V-drift`: in the end, what is reported for a package with `recheck` is true of its
+/// hosts, and with `onDrift: Repair` no hand edit remains. No request of `verify` is left pending.
+public final class DriftCheck {
+
+  public static final String ID = "V-drift";
+
+  private final ClusterState state;
+  private final Function<String, Optional<Host>> hosts;
+  private final Scenario scenario;
+
+  public DriftCheck(ClusterState state, Function<String, Optional<Host>> hosts, Scenario scenario) {
+    this.state = state;
+    this.hosts = hosts;
+    this.scenario = scenario;
+  }
+
+  /// Describes the first difference from that state; empty if there is none.
+  public Optional<String> missing() {
+    for (NodeWrightView view : state.nodeWrights().values()) {
+      for (Node node : state.selected(view)) {
+        String name = node.getMetadata().getName();
+        NodeInspections reported = ClusterState.rollout(node, view.name()).inspections();
+        for (PackageSpec spec : view.spec().packages().values()) {
+          String problem = problem(view, spec, name, reported.of(spec.ref()));
+          if (!problem.isEmpty()) {
+            return Optional.of(
+                "%s of %s on %s %s".formatted(spec.ref(), view.name(), name, problem));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String problem(
+      NodeWrightView view, PackageSpec spec, String node, PackageInspections reported) {
+    if (reported.requested() != 0) {
+      return "has a pending request";
+    }
+    Host host = hosts.apply(node).orElse(null);
+    if (host == null
+        || !spec.inspection().rechecks()
+        || ClusterState.uninstallRequested(view, spec)) {
+      return "";
+    }
+    InspectionOutcome actual = actual(view, spec, host);
+    InspectionOutcome outcome = reported.latest(Inspection.RECHECK).outcome();
+    if (outcome != actual) {
+      return "is %s, but reported as %s".formatted(actual.word(), outcome.word());
+    }
+    if (actual != InspectionOutcome.DRIFTED) {
+      return "";
+    }
+    if (view.status().trueCondition("Drifted").isEmpty()) {
+      return "has drifted, but the condition is not true";
+    }
+    var edit = new UserAction.EditHost(node, view.name(), spec.name());
+    long edits =
+        scenario.disturbances().stream()
+            .filter(
+                each ->
+                    each instanceof Disturbance.TimedAction timed && timed.action().equals(edit))
+            .count();
+    return spec.inspection().repairs() && !(edits > Repairs.LIMIT && reported.repairs().exhausted())
+        ? "is not repaired"
+        : "";
+  }
+
+  private static InspectionOutcome actual(NodeWrightView view, PackageSpec spec, Host host) {
+    if (spec.agentImageOverride().equals(InspectionPod.EARLIER_AGENT)) {
+      return InspectionOutcome.UNKNOWN;
+    }
+    String version = spec.ref().version();
+    return host.drifted(
+            new Host.PackageInstallKey(view.name(), spec.name()),
+            new Host.InstalledFiles(version, spec.configMap(), version))
+        ? InspectionOutcome.DRIFTED
+        : InspectionOutcome.CLEAN;
+  }
+}

@@ -1,0 +1,163 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.server.Change;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Invariant `V-preflight`: with `rollout.preflight`, a node is cordoned only once each package
+/// version that its host lacks has passed a preflight there. Invariant `V-registry`: the Jobs under
+/// that cordon need no registry, unless their work arose later or a stage has failed.
+final class PreflightInvariant implements Invariant {
+
+  private final Function<String, Optional<Host>> hosts;
+  private final boolean reapplyOnReboot;
+
+  /// The packages that have passed a preflight, or began under an earlier cordon.
+  private final Set<PackageOnNode> cleared = new HashSet<>();
+
+  private final Set<PackageOnNode> failed = new HashSet<>();
+
+  /// The cordons since which no new work has arisen.
+  private final Set<Cordon> unchanged = new HashSet<>();
+
+  private record PackageOnNode(String nodeWright, PackageRef ref, String node) {
+    static PackageOnNode of(JobKey key) {
+      return new PackageOnNode(key.nodeWright(), key.ref(), key.node());
+    }
+  }
+
+  private record Cordon(String nodeWright, String node) {}
+
+  PreflightInvariant(Function<String, Optional<Host>> hosts, boolean reapplyOnReboot) {
+    this.hosts = hosts;
+    this.reapplyOnReboot = reapplyOnReboot;
+  }
+
+  @Override
+  public String id() {
+    return "V-preflight";
+  }
+
+  @Override
+  public void changed(CheckContext context, Change<?> change, Findings findings) {
+    InspectionReport.of(context.state(), change)
+        .filter(report -> report.key().inspection() == Inspection.PREFLIGHT)
+        .ifPresent(report -> cleared.add(PackageOnNode.of(report.key())));
+    unchanged.removeIf(cordon -> endsOrAddsWork(context.state(), change, cordon));
+    context
+        .cordonedFor(change)
+        .filter(
+            view ->
+                view.spec().rollout().preflight() && context.knewLatest("NodeWright", view.name()))
+        .ifPresent(view -> cordoned(context, view, change.name(), findings));
+    if (change.after() instanceof Job stored) {
+      context.createdJob(change).ifPresent(job -> created(context, job.key(), stored, findings));
+      context
+          .state()
+          .views()
+          .job(stored)
+          .filter(job -> !job.key().inspects() && job.phase() instanceof JobPhase.Failed)
+          .ifPresent(job -> failed.add(PackageOnNode.of(job.key())));
+    }
+  }
+
+  /// Whether the node is reported as unable to run a package, so that batches may skip it.
+  static boolean blocks(NodeWrightView view, Node node) {
+    return ClusterState.rollout(node, view.name()).inspections().packages().values().stream()
+        .flatMap(each -> each.results().values().stream())
+        .anyMatch(result -> result.outcome() == InspectionOutcome.INVALID);
+  }
+
+  private boolean endsOrAddsWork(ClusterState state, Change<?> change, Cordon cordon) {
+    return switch (change.before()) {
+      case Node before when change.name().equals(cordon.node()) ->
+          !(change.after() instanceof Node after)
+              || !UncordonInvariant.cordoned(after)
+              || (reapplyOnReboot
+                  && !ClusterState.bootId(before).equals(ClusterState.bootId(after)))
+              || (!CheckContext.byOperator(change)
+                  && !state
+                      .record(before, cordon.nodeWright())
+                      .equals(state.record(after, cordon.nodeWright())));
+      case NodeWright before when change.name().equals(cordon.nodeWright()) ->
+          !(change.after() instanceof NodeWright after)
+              || state.views().nodeWright(before).deleting()
+                  != state.views().nodeWright(after).deleting()
+              || !state
+                  .views()
+                  .nodeWright(before)
+                  .spec()
+                  .packages()
+                  .equals(state.views().nodeWright(after).spec().packages());
+      case ConfigMap before when ClusterState.nodeWrightOf(before).equals(cordon.nodeWright()) ->
+          !(change.after() instanceof ConfigMap after)
+              || !Objects.equals(before.getData(), after.getData());
+      case null, default -> false;
+    };
+  }
+
+  private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
+    findings.checked(id());
+    unchanged.add(new Cordon(view.name(), node));
+    for (PackageSpec spec : view.spec().packages().values()) {
+      var installation = new Host.PackageInstallKey(view.name(), spec.name());
+      boolean lacks =
+          hosts
+              .apply(node)
+              .filter(host -> !host.installed(installation).version().equals(spec.ref().version()))
+              .isPresent();
+      if (lacks
+          && !view.deleting()
+          && !ClusterState.uninstallRequested(view, spec)
+          && !cleared.contains(new PackageOnNode(view.name(), spec.ref(), node))) {
+        findings.violated(
+            id(),
+            context.at(),
+            "%s cordons %s before %s has passed a preflight"
+                .formatted(view.name(), node, spec.ref()));
+      }
+    }
+  }
+
+  private void created(CheckContext context, JobKey key, Job job, Findings findings) {
+    Node node = context.state().nodes().get(key.node());
+    if (node != null && UncordonInvariant.cordoned(node)) {
+      cleared.add(PackageOnNode.of(key));
+    }
+    Host host = hosts.apply(key.node()).orElse(null);
+    if (host == null
+        || !unchanged.contains(new Cordon(key.nodeWright(), key.node()))
+        || failed.contains(PackageOnNode.of(key))) {
+      return;
+    }
+    findings.checked("V-registry");
+    PodSpec pod = job.getSpec().getTemplate().getSpec();
+    Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
+        .filter(host.images()::needsRegistry)
+        .findFirst()
+        .ifPresent(
+            container ->
+                findings.violated(
+                    "V-registry",
+                    context.at(),
+                    "%s must pull %s on a cordoned node"
+                        .formatted(job.getMetadata().getName(), container.getImage())));
+  }
+}
