@@ -152,4 +152,13 @@ class OptionalInterruptTest extends InspectionFixture {
     assertEquals(List.of(), cordons());
     assertEquals(List.of("n1"), fleet.wait(Duration.ofMinutes(3)).settle().cordoned());
   }
+
+@Test void aLateDrainIsNotSkippedWhenAnEditDiscardsTheFirstAnswer() {
+answer("live", "drain");
+fleet.nodeWright(spec(optional("1"))).settle();
+for (int jobs = 0; jobs < 3; jobs++) { fleet.complete("n1", "app").settle(); }
+
+edit(spec(optional("1").env("MODE", "other"))).runToCompletion();
+
+assertEquals("apply config config", stages("n1")); assertEquals(NODES, cordons()); }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine;
 
+import java.util.Map;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -237,4 +238,15 @@ class RecheckTest extends InspectionFixture {
     assertEquals("ROLLOUT_STOPPED", fleet.waitReason("n2", ""));
     assertEquals("", message("RolledBack"));
   }
+
+@Test void aConfigEditWaitsForARepairsRunningStage() {
+install(spec(checked().repairing().config("a", "1")));
+report("drifted", "n1");
+verify("n1").complete("n1", "app").settle();
+
+edit(spec(checked().repairing().config("a", "2")));
+assertEquals(Map.of("a", "1"), fleet.delivered("nw", APP.key()));
+
+fleet.runToCompletion();
+assertEquals(Map.of("a", "2"), fleet.delivered("nw", APP.key())); assertComplete(); }
 }

@@ -57,9 +57,10 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return configured() && waived() && mandatory() instanceof Interrupt.None;
   }
 
-  /// Whether the stages ran beside workloads, although they take effect only on a drained node.
+  /// Whether the stages may have run beside workloads, although they take effect only on a drained
+/// node. An edit or a long wait discards the first answer, so a missing one proves no drain.
   public boolean missedDrain() {
-    return before() == InspectionOutcome.LIVE && after() == InspectionOutcome.DRAIN;
+    return before() != InspectionOutcome.DRAIN && after() == InspectionOutcome.DRAIN;
   }
 
   private boolean waived() {

@@ -115,7 +115,8 @@ sealed interface ConfigStep {
 
   private static boolean finished(String packageName, NodeContext node) {
     PackageSpec spec = Objects.requireNonNull(node.packages().get(packageName));
-    if (Rechecks.repairing(node, spec)) {
+    PackageRecord entry = node.entries().get(spec.ref());
+if (Rechecks.repairing(node, spec) && entry != null && entry.state() != StageState.IN_PROGRESS) {
       return true; // the node has had the previous edit, and the next may be what stops the drift
     }
     boolean done =

@@ -36,7 +36,10 @@ record InspectionEvidence(
   /// Empty while the Job may still produce a result.
   static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
     Instant now = inspection.node().context().now();
-    Evidence evidence = Evidence.of(job, now);
+    if (job.suspended() && job.phase() instanceof JobPhase.Unfinished) {
+// Its deadline is suspended too, and resuming it could start it beside a stage.
+return Optional.of(notStarted(inspection, "its Job was suspended")).filter(_ -> !now.isBefore(givesUpAt(job))); }
+Evidence evidence = Evidence.of(job, now);
     return switch (job.phase()) {
       case JobPhase.Unfinished _, JobPhase.Lost _ ->
           (evidence.stuck()
@@ -66,13 +69,14 @@ record InspectionEvidence(
     };
   }
 
-  /// When to stop waiting for the pod of a Job that has ended; [Instant#MAX] if it has not ended.
+  /// When to stop waiting for the pod of a Job that has ended or is suspended; otherwise [Instant#MAX].
   static Instant givesUpAt(JobFacts job) {
     return switch (job.phase()) {
       case JobPhase.Complete(Instant at) -> at.plus(POD_STATUS_TIMEOUT);
       case JobPhase.Failed(_, _, Instant at) -> at.plus(POD_STATUS_TIMEOUT);
       case JobPhase.Failing(Instant since) -> since.plus(POD_STATUS_TIMEOUT);
-      case JobPhase.Unfinished _, JobPhase.Lost _ -> Instant.MAX;
+      case JobPhase.Unfinished _ when job.suspended() -> job.created().plus(POD_STATUS_TIMEOUT);
+case JobPhase.Unfinished _, JobPhase.Lost _ -> Instant.MAX;
     };
   }
 

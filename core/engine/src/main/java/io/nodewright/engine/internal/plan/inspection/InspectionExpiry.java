@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.plan.inspection;
 
+import java.util.stream.Stream;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.inspection.InspectionOutcome;
@@ -42,21 +43,15 @@ public final class InspectionExpiry {
         || !(node.drain().step() instanceof QuietStep.Cordons)) {
       return false;
     }
-    boolean old =
-        node.inspections().packages().values().stream()
-            .flatMap(each -> each.without(Inspection.RECHECK).results().values().stream())
-            .map(InspectionResult::at)
-            .max(Comparator.naturalOrder())
-            .filter(latest -> latest.plus(MAX_AGE_AT_CORDON).isBefore(node.context().now()))
-            .isPresent();
-    if (old) {
-      for (PackageRef ref : node.inspections().packages().keySet()) {
-        work.put(ref, withoutRollout(work.inspections(ref)));
-        work.resultApplied(ref);
-      }
-    }
-    return old;
-  }
+// A preflight runs a batch ahead, so it can be old beside a new answer. Answers expire only
+// with it, or two slow inspections would keep expiring each other.
+return expire(node, work, Inspection.PREFLIGHT, Inspection.NEEDS_INTERRUPT, Inspection.STILL_NEEDS_INTERRUPT) || expire(node, work, Inspection.PREFLIGHT); }
+
+/// Drops the results of these inspections if even the latest is too old.
+private static boolean expire(NodeContext node, NodePlanBuilder work, Inspection... kinds) {
+boolean old = node.inspections().packages().values().stream().flatMap(each -> Stream.of(kinds).map(each::latest)).filter(InspectionResult::present).map(InspectionResult::at).max(Comparator.naturalOrder()).filter(latest -> latest.plus(MAX_AGE_AT_CORDON).isBefore(node.context().now())).isPresent();
+if (old) { for (PackageRef ref : node.inspections().packages().keySet()) { work.put(ref, work.inspections(ref).without(kinds)); work.resultApplied(ref); } }
+return old; }
 
   /// Call after the stages are planned, so that one patch has the records and these changes.
   public static void run(
