@@ -153,12 +153,17 @@ class OptionalInterruptTest extends InspectionFixture {
     assertEquals(List.of("n1"), fleet.wait(Duration.ofMinutes(3)).settle().cordoned());
   }
 
-@Test void aLateDrainIsNotSkippedWhenAnEditDiscardsTheFirstAnswer() {
-answer("live", "drain");
-fleet.nodeWright(spec(optional("1"))).settle();
-for (int jobs = 0; jobs < 3; jobs++) { fleet.complete("n1", "app").settle(); }
+  @Test
+  void aLateDrainIsNotSkippedWhenAnEditDiscardsTheFirstAnswer() {
+    answer("live", "drain");
+    fleet.nodeWright(spec(optional("1"))).settle();
+    for (int jobs = 0; jobs < 3; jobs++) {
+      fleet.complete("n1", "app").settle();
+    }
 
-edit(spec(optional("1").env("MODE", "other"))).runToCompletion();
+    edit(spec(optional("1").env("MODE", "other"))).runToCompletion();
 
-assertEquals("apply config config", stages("n1")); assertEquals(NODES, cordons()); }
+    assertEquals("apply config config", stages("n1"));
+    assertEquals(NODES, cordons());
+  }
 }

@@ -149,20 +149,24 @@ class PreflightTest extends InspectionFixture {
     assertEquals(List.of("n1"), inspected(Inspection.PREFLIGHT));
   }
 
-@Test void aNewAnswerDoesNotKeepAnOldPreflightValid() {
-fleet.nodeWright(spec(app("1.0.0").whenRequired()).preflight()).settle();
-fleet.complete("n2", "app").settle().wait(Duration.ofHours(2));
-invalidOn(List.of("n2"));
+  @Test
+  void aNewAnswerDoesNotKeepAnOldPreflightValid() {
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()).preflight()).settle();
+    fleet.complete("n2", "app").settle().wait(Duration.ofHours(2));
+    invalidOn(List.of("n2"));
 
-fleet.runToCompletion();
+    fleet.runToCompletion();
 
-assertEquals(List.of("n1", "n3", "n4"), cordons()); }
+    assertEquals(List.of("n1", "n3", "n4"), cordons());
+  }
 
-@Test void aSuspendedJobIsReplaced() {
-fleet.nodeWright(spec(app("1.0.0")).preflight()).settle();
-fleet.suspend(fleet.job("n1", "app").orElseThrow().name(), true);
+  @Test
+  void aSuspendedJobIsReplaced() {
+    fleet.nodeWright(spec(app("1.0.0")).preflight()).settle();
+    fleet.suspend(fleet.job("n1", "app").orElseThrow().name(), true);
 
-runFor(Duration.ofMinutes(5));
+    runFor(Duration.ofMinutes(5));
 
-assertComplete(); }
+    assertComplete();
+  }
 }

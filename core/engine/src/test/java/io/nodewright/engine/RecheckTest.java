@@ -1,6 +1,5 @@
 package io.nodewright.engine;
 
-import java.util.Map;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,6 +19,7 @@ import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Condition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -239,14 +239,17 @@ class RecheckTest extends InspectionFixture {
     assertEquals("", message("RolledBack"));
   }
 
-@Test void aConfigEditWaitsForARepairsRunningStage() {
-install(spec(checked().repairing().config("a", "1")));
-report("drifted", "n1");
-verify("n1").complete("n1", "app").settle();
+  @Test
+  void aConfigEditWaitsForARepairsRunningStage() {
+    install(spec(checked().repairing().config("a", "1")));
+    report("drifted", "n1");
+    verify("n1").complete("n1", "app").settle();
 
-edit(spec(checked().repairing().config("a", "2")));
-assertEquals(Map.of("a", "1"), fleet.delivered("nw", APP.key()));
+    edit(spec(checked().repairing().config("a", "2")));
+    assertEquals(Map.of("a", "1"), fleet.delivered("nw", APP.key()));
 
-fleet.runToCompletion();
-assertEquals(Map.of("a", "2"), fleet.delivered("nw", APP.key())); assertComplete(); }
+    fleet.runToCompletion();
+    assertEquals(Map.of("a", "2"), fleet.delivered("nw", APP.key()));
+    assertComplete();
+  }
 }

@@ -1,11 +1,10 @@
 package io.nodewright.api.job;
 
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
@@ -14,6 +13,7 @@ import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobKey;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Builds the Jobs that inspect a host. They carry the inspection's name in place of a stage, so
 /// that earlier operators and plugins do not take them for one.
@@ -44,18 +44,25 @@ public final class InspectionJobs {
     // Unlike the pod's deadline, the Job's also ends an inspection that no kubelet ever starts.
     PodSpec pod = job.getSpec().getTemplate().getSpec();
     job.getSpec().setActiveDeadlineSeconds(pod.getActiveDeadlineSeconds());
-    pod.setActiveDeadlineSeconds(null); Stream.concat(init.stream(), pod.getContainers().stream()).forEach(InspectionJobs::requestNothing);
-pod.setPriorityClassName(null); // a critical pod would evict a workload from a node at its pod limit
+    pod.setActiveDeadlineSeconds(null);
+    Stream.concat(init.stream(), pod.getContainers().stream())
+        .forEach(InspectionJobs::requestNothing);
+    pod.setPriorityClassName(
+        null); // a critical pod would evict a workload from a node at its pod limit
     return job;
   }
 
-  /// The node has not been drained. If it is full, the kubelet would reject a pod with requests.
-/// An explicit zero keeps a LimitRange from filling them in.
-private static void requestNothing(Container container) {
-  container.setResources(new ResourceRequirementsBuilder(container.getResources()).addToRequests("cpu", new Quantity("0")).addToRequests("memory", new Quantity("0")).build());
-}
+  /// The node has not been drained. If it is full, the kubelet would reject a pod with requests. An
+  /// explicit zero keeps a LimitRange from filling them in.
+  private static void requestNothing(Container container) {
+    container.setResources(
+        new ResourceRequirementsBuilder(container.getResources())
+            .addToRequests("cpu", new Quantity("0"))
+            .addToRequests("memory", new Quantity("0"))
+            .build());
+  }
 
-/// The key of an inspection's Job or Pod; empty for any other object.
+  /// The key of an inspection's Job or Pod; empty for any other object.
   static Optional<JobKey> key(ObjectMeta meta, String nodeWright, String node) {
     return Inspection.of(NullDefaults.text(NullDefaults.map(meta.getLabels()).get(Keys.STAGE)))
         .flatMap(

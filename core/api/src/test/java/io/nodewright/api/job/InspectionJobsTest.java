@@ -1,12 +1,11 @@
 package io.nodewright.api.job;
 
-import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.stream.Stream;
 import static io.nodewright.api.job.StageFixture.aStage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.engine.action.InspectionJob;
@@ -17,6 +16,7 @@ import io.nodewright.engine.lifecycle.JobKey;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,10 +70,26 @@ class InspectionJobsTest {
         JobViews.of(job).orElseThrow().template());
   }
 
-@Test void itFitsOnAFullNodeAndKeepsItsLimits() {
- StageJob stage = inspection(Inspection.PREFLIGHT).pod().toBuilder().spec(aStage().withResources("1", "2", "1Gi", "2Gi").spec()).build();
- PodSpec pod = new InspectionJobs(aStage().settings()).build(new InspectionJob(stage, "id", List.of())).getSpec().getTemplate().getSpec();
- Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()).forEach(each -> assertEquals(Map.of("cpu", new Quantity("0"), "memory", new Quantity("0")), each.getResources().getRequests()));
- assertEquals(new Quantity("2Gi"), pod.getInitContainers().getLast().getResources().getLimits().get("memory"));
-}
+  @Test
+  void itFitsOnAFullNodeAndKeepsItsLimits() {
+    StageJob stage =
+        inspection(Inspection.PREFLIGHT).pod().toBuilder()
+            .spec(aStage().withResources("1", "2", "1Gi", "2Gi").spec())
+            .build();
+    PodSpec pod =
+        new InspectionJobs(aStage().settings())
+            .build(new InspectionJob(stage, "id", List.of()))
+            .getSpec()
+            .getTemplate()
+            .getSpec();
+    Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
+        .forEach(
+            each ->
+                assertEquals(
+                    Map.of("cpu", new Quantity("0"), "memory", new Quantity("0")),
+                    each.getResources().getRequests()));
+    assertEquals(
+        new Quantity("2Gi"),
+        pod.getInitContainers().getLast().getResources().getLimits().get("memory"));
+  }
 }

@@ -75,7 +75,10 @@ final class ConfigMapUpdateInvariant implements Invariant {
     boolean failing =
         records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING)
             || context.state().selected(view).stream()
-                .anyMatch(node -> context.state().begun().failedAfter(view.name(), node));
+                .anyMatch(
+                    node ->
+                        context.state().begun().failedAfter(view.name(), node)
+                            || PreflightInvariant.blocks(view, node));
     boolean urgent = failing || context.mayRollBack(view.name()) || view.spec().rollout().mayHalt();
     return records.stream()
         .filter(entry -> entry.inUninstallCycle() || (!urgent && entry.state().open()))

@@ -71,6 +71,14 @@ class MutantsTest {
       WINDOWS,                   V-window,       CLOCKS_GO_BACK,
       HEALTH_CHECKS,             V-health,       LAST_NODE_FAILS_ITS_CHECK,
       CORDON_UNTIL_HEALTHY,      V-health,       CORDONED_NODE_FAILS_ITS_CHECK,
+      PREFLIGHT,                 V-preflight,    WRONG_TAG_THEN_REGISTRY_OUTAGE,
+      PINNED_IMAGES,             V-registry,     WRONG_TAG_THEN_REGISTRY_OUTAGE,
+      PREFLIGHT_OPT_IN,          V-opt-in,       ONE_NODE_AT_A_TIME,
+      FIRST_ANSWER,              V-needless,     HOSTS_NEED_DIFFERENT_DISRUPTIONS,
+      SECOND_ANSWER,             V-running,      HOSTS_NEED_DIFFERENT_DISRUPTIONS,
+      RECHECK_ALONE,             V-exclusive,    VERIFY_DURING_ANOTHER_ROLLOUT,
+      REPAIR_ALL_STEPS,          V-drift,        TWO_HOSTS_DRIFT_UNDER_PAUSE_AT,
+      REPAIR_APPROVAL,           V-approval,     TWO_HOSTS_DRIFT_UNDER_PAUSE_AT,
       """;
 
   @ParameterizedTest(name = "{1} is violated without {0} in {2}", quoteTextArguments = false)

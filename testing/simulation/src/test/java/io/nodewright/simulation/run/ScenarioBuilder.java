@@ -134,6 +134,10 @@ final class ScenarioBuilder {
     return this;
   }
 
+  ScenarioBuilder preflight() {
+    return alpha(NodeWrightSpecs::withPreflight);
+  }
+
   ScenarioBuilder runtimeRequired() {
     specs.replaceAll(
         (_, spec) -> NodeWrightSpecs.withRuntimeRequired(spec, null, true, true, false));

@@ -58,7 +58,7 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
   }
 
   /// Whether the stages may have run beside workloads, although they take effect only on a drained
-/// node. An edit or a long wait discards the first answer, so a missing one proves no drain.
+  /// node. An edit or a long wait discards the first answer, so a missing one proves no drain.
   public boolean missedDrain() {
     return before() != InspectionOutcome.DRAIN && after() == InspectionOutcome.DRAIN;
   }

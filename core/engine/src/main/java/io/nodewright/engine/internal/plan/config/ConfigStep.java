@@ -116,7 +116,9 @@ sealed interface ConfigStep {
   private static boolean finished(String packageName, NodeContext node) {
     PackageSpec spec = Objects.requireNonNull(node.packages().get(packageName));
     PackageRecord entry = node.entries().get(spec.ref());
-if (Rechecks.repairing(node, spec) && entry != null && entry.state() != StageState.IN_PROGRESS) {
+    if (Rechecks.repairing(node, spec)
+        && entry != null
+        && entry.state() != StageState.IN_PROGRESS) {
       return true; // the node has had the previous edit, and the next may be what stops the drift
     }
     boolean done =

@@ -37,9 +37,11 @@ record InspectionEvidence(
   static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
     Instant now = inspection.node().context().now();
     if (job.suspended() && job.phase() instanceof JobPhase.Unfinished) {
-// Its deadline is suspended too, and resuming it could start it beside a stage.
-return Optional.of(notStarted(inspection, "its Job was suspended")).filter(_ -> !now.isBefore(givesUpAt(job))); }
-Evidence evidence = Evidence.of(job, now);
+      // Its deadline is suspended too, and resuming it could start it beside a stage.
+      return Optional.of(notStarted(inspection, "its Job was suspended"))
+          .filter(_ -> !now.isBefore(givesUpAt(job)));
+    }
+    Evidence evidence = Evidence.of(job, now);
     return switch (job.phase()) {
       case JobPhase.Unfinished _, JobPhase.Lost _ ->
           (evidence.stuck()
@@ -69,14 +71,15 @@ Evidence evidence = Evidence.of(job, now);
     };
   }
 
-  /// When to stop waiting for the pod of a Job that has ended or is suspended; otherwise [Instant#MAX].
+  /// When to stop waiting for the pod of a Job that has ended or is suspended; otherwise
+  /// [Instant#MAX].
   static Instant givesUpAt(JobFacts job) {
     return switch (job.phase()) {
       case JobPhase.Complete(Instant at) -> at.plus(POD_STATUS_TIMEOUT);
       case JobPhase.Failed(_, _, Instant at) -> at.plus(POD_STATUS_TIMEOUT);
       case JobPhase.Failing(Instant since) -> since.plus(POD_STATUS_TIMEOUT);
       case JobPhase.Unfinished _ when job.suspended() -> job.created().plus(POD_STATUS_TIMEOUT);
-case JobPhase.Unfinished _, JobPhase.Lost _ -> Instant.MAX;
+      case JobPhase.Unfinished _, JobPhase.Lost _ -> Instant.MAX;
     };
   }
 

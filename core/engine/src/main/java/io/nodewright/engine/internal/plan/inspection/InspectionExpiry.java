@@ -1,6 +1,5 @@
 package io.nodewright.engine.internal.plan.inspection;
 
-import java.util.stream.Stream;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.inspection.InspectionOutcome;
@@ -24,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Drops the stored results that no longer describe the host, and counts its repairs.
 public final class InspectionExpiry {
@@ -43,15 +43,35 @@ public final class InspectionExpiry {
         || !(node.drain().step() instanceof QuietStep.Cordons)) {
       return false;
     }
-// A preflight runs a batch ahead, so it can be old beside a new answer. Answers expire only
-// with it, or two slow inspections would keep expiring each other.
-return expire(node, work, Inspection.PREFLIGHT, Inspection.NEEDS_INTERRUPT, Inspection.STILL_NEEDS_INTERRUPT) || expire(node, work, Inspection.PREFLIGHT); }
+    // A preflight runs a batch ahead, so it can be old beside a new answer. Answers expire only
+    // with it, or two slow inspections would keep expiring each other.
+    return expire(
+            node,
+            work,
+            Inspection.PREFLIGHT,
+            Inspection.NEEDS_INTERRUPT,
+            Inspection.STILL_NEEDS_INTERRUPT)
+        || expire(node, work, Inspection.PREFLIGHT);
+  }
 
-/// Drops the results of these inspections if even the latest is too old.
-private static boolean expire(NodeContext node, NodePlanBuilder work, Inspection... kinds) {
-boolean old = node.inspections().packages().values().stream().flatMap(each -> Stream.of(kinds).map(each::latest)).filter(InspectionResult::present).map(InspectionResult::at).max(Comparator.naturalOrder()).filter(latest -> latest.plus(MAX_AGE_AT_CORDON).isBefore(node.context().now())).isPresent();
-if (old) { for (PackageRef ref : node.inspections().packages().keySet()) { work.put(ref, work.inspections(ref).without(kinds)); work.resultApplied(ref); } }
-return old; }
+  /// Drops the results of these inspections if even the latest is too old.
+  private static boolean expire(NodeContext node, NodePlanBuilder work, Inspection... kinds) {
+    boolean old =
+        node.inspections().packages().values().stream()
+            .flatMap(each -> Stream.of(kinds).map(each::latest))
+            .filter(InspectionResult::present)
+            .map(InspectionResult::at)
+            .max(Comparator.naturalOrder())
+            .filter(latest -> latest.plus(MAX_AGE_AT_CORDON).isBefore(node.context().now()))
+            .isPresent();
+    if (old) {
+      for (PackageRef ref : node.inspections().packages().keySet()) {
+        work.put(ref, work.inspections(ref).without(kinds));
+        work.resultApplied(ref);
+      }
+    }
+    return old;
+  }
 
   /// Call after the stages are planned, so that one patch has the records and these changes.
   public static void run(
