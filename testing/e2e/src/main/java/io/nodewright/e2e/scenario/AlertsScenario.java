@@ -106,7 +106,8 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
         install.pods().stream().map(pod -> pod.getStatus().getPodIP() + ":8443").toList();
     int queries;
     try (Prometheus prometheus = cluster.prometheus(targets, token, shortenedRules())) {
-      provokeAlerts();
+      new PolicyAlerts(cluster).provoke(names -> awaitFired(prometheus, new TreeSet<>(names)));
+provokeAlerts();
       SortedSet<String> first = new TreeSet<>(alerts);
       first.remove(DOWN);
       awaitFired(prometheus, first);
