@@ -65,7 +65,7 @@ final class PreflightInvariant implements Invariant {
         .cordonedFor(change)
         .filter(
             view ->
-                view.spec().rollout().preflight() && context.knewLatest("NodeWright", view.name()))
+                view.spec().rollout().preflight() && knewSpec(context, view))
         .ifPresent(view -> cordoned(context, view, change.name(), findings));
     if (change.after() instanceof Job stored) {
       context.createdJob(change).ifPresent(job -> created(context, job.key(), stored, findings));
@@ -113,7 +113,10 @@ final class PreflightInvariant implements Invariant {
     };
   }
 
-  private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
+  /// The operator cannot have seen any spec before the first.
+private static boolean knewSpec(CheckContext context, NodeWrightView view) { return (view.generation() == 1 && !view.deleting()) || context.knewLatest("NodeWright", view.name()); }
+
+private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
     findings.checked(id());
     unchanged.add(new Cordon(view.name(), node));
     for (PackageSpec spec : view.spec().packages().values()) {
