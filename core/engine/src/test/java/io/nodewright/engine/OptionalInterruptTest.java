@@ -166,4 +166,17 @@ class OptionalInterruptTest extends InspectionFixture {
     assertEquals("apply config config", stages("n1"));
     assertEquals(NODES, cordons());
   }
+
+  @Test
+  void anEditDuringAStageAsksBeforeItCordons() {
+    answer("live", "live");
+    Fixtures.PackageBuilder app =
+        aPackage("app", "1.0.0").onChange("a", Interrupt.Type.REBOOT).whenRequired("a");
+    fleet.nodeWright(spec(app.config("a", "1"))).settle().complete("n1", "app").settle();
+
+    edit(spec(app.config("a", "2")).onFailure(RolloutSettings.OnFailure.STOP)).runToCompletion();
+
+    assertEquals(List.of(), cordons());
+    assertComplete();
+  }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine;
 
+import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.Collections;
@@ -122,12 +125,7 @@ class PreflightTest extends InspectionFixture {
     install(spec(app("1.0.0")).preflight());
     edit(spec(app("2.0.0")).preflight()).runToCompletion();
     undo(spec(app("1.0.0")).preflight()).runToCompletion();
-    assertTrue(
-        fleet.allActions().stream()
-            .noneMatch(
-                action ->
-                    action instanceof Action.CreateStageJob(var job)
-                        && !job.pulledImages().containsKey(job.spec().pulledImage())));
+    assertEveryStageIsPinned();
     assertEquals("uninstall app:2.0.0", ran("n4").getFirst());
     assertComplete();
   }
@@ -168,5 +166,41 @@ class PreflightTest extends InspectionFixture {
     runFor(Duration.ofMinutes(5));
 
     assertComplete();
+  }
+
+  @Test
+  void anEditDuringAStageIsValidatedBeforeItCordons() {
+    Fixtures.PackageBuilder app = aPackage("app", "1.0.0").onChange("a", Interrupt.Type.REBOOT);
+    fleet.nodeWright(spec(app.config("a", "1")).preflight()).settle();
+    fleet.complete("n1", "app").settle().complete("n1", "app").settle();
+    invalidOn(NODES);
+
+    edit(spec(app.config("a", "2")).preflight().onFailure(RolloutSettings.OnFailure.STOP))
+        .runToCompletion();
+
+    assertEquals(List.of(), cordons());
+  }
+
+  @Test
+  void theUninstallOfAFailedUpgradePullsBothVersionsBeforeTheCordon() {
+    install(spec(app("1.0.0")));
+    fleet.hosts().answer("n1", "live", "live");
+    edit(spec(app("2.0.0").whenRequired())).complete("n1", "app").settle();
+    fail("n1").allActions().clear();
+
+    edit(spec(app("2.0.0").whenRequired().uninstall(true, true)).preflight()).runToCompletion();
+
+    assertEquals(List.of("uninstall app:2.0.0", "uninstall app:1.0.0", "reboot"), ran("n1"));
+    assertEveryStageIsPinned();
+    assertComplete();
+  }
+
+  private void assertEveryStageIsPinned() {
+    assertTrue(
+        fleet.allActions().stream()
+            .noneMatch(
+                action ->
+                    action instanceof Action.CreateStageJob(var job)
+                        && !job.pulledImages().containsKey(job.spec().pulledImage())));
   }
 }

@@ -41,8 +41,12 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     }
     if (node.hasOpenJob(spec.ref())) {
       // A running stage keeps the answer that it started with, even after an edit.
-      return node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).outcome()
-          != InspectionOutcome.LIVE;
+      // If it started without one, it keeps the node as it is.
+      InspectionOutcome answer =
+          node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).outcome();
+      return answer == InspectionOutcome.DRAIN
+          || answer == InspectionOutcome.INTERRUPT
+          || (answer != InspectionOutcome.LIVE && node.record().cordons());
     }
     return before() == InspectionOutcome.DRAIN || before() == InspectionOutcome.INTERRUPT;
   }

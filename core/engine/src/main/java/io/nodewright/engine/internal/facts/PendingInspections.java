@@ -2,11 +2,14 @@ package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.InstalledVersion;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Finds the inspections that a node needs before its work starts or continues.
@@ -25,10 +28,17 @@ public final class PendingInspections {
     }
     List<PendingInspection> all = new ArrayList<>();
     for (PackageSpec spec : node.packages().values()) {
-      if (node.hasOpenJob(spec.ref()) || (context.view().deleting() && !context.uninstalls(spec))) {
+      if (stageContinues(node, spec) || (context.view().deleting() && !context.uninstalls(spec))) {
         continue;
       }
-      node.drain().nextRecord(spec).ifPresent(next -> all.add(preflight(node, spec, next.stage())));
+      node.drain()
+          .nextRecord(spec)
+          .ifPresent(
+              next -> {
+                all.add(preflight(node, spec, next.stage()));
+                uninstalledNext(context.targets(), next)
+                    .ifPresent(earlier -> all.add(preflight(node, earlier, Stage.UNINSTALL)));
+              });
       if (spec.undo() == PackageSpec.Undo.REPLACE) {
         // The earlier version is installed under the same cordon.
         all.add(
@@ -38,6 +48,27 @@ public final class PendingInspections {
     }
     all.removeIf(PendingInspections::passed);
     return all;
+  }
+
+  /// Whether the package has a Job that no config edit is about to replace.
+  private static boolean stageContinues(NodeContext node, PackageSpec spec) {
+    PackageRecord entry = node.entries().get(spec.ref());
+    return node.hasOpenJob(spec.ref()) && (entry == null || !entry.configOutdated(spec));
+  }
+
+  /// The version beneath an unfinished upgrade, if it is uninstalled under the same cordon.
+  private static Optional<PackageSpec> uninstalledNext(PackageTargets targets, PackageRecord next) {
+    InstalledVersion earlier = next.installed();
+    PackageSpec spec = targets.delivered().get(next.ref().name());
+    if (spec == null
+        || next.stage() != Stage.UNINSTALL
+        || !earlier.present()
+        || earlier.version().equals(next.ref().version())) {
+      return Optional.empty();
+    }
+    return targets.uninstalls(spec)
+        ? Optional.of(targets.asInstalled(spec, earlier))
+        : targets.undo(spec, earlier);
   }
 
   private static PendingInspection preflight(NodeContext node, PackageSpec spec, Stage next) {

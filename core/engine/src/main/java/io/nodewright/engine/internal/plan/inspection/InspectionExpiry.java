@@ -88,7 +88,9 @@ public final class InspectionExpiry {
           || !PackageProgress.active(spec, work.entries(), node.context().view().deleting())) {
         work.put(ref, PackageInspections.NONE);
       } else if (!spec.ref().equals(ref)) {
-        work.put(ref, node.context().wants(ref) ? stored : PackageInspections.NONE);
+        // An uninstall may be followed by that of an earlier version, which has its own preflight.
+        boolean upcoming = node.context().wants(ref) || node.context().uninstalls(spec);
+        work.put(ref, upcoming ? stored : PackageInspections.NONE);
       } else if (spec.inspection().repairDue()) {
         work.put(ref, repairDue(node, work, spec, stored, repairRound));
       } else if (!node.context().uninstalls(spec)
