@@ -275,7 +275,9 @@ public final class ClusterState {
   /// wait only while it may have a package to uninstall there.
   private boolean holdsBack(NodeWrightView nodeWright, Node node) {
     if (!nodeWright.deleting()) {
-      return !complete(nodeWright, node) || awaitsConfig(nodeWright, node);
+      return !complete(nodeWright, node)
+          || awaitsConfig(nodeWright, node)
+          || DriftCheck.awaitsRepair(nodeWright, node);
     }
     NodeState record = record(node, nodeWright.name());
     return nodeWright.spec().packages().values().stream()

@@ -2,6 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
@@ -94,5 +95,18 @@ public final class DriftCheck {
             new Host.InstalledFiles(version, spec.configMap(), version))
         ? InspectionOutcome.DRIFTED
         : InspectionOutcome.CLEAN;
+  }
+
+  /// Whether the node reports drift whose repair has yet to start. Later NodeWrights wait for it.
+  static boolean awaitsRepair(NodeWrightView view, Node node) {
+    return view.spec().packages().values().stream()
+        .filter(spec -> spec.inspection().repairs() && !ClusterState.uninstallRequested(view, spec))
+        .anyMatch(
+            spec ->
+                ClusterState.rollout(node, view.name())
+                    .inspections()
+                    .of(spec.ref())
+                    .repairableHash()
+                    .equals(InspectionResult.hash(Inspection.RECHECK, spec)));
   }
 }

@@ -63,9 +63,7 @@ final class PreflightInvariant implements Invariant {
     unchanged.removeIf(cordon -> endsOrAddsWork(context.state(), change, cordon));
     context
         .cordonedFor(change)
-        .filter(
-            view ->
-                view.spec().rollout().preflight() && knewSpec(context, view))
+        .filter(view -> view.spec().rollout().preflight() && knewSpec(context, view))
         .ifPresent(view -> cordoned(context, view, change.name(), findings));
     if (change.after() instanceof Job stored) {
       context.createdJob(change).ifPresent(job -> created(context, job.key(), stored, findings));
@@ -114,9 +112,12 @@ final class PreflightInvariant implements Invariant {
   }
 
   /// The operator cannot have seen any spec before the first.
-private static boolean knewSpec(CheckContext context, NodeWrightView view) { return (view.generation() == 1 && !view.deleting()) || context.knewLatest("NodeWright", view.name()); }
+  private static boolean knewSpec(CheckContext context, NodeWrightView view) {
+    return (view.generation() == 1 && !view.deleting())
+        || context.knewLatest("NodeWright", view.name());
+  }
 
-private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
+  private void cordoned(CheckContext context, NodeWrightView view, String node, Findings findings) {
     findings.checked(id());
     unchanged.add(new Cordon(view.name(), node));
     for (PackageSpec spec : view.spec().packages().values()) {

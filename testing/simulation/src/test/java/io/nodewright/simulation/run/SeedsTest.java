@@ -69,6 +69,11 @@ class SeedsTest {
   }
 
   @Test
+  void inspectionsSlice() {
+    assertEquals(List.of(), failing(ScenarioKind.INSPECTIONS, FIRST, 5));
+  }
+
+  @Test
   void mostSeedsHaveSeveralNodesAndNodeWrights() {
     long usual =
         LongStream.range(0, 500)
