@@ -179,4 +179,41 @@ class OptionalInterruptTest extends InspectionFixture {
     assertEquals(List.of(), cordons());
     assertComplete();
   }
+
+  @Test
+  void aRequiredInterruptSurvivesAnEditAfterItsStagesRan() {
+    answer("interrupt", "live");
+    fleet
+        .nodeWright(spec(optional("1")))
+        .settle()
+        .complete("n1", "app")
+        .settle()
+        .complete("n1", "app")
+        .settle();
+    answer("live", "live");
+    edit(spec(optional("2")).onFailure(RolloutSettings.OnFailure.STOP)).runToCompletion();
+    assertContains(stages("n1"), "reboot");
+    assertEquals(List.of("n1"), cordons());
+  }
+
+  @Test
+  void aRequiredInterruptSurvivesALongDeselection() {
+    answer("interrupt", "live");
+    fleet
+        .relabel("n1", "pool", "a")
+        .nodeWright(spec(optional("1")).selecting("pool", "a"))
+        .settle()
+        .complete("n1", "app")
+        .settle()
+        .complete("n1", "app")
+        .settle();
+    answer("live", "live");
+    fleet
+        .relabel("n1", "pool", "b")
+        .runToCompletion()
+        .wait(DAY)
+        .relabel("n1", "pool", "a")
+        .runToCompletion();
+    assertEquals("apply config reboot post-interrupt", stages("n1"));
+  }
 }

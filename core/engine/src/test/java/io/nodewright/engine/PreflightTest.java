@@ -70,6 +70,7 @@ class PreflightTest extends InspectionFixture {
         .waiting("n2", "app", "ImagePullBackOff")
         .settle();
     assertContains(message("NodesHeld"), "ImagePullBackOff: not found");
+    assertEquals(Status.BLOCKED, fleet.published("nw").status());
     assertEquals(List.of(), cordons());
     assertEquals(List.of("n1", "n2"), inspected(Inspection.PREFLIGHT));
 

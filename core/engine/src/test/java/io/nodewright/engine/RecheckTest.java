@@ -252,4 +252,17 @@ class RecheckTest extends InspectionFixture {
     assertEquals(Map.of("a", "2"), fleet.delivered("nw", APP.key()));
     assertComplete();
   }
+
+  @Test
+  void repairsNeedApprovalEvenIfOneNodeNeverCompletedTheRevision() {
+    install(spec(checked().repairing()).budget(new Budget.Unset()).pauseAt("1"));
+    approve().runNodeToCompletion("n2").runNodeToCompletion("n3");
+    fail("n4");
+    report("drifted", "n1", "n2", "n3");
+    runFor(HOUR);
+    assertEquals(1, reached().size());
+    approve().runToCompletion();
+    assertEquals(3, reached().size());
+    assertEquals("", message("AwaitingApproval"));
+  }
 }

@@ -5,6 +5,7 @@ import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.revision.Approval;
+import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -56,7 +57,9 @@ final class RolloutApproveCommand implements Callable<Integer> {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
     RolloutStatus status = nodeWright.status().rollout();
-    String id = RevisionId.of(nodeWright.spec().packages());
+    String specId = RevisionId.of(nodeWright.spec().packages());
+    AutomaticRollback rollback = nodeWright.annotations().automatic();
+    String id = rollback.from().equals(specId) ? rollback.to() : specId;
     // A round of repairs appends its start time to the revision's ID.
     Approval approval =
         Approval.parse(status.pendingApproval())

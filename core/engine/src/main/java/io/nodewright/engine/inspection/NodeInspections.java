@@ -1,5 +1,6 @@
 package io.nodewright.engine.inspection;
 
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageRef;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,17 @@ public record NodeInspections(SortedMap<PackageRef, PackageInspections> packages
     SortedMap<PackageRef, PackageInspections> all = new TreeMap<>(packages);
     all.put(ref, changed);
     return new NodeInspections(all);
+  }
+
+  /// What a node keeps when it is deselected: only the answers that make it owe an interrupt.
+  public NodeInspections released() {
+    SortedMap<PackageRef, PackageInspections> kept = new TreeMap<>(packages);
+    kept.values().removeIf(each -> !each.interruptRequired());
+    kept.replaceAll(
+        (_, each) ->
+            PackageInspections.NONE.with(
+                Inspection.NEEDS_INTERRUPT, each.latest(Inspection.NEEDS_INTERRUPT)));
+    return new NodeInspections(kept);
   }
 
   /// The only part that decides whether the node is complete.

@@ -44,6 +44,11 @@ public record PackageInspections(
         : InspectionResult.NONE;
   }
 
+  /// Whether the latest first answer of the `needs-interrupt` step was `interrupt`.
+  public boolean interruptRequired() {
+    return latest(Inspection.NEEDS_INTERRUPT).outcome() == InspectionOutcome.INTERRUPT;
+  }
+
   /// The hash of the package whose drift may be repaired; empty if there is no such drift.
   public String repairableHash() {
     InspectionResult latest = latest(Inspection.RECHECK);

@@ -107,7 +107,7 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
     int queries;
     try (Prometheus prometheus = cluster.prometheus(targets, token, shortenedRules())) {
       new PolicyAlerts(cluster).provoke(names -> awaitFired(prometheus, new TreeSet<>(names)));
-provokeAlerts();
+      provokeAlerts();
       SortedSet<String> first = new TreeSet<>(alerts);
       first.remove(DOWN);
       awaitFired(prometheus, first);

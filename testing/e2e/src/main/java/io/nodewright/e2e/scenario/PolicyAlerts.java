@@ -1,14 +1,16 @@
 package io.nodewright.e2e.scenario;
 
-import java.util.function.Consumer;
-import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.cluster.RealCluster;
-import java.util.List;
+import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.RealNode;
+import java.util.List;
+import java.util.function.Consumer;
+
 /// Provokes the alerts for a MaintenancePolicy's hold and for an automatic rollback. Their
 /// NodeWrights would hold later ones, so they are deleted afterwards.
 record PolicyAlerts(RealCluster cluster) {
-  private static final String POLICY = """
+  private static final String POLICY =
+      """
       apiVersion: nodewright.nvidia.com/v1alpha1
       kind: MaintenancePolicy
       metadata: {name: frozen}
@@ -18,7 +20,11 @@ record PolicyAlerts(RealCluster cluster) {
   void provoke(Consumer<List<String>> awaitFired) {
     NodeWrightClient client = new NodeWrightClient(cluster);
     cluster.apply(POLICY);
-    apply("alarm-held", cluster.nodes().getLast(), "held", "interrupt: {type: noop}, configMap: {kind: none}");
+    apply(
+        "alarm-held",
+        cluster.nodes().getLast(),
+        "held",
+        "interrupt: {type: noop}, configMap: {kind: none}");
     apply("alarm-back", cluster.nodes().getFirst(), "good", "configMap: {kind: none}");
     client.awaitComplete("alarm-back");
     apply("alarm-back", cluster.nodes().getFirst(), "bad", "configMap: {kind: fails}");
@@ -28,7 +34,8 @@ record PolicyAlerts(RealCluster cluster) {
   }
 
   private void apply(String name, RealNode node, String packageName, String fields) {
-    cluster.apply("""
+    cluster.apply(
+        """
         apiVersion: nodewright.nvidia.com/v1alpha1
         kind: NodeWright
         metadata: {name: %s}
@@ -37,6 +44,7 @@ record PolicyAlerts(RealCluster cluster) {
           rollout: {onFailure: Rollback}
           packages:
             %s: {version: 1.0.0, image: %s, %s}
-        """.formatted(name, node.name(), packageName, TestImages.repository("trouble"), fields));
+        """
+            .formatted(name, node.name(), packageName, TestImages.repository("trouble"), fields));
   }
 }

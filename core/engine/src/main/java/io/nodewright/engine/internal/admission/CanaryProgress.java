@@ -30,12 +30,28 @@ public record CanaryProgress(
     if (context.view().deleting() || context.view().spec().rollout().pauseAt().isEmpty()) {
       return Optional.empty();
     }
-    return revision.complete() || revision.restores(context.view().rollback())
-        ? RepairRound.of(scope).flatMap(round -> next(scope, round))
-        : next(scope, Instant.EPOCH);
+    Optional<Instant> round = RepairRound.of(scope);
+    if (revision.complete() || revision.restores(context.view().rollback())) {
+      return round.flatMap(start -> next(scope, start));
+    }
+    // One failed node keeps a revision from completing. Later drift still needs its own approval,
+    // once the revision's steps hold no node.
+    Optional<CanaryProgress> rollout = next(scope, Instant.EPOCH);
+    boolean repairsOnly =
+        round.filter(revision.state().started()::isBefore).isPresent()
+            && rollout
+                .filter(
+                    step ->
+                        scope.nodes().values().stream()
+                            .anyMatch(node -> !node.ignored() && step.limits(node)))
+                .isEmpty();
+    return repairsOnly ? next(scope, round.orElseThrow()) : rollout;
   }
 
   private static Optional<CanaryProgress> next(Scope scope, Instant round) {
+    if (round.equals(Instant.EPOCH) && repairsApproved(scope.context())) {
+      return Optional.empty();
+    }
     int selected = scope.nodes().size();
     int approved = approved(scope.context(), round).map(step -> step.nodes(selected)).orElse(0);
     // Steps with the same number of nodes need one approval, which names the last of them.
@@ -72,6 +88,16 @@ public record CanaryProgress(
                     && each.revisionId().equals(id(revision, round))
                     && each.sequence() == revision.state().sequence())
         .map(Approval::step);
+  }
+
+  /// An approval of repairs replaces the revision's own, and is offered only after those.
+  private static boolean repairsApproved(ReconcileContext context) {
+    CurrentRevision revision = context.revision();
+    return Approval.parse(context.view().annotations().approved())
+        .filter(each -> revision.delivered() && each.sequence() == revision.state().sequence())
+        .map(Approval::revisionId)
+        .filter(id -> id.startsWith(revision.id()) && !id.equals(revision.id()))
+        .isPresent();
   }
 
   private static String id(CurrentRevision revision, Instant round) {

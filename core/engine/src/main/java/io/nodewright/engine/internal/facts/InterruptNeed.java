@@ -90,7 +90,13 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return OwedInterrupt.of(spec.withoutOptionalInterrupts(), record, node.changedKeys(spec));
   }
 
+  /// Once a stage has run, `interrupt` outlasts an edit: the step may no longer see what has
+  /// changed.
   private InspectionOutcome before() {
+    if ((configured() || node.rollout().disrupting())
+        && node.inspections(spec).interruptRequired()) {
+      return InspectionOutcome.INTERRUPT;
+    }
     return node.inspections(spec).result(Inspection.NEEDS_INTERRUPT, spec).outcome();
   }
 

@@ -104,7 +104,7 @@ public final class DriftReport {
     return switch (state) {
       case CLEAN, NOT_CHECKED, REPAIRING -> "";
       case UNKNOWN -> "fix the cause, then run " + verify(node);
-      case DRIFTED -> "set recheck.onDrift to Repair, or correct the host and run " + verify(node);
+      case DRIFTED -> "correct the host or set recheck.onDrift to Repair, then run " + verify(node);
       case REPAIRS_EXHAUSTED ->
           "%d repairs did not last; stop what changes the host, then run `kubectl nodewright package rerun %s --nodewright %s --node %s`"
               .formatted(Repairs.LIMIT, spec.name(), context.name(), node.name());

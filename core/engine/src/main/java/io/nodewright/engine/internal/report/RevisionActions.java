@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.admission.CanaryProgress;
+import io.nodewright.engine.internal.admission.RepairRound;
 import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.IntermediateRevisions;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -111,7 +112,10 @@ public final class RevisionActions {
               .build();
     }
     String approved =
-        CanaryProgress.approved(context).map(PauseStep::text).orElse(state.approved());
+        CanaryProgress.approved(context)
+            .map(PauseStep::text)
+            .or(this::approvedRepairs)
+            .orElse(state.approved());
     RevisionState next = state.toBuilder().approved(approved).build();
     Optional<RevisionView> stored = current.stored().find(current.id());
     stored.ifPresentOrElse(each -> update(each, next), () -> create(next));
@@ -126,6 +130,15 @@ public final class RevisionActions {
         && stored.filter(each -> each.state().sequence() == next.sequence()).isEmpty()) {
       announceRollback();
     }
+  }
+
+  /// Names the round too, so that the same step of a later round gets its own event.
+  private Optional<String> approvedRepairs() {
+    return RepairRound.of(scope)
+        .flatMap(
+            round ->
+                CanaryProgress.approved(context, round)
+                    .map(step -> step.text() + " for the repairs of " + round));
   }
 
   private void create(RevisionState state) {

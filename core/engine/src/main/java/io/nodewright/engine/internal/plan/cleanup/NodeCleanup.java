@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.plan.cleanup;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.NodeEdit;
-import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -194,7 +193,7 @@ public final class NodeCleanup {
           HistoryUpdate.released(work.rollout(), node)
               .withDisrupting(false)
               .withDrain(DrainRecord.NONE)
-              .withInspections(NodeInspections.NONE));
+              .withInspections(node.inspections().released()));
     }
     HealthCheckPlanner.leave(node, work);
     if (node.node().conditionsOf(context.name()).present()) {

@@ -23,6 +23,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Drops the stored results that no longer describe the host, and counts its repairs.
@@ -45,13 +46,28 @@ public final class InspectionExpiry {
     }
     // A preflight runs a batch ahead, so it can be old beside a new answer. Answers expire only
     // with it, or two slow inspections would keep expiring each other.
-    return expire(
-            node,
-            work,
-            Inspection.PREFLIGHT,
-            Inspection.NEEDS_INTERRUPT,
-            Inspection.STILL_NEEDS_INTERRUPT)
+    return (!answerIsFinal(node)
+            && expire(
+                node,
+                work,
+                Inspection.PREFLIGHT,
+                Inspection.NEEDS_INTERRUPT,
+                Inspection.STILL_NEEDS_INTERRUPT))
         || expire(node, work, Inspection.PREFLIGHT);
+  }
+
+  /// Whether a stage has run after the answer `interrupt`, which asking again could lose.
+  private static boolean answerIsFinal(NodeContext node) {
+    return node.packages().values().stream()
+        .filter(spec -> node.inspections(spec).interruptRequired())
+        .anyMatch(
+            spec ->
+                Optional.ofNullable(node.entries().get(spec.ref()))
+                    .filter(
+                        entry ->
+                            !entry.configOutdated(spec)
+                                && PackageProgress.owesInterrupt(spec, entry, List.of()))
+                    .isPresent());
   }
 
   /// Drops the results of these inspections if even the latest is too old.

@@ -37,7 +37,7 @@ public final class NodeStatuses {
         .complete(complete)
         .disabled(holds.has(Reason.DISABLED))
         .ignored(holds.has(Reason.IGNORED))
-        .tainted(holds.has(Effect.BLOCK))
+        .tainted(holds.has(Effect.BLOCK) || holds.has(Reason.PREFLIGHT_FAILED))
         .waitsForOrder(holds.has(Reason.WAITS_FOR_ORDER))
         .timedOut(
             FailedStages.anyFailed(node, entries)
