@@ -102,6 +102,9 @@ mount_kernel_settings() {
   echo "$name" >"$settings/kernel/hostname"
   mount --bind "$host/proc/sys/kernel/random/uuid" "$settings/kernel/random/uuid"
   mount --rbind "$settings" "$host/proc/sys"
+  # Packages compare the boot time with their files to tell whether a reboot is needed.
+  sed "s/^btime .*/btime $(date +%s)/" "$host/proc/stat" >"$node/proc-stat"
+  mount --bind "$node/proc-stat" "$host/proc/stat"
   [ ! -e "$host/proc/sysrq-trigger" ] || mount --bind /dev/null "$host/proc/sysrq-trigger"
   for part in acpi bus fs irq mtrr; do
     [ ! -e "$host/proc/$part" ] || mount --bind -o ro "$host/proc/$part" "$host/proc/$part" || true

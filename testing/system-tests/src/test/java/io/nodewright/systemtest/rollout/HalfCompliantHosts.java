@@ -30,7 +30,7 @@ public final class HalfCompliantHosts {
       case $1 in
         apply) echo tuned >/etc/tuning ;;
         apply-check) grep -qx tuned /etc/tuning || { echo "tuning is $(cat /etc/tuning)"; exit 1; } ;;
-        post-interrupt) echo rebooted >>/etc/in-effect ;;
+        post-interrupt) [ "$(sed -n 's/^btime //p' /proc/stat)" -ge "$(stat -c %Y /etc/tuning)" ]; echo rebooted >>/etc/in-effect ;;
         needs-interrupt) if [ -e /etc/in-effect ]; then echo live; else echo interrupt; fi ;;
       esac
       """;
