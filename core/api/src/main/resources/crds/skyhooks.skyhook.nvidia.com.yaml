@@ -359,8 +359,8 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                               - rule: "self.matches('^([0-9]{1,6}([.][0-9]+)?[smh])+$') && duration(self) >= duration('10s')"
-                                messageExpression: "'\"' + self + '\" is not a duration of 10s or more; use e.g. 30m, 24h or 168h'"
-                                message: "is not a duration of 10s or more; use e.g. 30m, 24h or 168h"
+                                messageExpression: "'\"' + self + '\" is not valid; use 10s to 999999h, in the units s, m and h, e.g. 24h'"
+                                message: "is not valid; use 10s to 999999h, in the units s, m and h, e.g. 24h"
                           onDrift:
                             description: "Whether drift is only reported (Report, the default), or the package runs again on that node (Repair)."
                             type: string

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -219,7 +221,9 @@ class RecheckTest extends InspectionFixture {
     assertEquals(List.of("n1", "n1", "n1"), cordons());
     assertEquals("RepairsExhausted", drifted().reason());
 
+    report("clean", "n1");
     fleet.reset("n1", "nw").runToCompletion().allActions().clear();
+    report("drifted", "n1");
     runFor(HOUR);
     assertEquals(List.of("n1"), cordons());
   }
@@ -264,5 +268,64 @@ class RecheckTest extends InspectionFixture {
     approve().runToCompletion();
     assertEquals(3, reached().size());
     assertEquals("", message("AwaitingApproval"));
+  }
+
+  @Test
+  void aConfigEditKeepsAWaitingRepairAndItsReboot() {
+    install(spec(checked().repairing()));
+    closeWindowFor(DAY);
+    report("drifted", "n1");
+    verify("n1").runToCompletion();
+    edit(spec(checked().repairing().config("other", "1"))).runToCompletion();
+    assertEquals(List.of("n2", "n3", "n4"), reached());
+    assertContains(message("Drifted"), "/etc/a differs");
+
+    fleet.withoutMaintenance("p").runToCompletion();
+    assertEquals(
+        List.of("apply app:1.0.0", "config app:1.0.0", "reboot", "post-interrupt app:1.0.0"),
+        ran("n1"));
+    assertComplete();
+  }
+
+  @Test
+  void reportedDriftIsCheckedAgainRightAfterAnEditOrAReset() {
+    install(spec(checked()));
+    report("drifted", "n1");
+    verify("n1").runToCompletion();
+    edit(spec(checked().config("other", "1"))).runToCompletion();
+    assertEquals("DriftDetected", drifted().reason());
+
+    report("clean", "n1");
+    fleet.reset("n1", "nw").runToCompletion();
+    assertTrue(fleet.built("n1", "app", Stage.APPLY).orElseThrow().ignoreMarkers());
+    assertEquals(InspectionOutcome.CLEAN, stored("n1").latest(Inspection.RECHECK).outcome());
+  }
+
+  @Test
+  void oldDriftIsConfirmedBeforeTheCordon() {
+    install(spec(checked()));
+    report("drifted", "n1", "n2");
+    verify("n1");
+    verify("n2").runToCompletion().wait(Duration.ofSeconds(5));
+    report("clean", "n1");
+    edit(spec(checked().repairing())).runToCompletion();
+    assertEquals(List.of("n2"), cordons());
+    assertComplete();
+  }
+
+  @Test
+  void aLiveRepairIsNotCleanUntilThePostInterruptChecksPass() {
+    install(spec(checked().repairing().whenRequired()));
+    fleet.hosts().answer("n1", "live", "live");
+    report("drifted", "n1");
+    verify("n1").runToCompletion();
+    assertEquals("RepairsExhausted", drifted().reason());
+    assertTrue(
+        fleet.allActions().stream()
+            .noneMatch(
+                action ->
+                    action instanceof Action.CreateInspectionJob(var job)
+                        && job.key().inspection() == Inspection.RECHECK
+                        && !job.stages().contains(Stage.POST_INTERRUPT)));
   }
 }

@@ -13,6 +13,7 @@ import io.nodewright.agent.step.CapturedStep;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,11 @@ public record Inspector(
         CapturedStep ran = capture(check, step);
         checked++;
         if (!ran.succeeded()) {
-          (ran.outcome() instanceof StepOutcome.Exited ? drift : unknown).addAll(ran.describe());
+          List<String> lines = ran.outcome() instanceof StepOutcome.Exited ? drift : unknown;
+          // One script is often the check of several stages.
+          if (Collections.indexOfSubList(lines, ran.describe()) < 0) {
+            lines.addAll(ran.describe());
+          }
         }
       }
     }

@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -104,7 +105,21 @@ final class VerifyCommand implements Callable<Integer> {
         new VerifyReport(
             name, DeclineReasons.explain(name, results, this::snapshot, Instant.now()));
     report.print(session.console(), session.format());
+    noteRepairs(view, results);
     return report.exitCode();
+  }
+
+  private void noteRepairs(NodeWrightView view, List<CheckResult> results) {
+    if (results.stream()
+        .filter(each -> each.outcome() == CheckResult.Outcome.DRIFTED)
+        .flatMap(each -> Stream.ofNullable(view.spec().packages().get(each.ref().name())))
+        .anyMatch(spec -> spec.inspection().repairs())) {
+      session
+          .console()
+          .note(
+              "onDrift is Repair, so the operator may now repair and drain these nodes; follow it with kubectl nodewright explain "
+                  + view.name());
+    }
   }
 
   private ChangeReport request(

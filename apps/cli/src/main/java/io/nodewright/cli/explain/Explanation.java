@@ -21,7 +21,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -78,6 +80,17 @@ public final class Explanation {
     public ArrayNode document() {
       return ExplainRenderer.document(findings).addAll(DriftText.document(nodeWright, drift));
     }
+  }
+
+  /// The wait reasons that the nodes would have if the NodeWright had never run on them.
+  public static List<Verdict> asIfNew(String nodeWright, FleetSnapshot seen, Instant now) {
+    SortedMap<String, NodeView> nodes = new TreeMap<>();
+    for (NodeView node : seen.nodes().values()) {
+      SortedMap<String, NodeRecord> others = new TreeMap<>(node.records());
+      others.remove(nodeWright);
+      nodes.put(node.name(), node.toBuilder().records(others).build());
+    }
+    return new Engine().decide(seen.toBuilder().nodes(nodes).build(), nodeWright, now).verdicts();
   }
 
   /// The cluster as it was read.

@@ -38,7 +38,10 @@ final class InspectionModel {
     RolloutRecord rollout = node.record(job.key().nodeWright()).rollout().value();
     PackageSpec spec = job.pod().spec();
     PackageInspections stored = rollout.inspections().of(spec.ref());
-    InspectionResult last = stored.result(Inspection.RECHECK, spec);
+    InspectionResult last =
+        stored.repairable()
+            ? stored.latest(Inspection.RECHECK)
+            : stored.result(Inspection.RECHECK, spec);
     InspectionResult later =
         last.next(
             InspectionResult.hash(Inspection.RECHECK, spec),

@@ -2,9 +2,9 @@ package io.nodewright.cli.verify;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.MigrationHold;
+import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.cli.verify.CheckResult.Outcome;
-import io.nodewright.engine.Engine;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -115,15 +113,8 @@ public final class DeclineReasons {
 
   /// A complete node has no wait reason, so this asks the engine what would hold it if it were new.
   private static Map<String, String> holds(String nodeWright, FleetSnapshot seen, Instant now) {
-    SortedMap<String, NodeView> nodes = new TreeMap<>();
-    for (NodeView node : seen.nodes().values()) {
-      SortedMap<String, NodeRecord> others = new TreeMap<>(node.records());
-      others.remove(nodeWright);
-      nodes.put(node.name(), node.toBuilder().records(others).build());
-    }
-    return new Engine()
-        .decide(seen.toBuilder().nodes(nodes).build(), nodeWright, now).verdicts().stream()
-            .filter(each -> HOLDS.contains(each.reason()))
-            .collect(Collectors.toMap(Verdict::node, Verdict::message, (first, _) -> first));
+    return Explanation.asIfNew(nodeWright, seen, now).stream()
+        .filter(each -> HOLDS.contains(each.reason()))
+        .collect(Collectors.toMap(Verdict::node, Verdict::message, (first, _) -> first));
   }
 }

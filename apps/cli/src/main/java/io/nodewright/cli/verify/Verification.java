@@ -137,7 +137,7 @@ public final class Verification {
             finished.stream(),
             pending.values().stream()
                 .flatMap(List::stream)
-                .map(each -> each.result(Outcome.PENDING, "the operator has not answered")))
+                .map(each -> each.result(Outcome.PENDING, "the check has not finished")))
         .sorted(Comparator.comparing(CheckResult::node).thenComparing(CheckResult::ref))
         .toList();
   }

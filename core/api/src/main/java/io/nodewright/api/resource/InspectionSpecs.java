@@ -57,7 +57,8 @@ final class InspectionSpecs {
             .filter(each -> each.compareTo(InspectionSettings.MIN_RECHECK_INTERVAL) >= 0);
     if (every.isEmpty()) {
       problems.add(
-          path, "\"" + text + "\" is not a duration of 10s or more; use e.g. 30m, 24h or 168h");
+          path,
+          "\"" + text + "\" is not valid; use 10s to 999999h, in the units s, m and h, e.g. 24h");
     }
     return every.orElse(Duration.ZERO);
   }

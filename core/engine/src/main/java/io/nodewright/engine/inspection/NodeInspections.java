@@ -43,12 +43,9 @@ public record NodeInspections(SortedMap<PackageRef, PackageInspections> packages
   }
 
   /// The only part that decides whether the node is complete.
-  public List<String> repairableHashes() {
+  public List<PackageRef> repairable() {
     return isEmpty()
         ? List.of()
-        : packages.values().stream()
-            .map(PackageInspections::repairableHash)
-            .filter(hash -> !hash.isEmpty())
-            .toList();
+        : packages.keySet().stream().filter(ref -> of(ref).repairable()).toList();
   }
 }

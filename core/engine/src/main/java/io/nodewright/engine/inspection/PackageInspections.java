@@ -49,14 +49,28 @@ public record PackageInspections(
     return latest(Inspection.NEEDS_INTERRUPT).outcome() == InspectionOutcome.INTERRUPT;
   }
 
-  /// The hash of the package whose drift may be repaired; empty if there is no such drift.
-  public String repairableHash() {
-    InspectionResult latest = latest(Inspection.RECHECK);
-    return latest.outcome() == InspectionOutcome.DRIFTED
-            && !repairs.running()
-            && !repairs.exhausted()
-        ? latest.specHash()
-        : "";
+  /// Whether the latest recheck found drift, even if the package has been edited or has run since.
+  public boolean drifted() {
+    return latest(Inspection.RECHECK).outcome() == InspectionOutcome.DRIFTED;
+  }
+
+  /// Whether a repair may start. An edit does not change that, because it may run only `config`.
+  public boolean repairable() {
+    return drifted()
+        && !latest(Inspection.RECHECK).specHash().isEmpty()
+        && !repairs.running()
+        && !repairs.exhausted();
+  }
+
+  /// A copy for a package that has run since its recheck. Drift stays, but matches no spec, so that
+  /// the next check is due at once.
+  public PackageInspections withRecheckOutdated() {
+    InspectionResult last = latest(Inspection.RECHECK);
+    return drifted()
+        ? with(
+            Inspection.RECHECK,
+            new InspectionResult("", last.outcome(), last.since(), last.at(), last.message()))
+        : without(Inspection.RECHECK);
   }
 
   public PackageInspections with(Inspection inspection, InspectionResult result) {

@@ -75,12 +75,13 @@ public sealed interface NextStage {
     if (entry.state() != StageState.COMPLETE) {
       return open(entry, failedPermanently);
     }
-    if (entry.configOutdated(spec)) {
-      return new Begin(entry.movedTo(Stage.CONFIG, spec));
-    }
     if (spec.inspection().repairDue()) {
       return new Begin(repair(entry, spec));
     }
+    if (entry.configOutdated(spec)) {
+      return new Begin(entry.movedTo(Stage.CONFIG, spec));
+    }
+
     return switch (entry.stage()) {
       case APPLY, UPGRADE -> new Begin(entry.movedTo(Stage.CONFIG, spec));
       case CONFIG ->

@@ -51,6 +51,18 @@ public record PreflightScenario(RealCluster cluster, TestImages images) {
             && Files.exists(node.written("etc/modules-load.d/50-nodewright-pulled.conf")),
         "the node was not drained, changed, rebooted and uncordoned");
     requireDigests();
+    // An evicted operator replica could not pull its image either.
+    cluster.until(
+        "every operator replica is ready",
+        TIMEOUT,
+        () ->
+            cluster
+                .client()
+                .apps()
+                .deployments()
+                .inNamespace(HelmRelease.NAMESPACE)
+                .withName(HelmRelease.MANAGER)
+                .isReady());
     new NodeWrightClient(cluster).delete(NAME);
     return "three broken packages evicted nothing; a reboot completed without the registry";
   }

@@ -2,7 +2,6 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.inspection.InspectionOutcome;
-import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
@@ -103,10 +102,6 @@ public final class DriftCheck {
         .filter(spec -> spec.inspection().repairs() && !ClusterState.uninstallRequested(view, spec))
         .anyMatch(
             spec ->
-                ClusterState.rollout(node, view.name())
-                    .inspections()
-                    .of(spec.ref())
-                    .repairableHash()
-                    .equals(InspectionResult.hash(Inspection.RECHECK, spec)));
+                ClusterState.rollout(node, view.name()).inspections().of(spec.ref()).repairable());
   }
 }

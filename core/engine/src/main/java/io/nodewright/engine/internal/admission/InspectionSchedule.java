@@ -135,7 +135,7 @@ public final class InspectionSchedule {
     long allowance = allowance(all);
     for (PendingInspection each : ready) {
       if (free > 0
-          && (each.requested() || allowance > 0)
+          && (each.urgent() || allowance > 0)
           && turns.put(each.node().name(), Turn.RECHECK) != Turn.RECHECK) {
         free--;
         allowance--;

@@ -1,8 +1,6 @@
 package io.nodewright.engine.internal.facts;
 
-import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.lifecycle.CurrentRecords;
-import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -199,26 +197,23 @@ public record NodePackages(
   }
 
   /// A repair is derived from the stored drift, and changes no record until its first stage starts.
-  /// An edit or a clean check therefore cancels it.
+  /// Another version or a clean check therefore cancels it.
   private static PackageSpec withRepair(
       PackageSpec spec,
       SortedMap<PackageRef, PackageRecord> entries,
       NodeRecord record,
       PackageTargets targets) {
+    PackageRecord entry = entries.get(spec.ref());
     boolean due =
         spec.inspection().repairs()
             && !targets.deleting()
             && !targets.uninstalls(spec)
-            && record
-                .rollout()
-                .value()
-                .inspections()
-                .of(spec.ref())
-                .repairableHash()
-                .equals(InspectionResult.hash(Inspection.RECHECK, spec))
+            && record.rollout().value().inspections().of(spec.ref()).repairable()
             && spec.configMap()
                 .equals(targets.configData().getOrDefault(spec.ref(), spec.configMap()))
-            && PackageProgress.done(spec, entries, List.of());
+            && entry != null
+            && entry.state() == StageState.COMPLETE
+            && (entry.stage() == Stage.CONFIG || entry.stage() == Stage.POST_INTERRUPT);
     return due ? spec.toBuilder().inspection(spec.inspection().withRepairDue()).build() : spec;
   }
 }

@@ -36,9 +36,15 @@ public record PendingInspection(
         + (requested() ? "-" + node.inspections(spec).requested() : "");
   }
 
-  /// Whether `kubectl nodewright verify` waits for it.
+  /// Whether `kubectl nodewright verify`, or the cordon for a repair, waits for it.
   public boolean requested() {
     return kind == Inspection.RECHECK && node.inspections(spec).requested() != 0;
+  }
+
+  /// Whether this recheck skips the schedule: it was requested, or the package has changed since it
+  /// drifted.
+  public boolean urgent() {
+    return requested() || (node.inspections(spec).drifted() && !last().present());
   }
 
   /// Whether the last attempt showed that the package cannot run on the node.
@@ -60,7 +66,7 @@ public record PendingInspection(
   /// The earliest time to start it.
   public Instant dueAt() {
     if (kind == Inspection.RECHECK) {
-      return requested() ? Instant.EPOCH : Rechecks.nextAt(node, spec);
+      return urgent() ? Instant.EPOCH : Rechecks.nextAt(node, spec);
     }
     InspectionResult last = last();
     long failing = Duration.between(last.since(), last.at()).toSeconds();

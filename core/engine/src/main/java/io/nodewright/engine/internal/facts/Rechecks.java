@@ -33,8 +33,8 @@ public final class Rechecks {
   /// Whether the package has completed on the node, even if a repair is due.
   public static boolean installed(NodeContext node, PackageSpec spec) {
     return spec.inspection().repairDue()
-        || (!node.context().uninstalls(spec)
-            && PackageProgress.done(spec, node.entries(), List.of()));
+        ? !Objects.requireNonNull(node.entries().get(spec.ref())).configOutdated(spec)
+        : !node.context().uninstalls(spec) && PackageProgress.done(spec, node.entries(), List.of());
   }
 
   private static boolean idle(NodeContext node) {
@@ -49,10 +49,11 @@ public final class Rechecks {
                             || !PackageProgress.active(spec, node.entries(), false)));
   }
 
-  /// `post-interrupt` counts only if its steps are known to have run.
+  /// The `post-interrupt` checks show that a change is in effect, so they also count on a host that
+  /// needed no interrupt.
   private static List<Stage> stages(NodeContext node, PackageSpec spec) {
     return Objects.requireNonNull(node.entries().get(spec.ref())).stage() == Stage.POST_INTERRUPT
-            || (spec.interrupt() instanceof Interrupt.Of && !spec.inspection().optionalInterrupt())
+            || spec.interrupt() instanceof Interrupt.Of
         ? List.of(Stage.APPLY, Stage.CONFIG, Stage.POST_INTERRUPT)
         : List.of(Stage.APPLY, Stage.CONFIG);
   }

@@ -42,8 +42,7 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
   }
 
   private static boolean alike(NodeInspections one, NodeInspections other) {
-    return one.isEmpty() == other.isEmpty()
-        && one.repairableHashes().equals(other.repairableHashes());
+    return one.isEmpty() == other.isEmpty() && one.repairable().equals(other.repairable());
   }
 
   /// Whether the state annotation is readable and no cordon, drain, reboot, inspection or

@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Rechecks;
@@ -55,7 +56,11 @@ public final class DriftReport {
   }
 
   private void add(NodeContext node, PackageSpec spec) {
-    InspectionResult last = node.inspections(spec).result(Inspection.RECHECK, spec);
+    PackageInspections stored = node.inspections(spec);
+    InspectionResult last =
+        Rechecks.repairing(node, spec)
+            ? stored.latest(Inspection.RECHECK)
+            : stored.result(Inspection.RECHECK, spec);
     if (!Rechecks.repairing(node, spec)
         && !(Rechecks.installed(node, spec) && (last.present() || spec.inspection().rechecks()))) {
       return;
@@ -104,7 +109,7 @@ public final class DriftReport {
     return switch (state) {
       case CLEAN, NOT_CHECKED, REPAIRING -> "";
       case UNKNOWN -> "fix the cause, then run " + verify(node);
-      case DRIFTED -> "correct the host or set recheck.onDrift to Repair, then run " + verify(node);
+      case DRIFTED -> "set recheck.onDrift to Repair, or correct the host and run " + verify(node);
       case REPAIRS_EXHAUSTED ->
           "%d repairs did not last; stop what changes the host, then run `kubectl nodewright package rerun %s --nodewright %s --node %s`"
               .formatted(Repairs.LIMIT, spec.name(), context.name(), node.name());
@@ -125,12 +130,17 @@ public final class DriftReport {
     String reason = worst.state().word();
     switch (worst.state()) {
       case CLEAN ->
-          conditions.set(DriftFinding.CONDITION, false, reason, "No check has found drift.");
+          conditions.set(
+              DriftFinding.CONDITION,
+              false,
+              reason,
+              "No drift on the %d node(s) that were checked."
+                  .formatted(findings.stream().map(DriftFinding::node).distinct().count()));
       case NOT_CHECKED ->
           conditions.setUnknown(
               DriftFinding.CONDITION,
               reason,
-              "No check has found drift, but not every node has had its first check.");
+              "Some nodes have not been checked since their last change.");
       case UNKNOWN -> conditions.setUnknown(DriftFinding.CONDITION, reason, message(severity));
       case REPAIRING, DRIFTED, REPAIRS_EXHAUSTED ->
           conditions.set(DriftFinding.CONDITION, true, reason, message(severity));

@@ -118,7 +118,8 @@ sealed interface ConfigStep {
     PackageRecord entry = node.entries().get(spec.ref());
     if (Rechecks.repairing(node, spec)
         && entry != null
-        && entry.state() != StageState.IN_PROGRESS) {
+        && entry.state() != StageState.IN_PROGRESS
+        && !entry.configOutdated(spec)) {
       return true; // the node has had the previous edit, and the next may be what stops the drift
     }
     boolean done =

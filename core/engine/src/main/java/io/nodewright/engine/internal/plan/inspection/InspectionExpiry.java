@@ -7,11 +7,14 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.internal.admission.InspectionSchedule;
+import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -44,6 +47,9 @@ public final class InspectionExpiry {
         || !(node.drain().step() instanceof QuietStep.Cordons)) {
       return false;
     }
+    if (confirmsDrift(node, work)) {
+      return true;
+    }
     // A preflight runs a batch ahead, so it can be old beside a new answer. Answers expire only
     // with it, or two slow inspections would keep expiring each other.
     return (!answerIsFinal(node)
@@ -54,6 +60,34 @@ public final class InspectionExpiry {
                 Inspection.NEEDS_INTERRUPT,
                 Inspection.STILL_NEEDS_INTERRUPT))
         || expire(node, work, Inspection.PREFLIGHT);
+  }
+
+  /// Requests a recheck if the drift was found long ago, or before an edit such as the one that
+  /// enabled repairs. Someone may have corrected the host since.
+  private static boolean confirmsDrift(NodeContext node, NodePlanBuilder work) {
+    CurrentRevision revision = node.context().revision();
+    Instant edited =
+        revision
+            .stored()
+            .find(revision.id())
+            .map(each -> each.state().started())
+            .orElse(Instant.EPOCH);
+    boolean waits = false;
+    for (PendingInspection recheck : Rechecks.of(node)) {
+      PackageInspections stored = node.inspections(recheck.spec());
+      Instant found = recheck.last().at();
+      if (recheck.spec().inspection().repairDue()
+          && (found.isBefore(edited)
+              || found.plus(MAX_AGE_AT_CORDON).isBefore(node.context().now()))) {
+        work.put(
+            recheck.spec().ref(),
+            stored.toBuilder()
+                .requested(Math.max(stored.requested(), stored.answered() + 1))
+                .build());
+        waits = true;
+      }
+    }
+    return waits;
   }
 
   /// Whether a stage has run after the answer `interrupt`, which asking again could lose.
@@ -111,7 +145,7 @@ public final class InspectionExpiry {
         work.put(ref, repairDue(node, work, spec, stored, repairRound));
       } else if (!node.context().uninstalls(spec)
           && PackageProgress.done(spec, work.entries(), List.of())) {
-        work.put(ref, done(node, spec, withoutRollout(stored)));
+        work.put(ref, done(node, work, spec, withoutRollout(stored)));
       } else {
         work.put(ref, inProgress(node, work, ref, stored));
       }
@@ -137,10 +171,14 @@ public final class InspectionExpiry {
   }
 
   private static PackageInspections done(
-      NodeContext node, PackageSpec spec, PackageInspections stored) {
+      NodeContext node, NodePlanBuilder work, PackageSpec spec, PackageInspections stored) {
     Repairs repairs = stored.repairs();
     if (repairs.running()) {
-      // The repair's stages have just passed the same checks.
+      // The repair's stages have just passed the same checks, unless it skipped `post-interrupt`.
+      boolean checked =
+          spec.interrupt() instanceof Interrupt.None
+              || Objects.requireNonNull(work.entries().get(spec.ref())).stage()
+                  == Stage.POST_INTERRUPT;
       InspectionResult clean =
           stored
               .latest(Inspection.RECHECK)
@@ -149,11 +187,11 @@ public final class InspectionExpiry {
                   InspectionOutcome.CLEAN,
                   "",
                   node.context().now());
-      return stored
-          .with(Inspection.RECHECK, clean)
+      return (checked ? stored.with(Inspection.RECHECK, clean) : stored.withRecheckOutdated())
           .with(new Repairs(repairs.count(), false, clean.at(), repairs.round()));
     }
     return stored.result(Inspection.RECHECK, spec).present()
+            || (stored.drifted() && spec.inspection().rechecks())
         ? stored
         : stored.without(Inspection.RECHECK);
   }
@@ -163,7 +201,7 @@ public final class InspectionExpiry {
     PackageInspections kept =
         stored.repairs().running()
             ? stored
-            : stored.without(Inspection.RECHECK).with(stored.repairs().cleared());
+            : stored.withRecheckOutdated().with(stored.repairs().cleared());
     PackageRecord entry = work.entries().get(ref);
     if (entry == null || entry.stage().before(Stage.CONFIG) || entry.openAt(Stage.CONFIG)) {
       kept = kept.without(Inspection.STILL_NEEDS_INTERRUPT);

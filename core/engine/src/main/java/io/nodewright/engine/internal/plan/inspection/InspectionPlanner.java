@@ -124,7 +124,7 @@ public final class InspectionPlanner {
       // A node that may run is about to be repaired, and repeated checks would delay that.
       case RECHECK ->
           admission.turn() == InspectionSchedule.Turn.RECHECK
-              && (node.settled() || !admission.holds().isOpen());
+              && (node.settled() || inspection.requested() || !admission.holds().isOpen());
       case NONE -> false;
     };
   }

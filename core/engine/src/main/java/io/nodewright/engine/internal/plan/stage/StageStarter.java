@@ -7,7 +7,6 @@ import io.nodewright.engine.action.StageJobBuilder;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
@@ -245,7 +244,7 @@ public final class StageStarter {
             .configKeys(context.deliveredKeys(spec))
             .heldConfig(
                 !spec.checksum().equals(wanted.checksum()) || context.view().rollback().automatic())
-            .ignoreMarkers(ignoresMarkers(spec, record) || Rechecks.repairing(node, spec))
+            .ignoreMarkers(ignoresMarkers(spec, record) || node.inspections(spec).drifted())
             .pulledImages(node.inspections(spec).pulledImages())
             .build());
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
