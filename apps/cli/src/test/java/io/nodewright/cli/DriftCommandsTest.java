@@ -87,8 +87,9 @@ class DriftCommandsTest {
   private void repairWithApproval(Path manifest) throws IOException {
     cluster.apply(Files.readString(manifest));
     run(0, "wait app --timeout 2m");
-    Files.writeString(file("node-0"), EDIT);
-    assertContains(verify(2, "-o json"), "\"drifted\": 2");
+    assertEquals("managed", Files.readString(file("node-1")), "the drift that verify found");
+Files.writeString(file("node-0"), EDIT);
+    assertContains(verify(2, "-o json"), "\"drifted\": 1", "onDrift is Repair");
     Await.until(
         "the second repair waits for approval",
         Duration.ofMinutes(1),
@@ -98,7 +99,6 @@ class DriftCommandsTest {
     assertContains(run(0, "rollout approve app"), "the repair of drift");
     run(0, "wait app --timeout 2m");
     assertEquals("managed", Files.readString(file("node-0")));
-    assertEquals("managed", Files.readString(file("node-1")));
   }
 
   private void assertDashboardShowsDrift() throws IOException {
