@@ -45,7 +45,7 @@ public final class InspectionJobs {
     PodSpec pod = job.getSpec().getTemplate().getSpec();
     job.getSpec().setActiveDeadlineSeconds(pod.getActiveDeadlineSeconds());
     pod.setActiveDeadlineSeconds(null);
-    Stream.concat(init.stream(), pod.getContainers().stream())
+    Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
         .forEach(InspectionJobs::requestNothing);
     pod.setPriorityClassName(
         null); // a critical pod would evict a workload from a node at its pod limit
