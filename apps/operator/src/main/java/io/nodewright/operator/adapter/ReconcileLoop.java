@@ -56,7 +56,7 @@ public final class ReconcileLoop {
 
   /// Starts reconciling, and returns when the NodeWrights have been listed.
   public void start() {
-    framework.start();
+    OperatorSdk.start(framework);
   }
 
   private record ControllerReconciler(

@@ -3,6 +3,7 @@ package io.nodewright.operator.legacy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.operator.adapter.OperatorSdk;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -85,7 +86,7 @@ final class MirrorReconcilerRunner implements AutoCloseable {
     if (servesSkyhooks()) {
       skyhooks.register(operator);
     }
-    operator.start();
+    OperatorSdk.start(operator);
     return operator;
   }
 }
