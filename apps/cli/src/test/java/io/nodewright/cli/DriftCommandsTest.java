@@ -88,7 +88,7 @@ class DriftCommandsTest {
     cluster.apply(Files.readString(manifest));
     run(0, "wait app --timeout 2m");
     assertEquals("managed", Files.readString(file("node-1")), "the drift that verify found");
-Files.writeString(file("node-0"), EDIT);
+    Files.writeString(file("node-0"), EDIT);
     assertContains(verify(2, "-o json"), "\"drifted\": 1", "onDrift is Repair");
     Await.until(
         "the second repair waits for approval",
