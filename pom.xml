@@ -17,6 +17,7 @@
 
   <modules>
     <module>core/engine</module>
+    <module>core/library</module>
     <module>core/api</module>
     <module>core/controller</module>
     <module>apps/operator</module>
@@ -106,6 +107,11 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-library</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

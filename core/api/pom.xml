@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-library</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.nodewright</groupId>
       <artifactId>nodewright-engine</artifactId>
     </dependency>
     <!-- Only for CustomResource, which an architecture test checks. -->

@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-library</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.cyclonedx</groupId>
       <artifactId>cyclonedx-core-java</artifactId>
     </dependency>

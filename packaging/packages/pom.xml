@@ -11,6 +11,10 @@
   <name>NodeWright packages</name>
   <description>Scaffolds, lints, runs and builds packages.</description>
   <dependencies>
+    <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-library</artifactId>
+    </dependency>
     <!-- Validates config.json, and runs as a process for `package run`. -->
     <dependency>
       <groupId>io.nodewright</groupId>

@@ -39,7 +39,7 @@ maven() (
 up_to_date() {
   local stamp=$ROOT/$1/target/built
   [ -f "$stamp" ] &&
-    [ -z "$(find "$ROOT"/pom.xml "$ROOT"/*/*/pom.xml "$ROOT"/*/*/src/main -newer "$stamp" -print -quit)" ]
+    [ -z "$(find "$ROOT"/pom.xml "$ROOT"/*/*/pom.xml "$ROOT"/*/*/src/main "$ROOT"/library -newer "$stamp" -print -quit)" ]
 }
 
 mark_built() {

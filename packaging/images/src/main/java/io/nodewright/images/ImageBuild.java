@@ -1,5 +1,6 @@
 package io.nodewright.images;
 
+import java.util.stream.Stream;
 import io.nodewright.images.debian.DebianPackage;
 import io.nodewright.images.process.Folders;
 import io.nodewright.images.program.ImageContents;
@@ -12,6 +13,7 @@ import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.FixedTime;
 import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.oci.layer.PackedLayer;
+import io.nodewright.library.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,8 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
     Path target = settings.project().resolve("apps").resolve(program.name()).resolve("target");
     Path libraries = target.resolve("image-lib");
     files.copyJars(ownJar(target), libraries);
-    FixedTime.stamp(root);
+    if (program.equals(ImageDefinition.AGENT)) { Catalog.install(root); }
+FixedTime.stamp(root);
     List<PackedLayer> layers = new ArrayList<>(plainLayers(root, work));
     String plain =
         image(work.resolve("plain"), layers, files.entrypoint(false)).manifest().digest();
@@ -52,7 +55,7 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
 
   private List<PackedLayer> plainLayers(Path root, Path work) throws IOException {
     List<String> above =
-        List.of(ImageContents.JAVA, ImageContents.LIBRARIES, ImageContents.PROGRAM);
+        Stream.of(ImageContents.JAVA, ImageContents.LIBRARIES, Catalog.DIRECTORY.substring(1), ImageContents.PROGRAM).filter(folder -> Files.exists(root.resolve(folder))).toList();
     List<PackedLayer> layers = new ArrayList<>();
     layers.add(
         LayerPacker.pack(

@@ -40,7 +40,7 @@ class ImageBuildTest {
     assertEquals(-1, Files.mismatch(one.archive(), two.archive()));
     assertEquals(-1, Files.mismatch(one.sbom(), two.sbom()));
     assertEquals(
-        List.of("Debian packages", "java files", "lib files", "program files"),
+        List.of("Debian packages", "java files", "lib files", "packages files", "program files"),
         one.layers().stream().map(PackedLayer::title).toList());
     String components = Files.readString(one.sbom());
     for (String expected : List.of("pkg:deb/", "bash", "java-runtime", "jackson-core")) {

@@ -1,5 +1,7 @@
 package io.nodewright.cli.authoring;
 
+import java.util.TreeMap;
+import java.util.Map;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
@@ -36,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "Examples:",
       "  kubectl nodewright package run kernel-tune --config settings='color = green'",
+      "  kubectl nodewright package run nodewright.internal/host --config-file sysctl.conf",
       "  kubectl nodewright package run new --upgrade-from old --config-file settings=my.conf"
     })
 public final class PackageRunCommand implements Callable<Integer> {
@@ -70,8 +73,12 @@ public final class PackageRunCommand implements Callable<Integer> {
       TrialPlan plan =
           flags.plan(
               Path.of(folder),
-              path -> PackageFolder.read(image.merge(context, path, scratch.path())));
-      TrialRun trial =
+              path -> PackageFolder.read(image.merge(context, PackageSource.directory(path, scratch.path()), scratch.path())));
+      Map<String, String> config = new TreeMap<>(plan.config());
+PackageSource.requireValid(folder, config);
+config.putAll(plan.change());
+PackageSource.requireValid(folder, config);
+TrialRun trial =
           new TrialRun(
               plan,
               outcome -> {

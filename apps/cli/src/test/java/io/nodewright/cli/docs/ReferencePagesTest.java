@@ -27,7 +27,9 @@ class ReferencePagesTest {
     assertCurrent("helm-values.md", ChartReference.render());
   }
 
-  @Test
+  @Test void standardLibrary() throws IOException { assertCurrent("standard-library.md", LibraryReference.render()); }
+
+@Test
   void events() throws IOException {
     assertCurrent("events.md", EventReference.render());
   }

@@ -41,7 +41,7 @@ final class NodeWrightWarnings {
     warnings.eachPackage(warnings::lateInterrupt);
     warnings.zeroBudget();
     warnings.statusSelector();
-    warnings.rollbackTo();
+    warnings.rollbackTo(); warnings.eachPackage(warnings::library);
     return warnings.found;
   }
 
@@ -186,7 +186,10 @@ final class NodeWrightWarnings {
     }
   }
 
-  private void add(String rule, String name, String what) {
+  private void library(String name, PackageDefinition now, @Nullable PackageDefinition before) {
+LibraryRules.missingInterrupts(now).forEach(text -> add("W13", name, text)); LibraryRules.unusedKeys(now).forEach(text -> add("W14", name, text)); }
+
+private void add(String rule, String name, String what) {
     found.add(new Warning(rule, "package \"%s\": %s".formatted(name, what)));
   }
 

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.library.Catalog;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -13,26 +14,23 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Makes a Job run the images that a preflight has pulled, so that its pod needs no registry.
+/// A package of the standard library resolves to the agent image.
 final class PinnedImages {
   private PinnedImages() {}
 
   /// Rewrites the Job's containers in place.
   ///
   /// @param pulled the digest of each image; an image with an empty digest keeps its tag
-  static Job pin(Job job, SortedMap<String, String> pulled) {
-    SortedSet<String> lines = new TreeSet<>();
-    for (Container container : containers(job)) {
-      String image = container.getImage();
-      String digest = pulled.get(image);
-      if (digest == null) {
-        continue;
-      }
-      preferLocal(container);
-      if (!digest.isEmpty() && !image.contains("@")) {
-        container.setImage(image.replaceFirst(":[^/]*$", "") + "@" + digest);
-        lines.add(container.getName() + " " + image);
-      }
-    }
+static Job pin(Job job, SortedMap<String, String> pulled, String agentImage) {
+SortedSet<String> lines = new TreeSet<>();
+for (Container container : containers(job)) {
+String requested = container.getImage();
+String image = Catalog.isLibraryImage(requested) ? agentImage : requested;
+String digest = pulled.getOrDefault(image, "");
+if (pulled.containsKey(image)) { preferLocal(container); }
+if (!digest.isEmpty() && !image.contains("@")) { image = image.replaceFirst(":[^/]*$", "") + "@" + digest; }
+if (!image.equals(requested)) { container.setImage(image); lines.add(container.getName() + " " + requested); }
+}
     if (!lines.isEmpty()) {
       job.getMetadata().getAnnotations().put(Keys.PINNED_IMAGES, String.join("\n", lines));
     }

@@ -28,14 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// stage and check it. The main container then exits at once, so that the Pod succeeds.
 final class StageContainers {
 
-  /// The copy script. It needs only `/bin/sh`, `mkdir` and `cp` in the package's image. A second
-  /// run overwrites the files.
-  private static final String COPY =
-      "set -e; dst=\"/root${SKYHOOK_DIR:?}\"; mkdir -p \"$dst\"; cp -R /skyhook-package/* \"$dst\"";
-
-  private static final String REMOVE_EARLIER_COPY =
-      "case ${SKYHOOK_DIR:?} in */inspections/?*/?*) rm -rf \"/root${SKYHOOK_DIR%/*}\" 2>/dev/null ;; esac; ";
-
   private static final Map<String, Quantity> MAIN_RESOURCES =
       Map.of("cpu", new Quantity("100m"), "memory", new Quantity("20Mi"));
 
@@ -57,7 +49,7 @@ final class StageContainers {
     Container copy =
         privileged(names.get(0), spec.pulledImage(), spec, mounts)
             .withCommand("/bin/sh")
-            .withArgs("-c", COPY)
+            .withArgs(CopyCommand.forStage(spec))
             .withEnv(AgentVariables.variable(JobLayout.COPY_DIR, copyDir))
             .build();
     return List.of(
@@ -95,7 +87,7 @@ final class StageContainers {
     return List.of(
         privileged(InspectionJob.COPY_CONTAINER, spec.pulledImage(), spec, mounts(pod))
             .withCommand("/bin/sh")
-            .withArgs("-c", REMOVE_EARLIER_COPY + COPY)
+            .withArgs(CopyCommand.forInspection(spec))
             .withEnv(AgentVariables.variable(JobLayout.COPY_DIR, copyDir))
             .build(),
         privileged(

@@ -18,7 +18,7 @@ final class InspectionSpecs {
 
   static InspectionSettings read(String path, PackageDefinition stored, SpecProblems problems) {
     SortedSet<String> optionalKeys = new TreeSet<>();
-    NullDefaults.map(stored.configInterrupts())
+    LibrarySpecs.configInterrupts(stored)
         .forEach(
             (key, each) -> {
               if (optional(path + ".configInterrupts." + key, each, problems)) {

@@ -54,7 +54,8 @@ final class PackageSpecs {
   }
 
   private PackageSpec read(String path, PackageRef ref, PackageDefinition stored) {
-    UninstallSettings uninstall = stored.uninstall();
+    LibrarySpecs.problems(stored).forEach(each -> problems.add(path + "." + each.field(), each.message()));
+UninstallSettings uninstall = stored.uninstall();
     return new PackageSpec(
             ref,
             NullDefaults.text(stored.image()),
@@ -64,7 +65,7 @@ final class PackageSpecs {
             new TreeMap<>(NullDefaults.map(stored.dependsOn())),
             new TreeMap<>(NullDefaults.map(stored.configMap())),
             configInterrupts(
-                path + ".configInterrupts", NullDefaults.map(stored.configInterrupts())),
+                path + ".configInterrupts", LibrarySpecs.configInterrupts(stored)),
             EnvEntries.read(NullDefaults.list(stored.env())),
             resources(path + ".resources", stored.resources()),
             limit(path + ".gracefulShutdown", stored.gracefulShutdown()),

@@ -129,10 +129,10 @@ final class RootFileSystemSetup {
     Files.writeString(etc.resolve("fstab"), "");
   }
 
-  /// Installs stubs for `systemctl`, `service` and `reboot` into `folder`.
+  /// Installs stubs for `systemctl`, `service`, `reboot` and `update-grub` into `folder`.
   static void installStubs(Path folder) throws IOException {
     Files.createDirectories(folder);
-    for (String name : List.of("systemctl", "service", "reboot")) {
+    for (String name : List.of("systemctl", "service", "reboot", "update-grub")) {
       try (InputStream in = RootFileSystemSetup.class.getResourceAsStream(name + ".sh")) {
         if (in == null) {
           throw new IllegalStateException(name + ".sh: no such stand-in");

@@ -82,6 +82,9 @@ mount -t overlay overlay host/usr -o lowerdir=/usr,upperdir=usr/upper,workdir=us
 cd - >/dev/null
 devices "$host"
 kernel "$host"
+chroot "$host" sh -ec 'mkdir -p /boot/grub; /usr/local/sbin/update-grub; cat /boot/grub/grub.cfg' |
+  sed -n "s/'//g; s/^linux [^ ]* //p" >"$work/cmdline"
+mount --bind "$work/cmdline" "$host/proc/cmdline"
 mount --bind "$container" "$container"
 show /usr "$container/usr"
 devices "$container"

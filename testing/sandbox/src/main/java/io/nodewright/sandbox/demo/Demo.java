@@ -28,19 +28,19 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A rollout of the sample packages in a temporary sandbox.
+/// A rollout of the library's `host` package in a temporary sandbox.
 final class Demo implements AutoCloseable {
 
-  static final String NODE_WRIGHT = "host-basics";
+  static final String NODE_WRIGHT = "host-tuning";
 
-  private static final String MANIFEST = "samples/resources/host-basics.yaml";
+  private static final String MANIFEST = "samples/resources/host-tuning.yaml";
   private static final Duration POLL = Duration.ofMillis(500);
 
   /// Files that must exist on every host after the rollout.
   private static final List<String> HOST_FILES =
       List.of(
-          "/etc/modules-load.d/50-nodewright-modules.conf",
-          "/etc/sysctl.d/90-nodewright-sysctl.conf",
+          "/etc/security/limits.d/zz-nodewright-host-tuning_tuning.conf",
+          "/etc/sysctl.d/zz-nodewright-host-tuning_tuning.conf",
           "/etc/motd.d/50-nodewright-motd");
 
   private static final Logger LOG = LoggerFactory.getLogger(Demo.class);
@@ -67,20 +67,12 @@ final class Demo implements AutoCloseable {
     Sandbox sandbox = Sandbox.start(options);
     try {
       sandbox.faults().delayPodStatus(Duration.ofSeconds(2)); // merges most pod status writes
-      Path packages = project.resolve("samples/packages");
-      sandbox
-          .images()
-          .addPackage("nodewright.local/kernel-modules:1.0.0", packages.resolve("kernel-modules"));
-      sandbox
-          .images()
-          .addPackage("nodewright.local/sysctl-lite:2.0.0", packages.resolve("sysctl-lite"));
-      sandbox.images().addPackage("nodewright.local/motd:1.0.0", packages.resolve("motd"));
       screen.println("Installing the Helm chart");
       ChartRelease release = ChartRelease.install(sandbox, List.of());
       DashboardProcess.start(sandbox).ifPresent(address -> screen.println("Dashboard: " + address));
       screen.println("Starting the operator");
       OperatorProcess operator = release.startOperator();
-      screen.println("Applying " + MANIFEST + ": three packages, three nodes at a time");
+      screen.println("Applying " + MANIFEST + ": sysctls, a limit and a file, three nodes at a time");
       sandbox.apply(Files.readString(project.resolve(MANIFEST)));
       return new Demo(
           sandbox,

@@ -27,7 +27,7 @@ public final class Machine implements AutoCloseable {
 
   /// All scripts copied to a node, including the fake `systemctl` and `service` commands.
   private static final List<String> SCRIPTS =
-      List.of(BOOT_SCRIPT, CONTAINER_SCRIPT, "systemctl.sh", "service.sh");
+      List.of(BOOT_SCRIPT, CONTAINER_SCRIPT, "systemctl.sh", "service.sh", "update-grub.sh");
 
   private final UserNamespace users;
   private final Process outer;

@@ -118,12 +118,12 @@ clear_run() {
   mkdir -p "$host/run/lock" "$host/run/sandbox"
 }
 
-# The node has no service manager, so scripts stand in for systemctl, service and the reboot
+# The node has no service manager or boot loader, so scripts stand in for their
 # commands. Existing files are kept, because a package may have replaced them.
 install_host_commands() {
   local folder=$host/usr/local/sbin name
   mkdir -p "$folder"
-  for name in systemctl service; do
+  for name in systemctl service update-grub; do
     [ -e "$folder/$name" ] || install -m 755 "$node/scripts/$name.sh" "$folder/$name"
   done
   for name in reboot poweroff halt shutdown; do
@@ -156,6 +156,14 @@ apply_sysctl_files() {
   done
 }
 
+# Takes the kernel command line from the boot entry, as GRUB does.
+apply_boot_entry() {
+  mkdir -p /boot/grub
+  [ -f /boot/grub/grub.cfg ] || /usr/local/sbin/update-grub
+  sed -n "s/'//g; s/^linux [^ ]* //p" /boot/grub/grub.cfg >/run/sandbox/cmdline
+  mount --bind /run/sandbox/cmdline /proc/cmdline
+}
+
 await_orders() {
   local order
   mkfifo -m 600 /run/sandbox/control
@@ -179,6 +187,7 @@ show "$images" "$shared/images"
 show "$node/scripts" "$shared/scripts"
 show "$jdk" "$shared/jdk"
 enter_root
+apply_boot_entry
 apply_sysctl_files
 hostname "$name"
 ip link set lo up 2>/dev/null || true

@@ -1,0 +1,149 @@
+# shellcheck shell=bash
+# The setting "file", which also makes the other kinds persist. Its value is "DIGEST MODE UID:GID",
+# with "-" for an attribute that the replaced file decides.
+
+# The directories that were created for files, and are removed once they are empty.
+CREATED=$STATE/host/directories
+
+# want_file PATH [READER [MODE [UID:GID]]]: the content is on stdin.
+want_file() {
+  ((${#1} <= 250)) || die "$WHERE: the path $1 is longer than 250 characters; shorten it"
+  local content=$WORK/files/${1//\//|} setting parent=${1%/*}
+  [[ ! -d $1 && (! -e $1 || -f $1 || -L $1) ]] || die "$WHERE: $1 exists and is not a regular file; choose another path"
+  while [[ $parent && ! -e $parent ]]; do parent=${parent%/*}; done
+  [[ -d $parent/ ]] || die "$WHERE: cannot write $1, because $parent is not a directory; choose another path"
+  require_writable "${1%/*}/" "$WHERE"
+  mkdir -p "$WORK/files"
+  cat >"$content"
+  setting=$(sha256sum <"$content")
+  setting="${setting%% *} ${3:--} ${4:--}"
+  [[ ${WANTED[file $1]:-$setting} == "$setting" ]] || die "$WHERE: ${ORIGIN[file $1]} also sets $1; keep one of them"
+  want file "$1" "$setting"
+  # shellcheck disable=SC2004 # an associative array
+  READER[$1]=${2:-}
+}
+
+# want_lines KEY PATH LINE...: a generated file, unless it would have no lines.
+want_lines() { (($# == 2)) || WHERE=$1 want_file "$2" <<<"$(printf '%s\n' "$HEADER" "${@:3}")"; }
+
+plan_files() { each_line files.conf plan_file; }
+plan_file() {
+  local path key mode owner reader='' user group
+  read -r path key mode owner <<<"$1"
+  case $path/ in
+    /proc/* | /sys/* | /dev/* | /run/* | /var/run/*) die "$WHERE: $path would not survive a reboot; write it from a unit_NAME.service" ;;
+    "$STATE"/*) die "$WHERE: $STATE has the package's own state; choose another path" ;;
+    /etc/containerd/config.toml/) reader=unit:containerd.service ;;
+  esac
+  [[ -f $CONFIG/$key ]] || die "$WHERE: the configMap has no key $key; add it, or correct the name"
+  if [[ $owner ]]; then
+    user=$(numeric_id passwd user "${owner%:*}")
+    group=$(numeric_id group group "${owner#*:}")
+  fi
+  [[ -z $mode ]] || printf -v mode %o "0$mode"
+  sed -e '1s/^\xef\xbb\xbf//' -e 's/\r$//' "$CONFIG/$key" >"$WORK/content"
+  want_file "$path" "$reader" "$mode" "${owner:+$user:$group}" <"$WORK/content"
+}
+
+# numeric_id DATABASE NOUN NAME
+numeric_id() {
+  if [[ $3 =~ ^[0-9]+$ ]]; then say "$((10#$3))"; return; fi
+  getent "$1" "$3" | cut -d: -f3 || die "$WHERE: this host has no $2 $3; create it first, or use a number"
+}
+
+plan_limits() {
+  local limits=()
+  each_line ulimit.conf plan_limit
+  want_lines ulimit.conf "/etc/security/limits.d/$DROP_IN.conf" "${limits[@]}"
+}
+
+plan_limit() {
+  [[ $1 =~ ^(.+\ (soft|hard|-)\ )?([a-z]+)[\ :=]+(.+)$ ]]
+  local scope=${BASH_REMATCH[1]} limit="${BASH_REMATCH[3]} ${BASH_REMATCH[4]}"
+  # On Debian, the wildcard does not cover root.
+  if [[ $scope ]]; then limits+=("$scope$limit"); else limits+=("* - $limit" "root - $limit"); fi
+}
+
+is_regular() { [[ -f $1 && ! -L $1 ]]; }
+
+# file_attributes VALUE: prints the mode and owner that the file should have.
+file_attributes() {
+  local mode owner default='644 0:0'
+  read -r _ mode owner <<<"$1"
+  ! is_regular "$CLAIM/original" || default=$(stat -c '%a %u:%g' "$CLAIM/original")
+  say "${mode/#-/${default% *}} ${owner/#-/${default#* }}"
+}
+
+file_save() {
+  [[ ! -e $1 && ! -L $1 ]] || cp -aT "$1" "$CLAIM/original"
+  ! is_regular "$1" || sync "$CLAIM/original"
+  [[ -z ${READER[$1]} ]] || write_state "$CLAIM/reader" <<<"${READER[$1]}"
+}
+
+file_diff() {
+  local actual expected
+  if ! is_regular "$1"; then say "$1 is missing"; return; fi
+  if [[ $(sha256sum <"$1") != "${2%% *} "* ]]; then say "$1 has different content"; return; fi
+  actual=$(stat -c '%a %u:%g' "$1") expected=$(file_attributes "$2")
+  [[ $actual == "$expected" ]] || say "$1 has the mode and owner $actual, not $expected"
+}
+
+file_set() {
+  local new=${1%/*}/.nodewright-new attributes
+  attributes=$(file_attributes "$2")
+  before_change "$1"
+  make_directory "${1%/*}"
+  run install -m 600 -T "$WORK/files/${1//\//|}" "$new"
+  ! is_regular "$CLAIM/original" || cp -a --attributes-only --no-preserve=timestamps "$CLAIM/original" "$new"
+  run chown "${attributes#* }" "$new"
+  chmod "${attributes% *}" "$new"
+  move_into_place "$new" "$1"
+  if have restorecon && [[ ! -e $CLAIM/original ]]; then restorecon "$1"; fi
+}
+
+file_restore() {
+  local new=${1%/*}/.nodewright-new
+  require_writable "${1%/*}/"
+  if [[ -e $CLAIM/reader && $(<"$CLAIM/reader") == "own-unit:${1##*/}" ]]; then stop_unit "${1##*/}"; fi
+  before_change "$1"
+  rm -f "$new"
+  if [[ -e $CLAIM/original || -L $CLAIM/original ]]; then
+    mkdir -p "${1%/*}/"
+    run cp -aT "$CLAIM/original" "$new"
+    move_into_place "$new" "$1"
+  else
+    run rm -f "$1"
+    [[ ! -d ${1%/*}/ ]] || sync "${1%/*}/"
+    remove_directory "${1%/*}"
+  fi
+}
+
+record_reader() { [[ ! -e $CLAIM/reader ]] || record_loaded "$1" "$(<"$CLAIM/reader")"; }
+
+before_change() {
+  record_reader "$1"
+  case $1 in
+    */systemd/system/*) schedule daemon-reload ;;
+    */modprobe.d/*) schedule update-initramfs ;;
+    /etc/default/grub*) ! have update-grub || schedule update-grub ;;
+  esac
+}
+
+move_into_place() {
+  [[ -L $1 ]] || sync "$1"
+  run mv -fT "$1" "$2"
+  sync "${2%/*}/"
+}
+
+make_directory() {
+  [[ ! -d $1/ ]] || return 0
+  make_directory "${1%/*}"
+  write_state "$CREATED/${1//\//|}" </dev/null
+  run mkdir -p "$1"
+}
+
+remove_directory() {
+  [[ $1 ]] || return 0
+  if [[ -f $CREATED/${1//\//|} ]] && { [[ ! -e $1 ]] || rmdir "$1" 2>/dev/null; }; then rm "$CREATED/${1//\//|}"; fi
+  remove_directory "${1%/*}"
+}

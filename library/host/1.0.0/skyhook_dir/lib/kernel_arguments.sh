@@ -1,0 +1,160 @@
+# shellcheck shell=bash
+# The setting "argument". Its ID is a kernel argument's name, and its value is all arguments of that
+# name. An argument that the kernel takes several times is its own ID.
+
+GRUB_CFG=/boot/grub/grub.cfg
+
+# Sets ID. The kernel treats "-" and "_" in names alike.
+identify_argument() {
+  ID=${1%%=*} ID=${ID//-/_}
+  case $ID in
+    hugepagesz) ID=hugepages ;;
+    acpi_osi | bond | cgroup_disable | cgroup_enable | console | dyndbg | *.dyndbg | ifname | ip | memmap | modprobe.blacklist | \
+      nameserver | pci | rd.* | systemd.mask | systemd.setenv | systemd.wants | video | vlan) ID=$1 ;;
+  esac
+}
+
+# select_arguments ID COMMAND-LINE
+select_arguments() {
+  local words word name selected='' previous='' ID
+  read -ra words <<<"${2%% -- *}"
+  for word in "${words[@]}"; do
+    identify_argument "$word"
+    [[ $ID == "$1" ]] || continue
+    name=${word%%=*}
+    word=${name//-/_}${word#"$name"}
+    [[ $word == "$previous" ]] || selected+=${selected:+ }$word
+    previous=$word
+  done
+  say "$selected"
+}
+
+# The Red Hat family ignores /etc/default/grub.d.
+uses_grubby() { have grubby && [[ ! -f $GRUB_CFG ]]; }
+
+# Prints the command line of the next boot.
+configured_arguments() {
+  if uses_grubby; then
+    grubby --info=DEFAULT | sed -nE 's/^args="(.*)"$/\1/p'
+  else
+    sed -nE "/^\s*linux(16|efi)?\s/{s/^\s*\S+\s+\S+//; s/'//g; p; q}" "$GRUB_CFG"
+  fi
+}
+
+plan_kernel_arguments() {
+  local arguments=() patterns=()
+  each_line grub.conf plan_argument_line
+  ((${#arguments[@]})) || return 0
+  require_writable /boot grub.conf
+  ! uses_grubby || return 0
+  { have update-grub && [[ -f $GRUB_CFG ]]; } ||
+    die "grub.conf: kernel arguments are not supported on this host ($(distribution)): it has neither update-grub with $GRUB_CFG nor grubby; set them in its image"
+  WHERE=grub.conf want_file "/etc/default/grub.d/$DROP_IN.cfg" <<<"$(grub_drop_in)"
+}
+
+plan_argument_line() {
+  local line=${1// =/=} words word earlier ID
+  read -ra words <<<"${line//= /=}"
+  for word in "${words[@]}"; do
+    identify_argument "$word"
+    case $ID in
+      root | initrd | BOOT_IMAGE | ro | rw) die "$WHERE: the boot loader sets $ID itself; remove it" ;;
+      GRUB_*) die "$WHERE: $ID is a variable of GRUB; list only the kernel arguments" ;;
+    esac
+    earlier=${WANTED[argument $ID]:-}
+    [[ $ID == hugepages || " $earlier " != *" $word "* ]] || continue
+    want argument "$ID" "${earlier:+$earlier }$word"
+    case $ID in
+      hugepages) patterns+=('hugepages=*' 'hugepagesz=*') ;;
+      *=*) patterns+=("'$ID'") ;;
+      *) patterns+=("${ID//_/[-_]}" "${ID//_/[-_]}=*") ;;
+    esac
+    if [[ $word == *[\;\$]* ]]; then
+      ! uses_grubby || die "$WHERE: grubby cannot store \";\" or \"\$\" in $word; set it in the host's image"
+      word="'${word//\$/\\\$}'" # once for the shell, and once for GRUB's own script
+    fi
+    arguments+=("$word")
+  done
+}
+
+# The arguments stay out of the recovery entries, which must boot even if one is wrong.
+grub_drop_in() {
+  cat <<EOF
+$HEADER
+nodewright_others() (
+  set -f
+  for argument in \$1; do
+    case \$argument in
+      $(IFS='|' && say "${patterns[*]}")) ;;
+      *) printf '%s ' "\$argument" ;;
+    esac
+  done
+)
+GRUB_CMDLINE_LINUX=\$(nodewright_others "\${GRUB_CMDLINE_LINUX:-}")
+GRUB_CMDLINE_LINUX_DEFAULT=\$(nodewright_others "\${GRUB_CMDLINE_LINUX_DEFAULT:-}")"${arguments[*]}"
+EOF
+}
+
+argument_save() {
+  local line released=$BOOT/$OWNER/arguments/${1//\//|}
+  line=$(configured_arguments)
+  # After a failed edit, the boot entry may still have our own value.
+  if is_scheduled update-grub && [[ -e $released ]]; then line=$(<"$released"); fi
+  write_state "$CLAIM/original" <<<"$(select_arguments "$1" "$line")"
+}
+
+# compare_arguments SUBJECT COMMAND-LINE ID EXPECTED
+compare_arguments() {
+  local actual
+  actual=$(select_arguments "$3" "$2")
+  if [[ $actual == "$(select_arguments "$3" "$4")" ]]; then return; fi
+  if [[ -z $actual ]]; then say "$1 lacks $4"; elif [[ -z $4 ]]; then say "$1 still has $actual"; else say "$1 has $actual, not $4"; fi
+}
+
+argument_diff() {
+  local line
+  line=$(configured_arguments)
+  compare_arguments 'the boot entry' "$line" "$1" "$2"
+}
+
+argument_set() {
+  if ! uses_grubby; then schedule update-grub; return; fi
+  local line words word old=() others=() ID
+  line=$(configured_arguments)
+  read -ra words <<<"$line"
+  for word in "${words[@]}"; do
+    identify_argument "$word"
+    if [[ $ID == "$1" ]]; then old+=("$word"); elif [[ ${word%%=*} == "${1%%=*}" ]]; then others+=("$word"); fi
+  done
+  # --args replaces every argument of that name, so those that should stay are passed again.
+  [[ -z $2 ]] || others+=("$2")
+  run grubby --update-kernel=ALL ${old[0]:+"--remove-args=${old[*]}"} ${others[0]:+"--args=${others[*]}"}
+}
+
+argument_restore() {
+  write_state "$BOOT/$OWNER/arguments/${1//\//|}" <"$CLAIM/original"
+  enforce_one argument "$1" "$(<"$CLAIM/original")"
+}
+
+update_grub() {
+  is_scheduled update-grub || return 0
+  run update-grub
+  sync "$GRUB_CFG" "${GRUB_CFG%/*}"
+  finished update-grub
+  local found
+  found=$(each_wanted argument argument_diff)
+  [[ -z $found ]] || die "grub.conf: after update-grub, ${found%%$'\n'*}; look for an override in /etc/default/grub.d or /etc/grub.d"
+}
+
+argument_pending() { compare_arguments 'the running kernel' "$(</proc/cmdline)" "$1" "$2"; }
+
+removed_arguments_pending() {
+  local record id CLAIM
+  each_removed argument removed_argument_pending
+  for record in "$BOOT/$OWNER"/arguments/*; do
+    id=${record##*/} id=${id//|//}
+    select_claim argument "$id"
+    is_wanted argument "$id" || is_claimed || argument_pending "$id" "$(<"$record")"
+  done
+}
+removed_argument_pending() { is_shared || argument_pending "$1" "$(<"$CLAIM/original")"; }
