@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2153 # the variables are set in other files
 # Drop-ins, registry mirrors and the setting "containerd": a line that they need in the main config.
 #
 # Other tools edit that file too, so it is never replaced with a backup. Added and replaced lines are

@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2153 # the variables are set in other files
 # The setting "file", which also makes the other kinds persist. Its value is "DIGEST MODE UID:GID",
 # with "-" for an attribute that the replaced file decides.
 

@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2153 # the variables are set in other files
 # Tracks which package manages which setting, and what the host had before.
 #
 # A setting has a kind, an ID and a value. Each kind implements:

@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2153 # the variables are set in other files
 # Unit files, drop-ins and the setting "unit", whose value is "enabled", "disabled" or "masked".
 
 UNITS=/etc/systemd/system

@@ -4,59 +4,93 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+
 /// The packages of the standard library.
 public final class Catalog {
 
-/// The prefix of their images. No public registry can have this domain.
-public static final String REGISTRY = "nodewright.internal/";
+  /// The prefix of their images. No public registry can have this domain.
+  public static final String REGISTRY = "nodewright.internal/";
 
-/// Where the agent image has each package, as `NAME/VERSION`.
-public static final String DIRECTORY = "/opt/nodewright/packages";
+  /// Where the agent image has each package, as `NAME/VERSION`.
+  public static final String DIRECTORY = "/opt/nodewright/packages";
 
-private Catalog() {}
+  private Catalog() {}
 
-/// Loads the schemas on first use, because most commands only call [#isLibraryImage].
-private static final class Lazy {
-static final List<LibraryPackage> ALL = BundledFiles.text("catalog").lines().map(line -> line.split(" +", -1)).map(words -> LibraryPackage.read(words[0], words[1])).toList();
-}
+  /// Loads the schemas on first use, because most commands only call [#isLibraryImage].
+  private static final class Lazy {
+    static final List<LibraryPackage> ALL =
+        BundledFiles.text("catalog")
+            .lines()
+            .map(line -> line.split(" +", -1))
+            .map(words -> LibraryPackage.read(words[0], words[1]))
+            .toList();
+  }
 
-/// Every version of every package. A package's latest version comes last.
-public static List<LibraryPackage> all() { return Lazy.ALL; }
+  /// Every version of every package. A package's latest version comes last.
+  public static List<LibraryPackage> all() {
+    return Lazy.ALL;
+  }
 
-public static List<String> names() { return all().stream().map(LibraryPackage::name).distinct().toList(); }
+  public static List<String> names() {
+    return all().stream().map(LibraryPackage::name).distinct().toList();
+  }
 
-/// Oldest first; empty for an unknown name.
-public static List<String> versions(String name) { return all().stream().filter(each -> each.name().equals(name)).map(LibraryPackage::version).toList(); }
+  /// Oldest first; empty for an unknown name.
+  public static List<String> versions(String name) {
+    return all().stream()
+        .filter(each -> each.name().equals(name))
+        .map(LibraryPackage::version)
+        .toList();
+  }
 
-/// Whether the image is in the library's registry, even if no such package exists.
-public static boolean isLibraryImage(String image) { return image.startsWith(REGISTRY); }
+  /// Whether the image is in the library's registry, even if no such package exists.
+  public static boolean isLibraryImage(String image) {
+    return image.startsWith(REGISTRY);
+  }
 
-/// Looks a package up by its name or its image.
-public static Optional<LibraryPackage> find(String name, String version) {
-return all().stream().filter(each -> each.name().equals(bare(name)) && each.version().equals(version)).findFirst();
-}
+  /// Looks a package up by its name or its image.
+  public static Optional<LibraryPackage> find(String name, String version) {
+    return all().stream()
+        .filter(each -> each.name().equals(bare(name)) && each.version().equals(version))
+        .findFirst();
+  }
 
-/// Resolves `NAME` or `NAME:VERSION`, with or without the registry. The default is the latest version.
-///
-/// @throws IllegalArgumentException with the choices, if there is no such package
-public static LibraryPackage resolve(String reference) {
-String[] parts = bare(reference).split(":", 2);
-String version = parts.length == 2 ? parts[1] : versions(parts[0]).reversed().stream().findFirst().orElse("");
-return find(parts[0], version).orElseThrow(() -> new IllegalArgumentException(notFound(parts[0], version).message()));
-}
+  /// Resolves `NAME` or `NAME:VERSION`, with or without the registry. The default is the latest
+  /// version.
+  ///
+  /// @throws IllegalArgumentException with the choices, if there is no such package
+  public static LibraryPackage resolve(String reference) {
+    String[] parts = bare(reference).split(":", 2);
+    String version =
+        parts.length == 2
+            ? parts[1]
+            : versions(parts[0]).reversed().stream().findFirst().orElse("");
+    return find(parts[0], version)
+        .orElseThrow(() -> new IllegalArgumentException(notFound(parts[0], version).message()));
+  }
 
-/// Why [#find] finds nothing, with the choices.
-public static Problem notFound(String name, String version) {
-List<String> versions = versions(bare(name));
-return versions.isEmpty()
- ? new Problem("image", "the standard library has no package \"%s\"; use one of: %s".formatted(bare(name), String.join(", ", names())))
- : new Problem("version", "%s has no version \"%s\"; use one of: %s".formatted(REGISTRY + bare(name), version, String.join(", ", versions)));
-}
+  /// Why [#find] finds nothing, with the choices.
+  public static Problem notFound(String name, String version) {
+    List<String> versions = versions(bare(name));
+    return versions.isEmpty()
+        ? new Problem(
+            "image",
+            "the standard library has no package \"%s\"; use one of: %s"
+                .formatted(bare(name), String.join(", ", names())))
+        : new Problem(
+            "version",
+            "%s has no version \"%s\"; use one of: %s"
+                .formatted(REGISTRY + bare(name), version, String.join(", ", versions)));
+  }
 
-/// Writes all packages into the root directory of an agent image.
-public static void install(Path root) throws IOException {
-for (LibraryPackage each : all()) { each.writeTo(root.resolve(DIRECTORY.substring(1), each.name(), each.version())); }
-}
+  /// Writes all packages into the root directory of an agent image.
+  public static void install(Path root) throws IOException {
+    for (LibraryPackage each : all()) {
+      each.writeTo(root.resolve(DIRECTORY.substring(1), each.name(), each.version()));
+    }
+  }
 
-private static String bare(String name) { return isLibraryImage(name) ? name.substring(REGISTRY.length()) : name; }
+  private static String bare(String name) {
+    return isLibraryImage(name) ? name.substring(REGISTRY.length()) : name;
+  }
 }

@@ -1,44 +1,71 @@
 package io.nodewright.library;
 
-import java.util.Locale;
 import com.google.re2j.Pattern;
+import java.util.Locale;
+
 /// A `configMap` key of a library package, or a family of keys such as `service_NAME.conf`.
 public final class ConfigKey {
 
-enum Format { LINES, VALUE, UNIT, TOML, TEXT }
+  enum Format {
+    LINES,
+    VALUE,
+    UNIT,
+    TOML,
+    TEXT
+  }
 
-private final SchemaParagraph schema;
-private final Pattern name;
-private final Pattern line;
-private final Format format;
+  private final SchemaParagraph schema;
+  private final Pattern name;
+  private final Pattern line;
+  private final Format format;
 
-ConfigKey(SchemaParagraph schema) {
-this.schema = schema;
-this.name = Pattern.compile(schema.get("Name"));
-this.line = Pattern.compile(schema.get("Line"));
-this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
-}
+  ConfigKey(SchemaParagraph schema) {
+    this.schema = schema;
+    this.name = Pattern.compile(schema.get("Name"));
+    this.line = Pattern.compile(schema.get("Line"));
+    this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
+  }
 
-/// The key, with `NAME` for its variable part.
-public String title() { return schema.get("Key"); }
+  /// The key, with `NAME` for its variable part.
+  public String title() {
+    return schema.get("Key");
+  }
 
-/// The key as a pattern of `configInterrupts`.
-public String glob() { return title().replace("NAME", "*"); }
+  /// The key as a pattern of `configInterrupts`.
+  public String glob() {
+    return title().replace("NAME", "*");
+  }
 
-public String description() { return schema.get("Description"); }
+  public String description() {
+    return schema.get("Description");
+  }
 
-public String exampleKey() { return title().replace("NAME", schema.get("Example-Name")); }
+  public String exampleKey() {
+    return title().replace("NAME", schema.get("Example-Name"));
+  }
 
-public String example() { return schema.get("Example"); }
+  public String example() {
+    return schema.get("Example");
+  }
 
-/// The type of interrupt that a change may need; empty if none.
-public String interrupt() { return schema.get("Interrupt"); }
+  /// The type of interrupt that a change may need; empty if none.
+  public String interrupt() {
+    return schema.get("Interrupt");
+  }
 
-public boolean matches(String key) { return name.matches(key); }
+  public boolean matches(String key) {
+    return name.matches(key);
+  }
 
-boolean accepts(String text) { return line.matches(text); }
+  boolean accepts(String text) {
+    return line.matches(text);
+  }
 
-Format format() { return format; }
+  Format format() {
+    return format;
+  }
 
-SchemaParagraph schema() { return schema; }
+  SchemaParagraph schema() {
+    return schema;
+  }
 }

@@ -1,53 +1,85 @@
 package io.nodewright.library;
 
-import java.util.Map;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+
 /// One version of a package in the standard library.
 ///
 /// @param base the directory of shared files; empty if it uses none
-/// @param judgesEdits whether its `needs-interrupt` step can tell which config edits need the interrupt
-public record LibraryPackage(String name, String version, String summary, String description, String base, boolean judgesEdits, List<ConfigKey> keys) {
+/// @param judgesEdits whether its `needs-interrupt` step can tell which config edits need the
+///   interrupt
+public record LibraryPackage(
+    String name,
+    String version,
+    String summary,
+    String description,
+    String base,
+    boolean judgesEdits,
+    List<ConfigKey> keys) {
 
-public LibraryPackage { keys = List.copyOf(keys); }
+  public LibraryPackage {
+    keys = List.copyOf(keys);
+  }
 
-static LibraryPackage read(String name, String version) {
-List<SchemaParagraph> schema = SchemaParagraph.parse(BundledFiles.text(name + "/" + version + "/skyhook_dir/schema"));
-SchemaParagraph first = schema.getFirst();
-return new LibraryPackage(name, version, first.get("Summary"), first.get("Description"), first.get("Base"), first.get("Judges-Edits").equals("yes"), schema.stream().skip(1).map(ConfigKey::new).toList());
-}
+  static LibraryPackage read(String name, String version) {
+    List<SchemaParagraph> schema =
+        SchemaParagraph.parse(BundledFiles.text(name + "/" + version + "/skyhook_dir/schema"));
+    SchemaParagraph first = schema.getFirst();
+    return new LibraryPackage(
+        name,
+        version,
+        first.get("Summary"),
+        first.get("Description"),
+        first.get("Base"),
+        first.get("Judges-Edits").equals("yes"),
+        schema.stream().skip(1).map(ConfigKey::new).toList());
+  }
 
-public String image() { return Catalog.REGISTRY + name; }
+  public String image() {
+    return Catalog.REGISTRY + name;
+  }
 
-/// The description of a `configMap` key; empty if the package does not know the key.
-public Optional<ConfigKey> key(String key) { return keys.stream().filter(each -> each.matches(key)).findFirst(); }
+  /// The description of a `configMap` key; empty if the package does not know the key.
+  public Optional<ConfigKey> key(String key) {
+    return keys.stream().filter(each -> each.matches(key)).findFirst();
+  }
 
-/// The first few errors that can be found without a host.
-public List<Problem> validate(Map<String, String> configMap) { return new ConfigValidator(this, configMap).problems(); }
+  /// The first few errors that can be found without a host.
+  public List<Problem> validate(Map<String, String> configMap) {
+    return new ConfigValidator(this, configMap).problems();
+  }
 
-/// The content of each file, by its path in the package.
-SortedMap<String, String> files() throws IOException {
-SortedMap<String, String> files = new TreeMap<>();
-String own = name + "/" + version;
-for (String directory : base.isEmpty() ? List.of(own) : List.of(base, own)) {
-for (String path : BundledFiles.list(directory)) { files.put(path, BundledFiles.text(directory + "/" + path)); }
-}
-return files;
-}
+  /// The content of each file, by its path in the package.
+  SortedMap<String, String> files() throws IOException {
+    SortedMap<String, String> files = new TreeMap<>();
+    String own = name + "/" + version;
+    for (String directory : base.isEmpty() ? List.of(own) : List.of(base, own)) {
+      for (String path : BundledFiles.list(directory)) {
+        files.put(path, BundledFiles.text(directory + "/" + path));
+      }
+    }
+    return files;
+  }
 
-/// Writes the package's files. A jar stores no modes, so those that start with `#!` become executable.
-public void writeTo(Path directory) throws IOException {
-for (Map.Entry<String, String> each : files().entrySet()) {
-Path file = directory.resolve(each.getKey());
-Files.createDirectories(Objects.requireNonNull(file.getParent()));
-Files.writeString(file, each.getValue());
-Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(each.getValue().startsWith("#!") ? "rwxr-xr-x" : "rw-r--r--"));
-}}
+  /// Writes the package's files. A jar stores no modes, so those that start with `#!` become
+  /// executable.
+  public void writeTo(Path directory) throws IOException {
+    for (Map.Entry<String, String> each : files().entrySet()) {
+      Path file = directory.resolve(each.getKey());
+      Files.createDirectories(Objects.requireNonNull(file.getParent()));
+      Files.writeString(file, each.getValue());
+      Files.setPosixFilePermissions(
+          file,
+          PosixFilePermissions.fromString(
+              each.getValue().startsWith("#!") ? "rwxr-xr-x" : "rw-r--r--"));
+    }
+  }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /// `nodewright demo`: starts a local cluster and shows a rollout on it.
 @Command(
     name = "demo",
-    description = "Start a temporary cluster and roll out three sample packages.",
+    description = "Start a temporary cluster and tune its hosts.",
     mixinStandardHelpOptions = true)
 public final class DemoMain implements Callable<Integer> {
 
