@@ -3,35 +3,14 @@
 [ -f /image.command ] || { echo 'This script runs only inside the test VM.' >&2; exit 2; }
 exec >/dev/ttyS1 2>&1
 
-STATE=/var/lib/skyhook/test
-
-# agent MODE PACKAGE [DATA]: runs the image as a package pod does: privileged, in its own cgroup and
-# mount namespace, in the host's PID namespace, and with the host's / at /root.
-agent() {
-  local command status=0
-  mapfile -t command </image.command
-  systemd-run --quiet --scope unshare --mount --ipc --propagation slave sh -ec '
-    mount --bind /image /image
-    mount --rbind / /image/root
-    mount -t proc proc /image/proc
-    mount --rbind /dev /image/dev
-    cd /image
-    pivot_root . run
-    exec env -i "$@"' sh COPY_RESOLV=false "SKYHOOK_ROOT_DIR=$STATE" "SKYHOOK_RESOURCE_ID=test-1_$2_1.0.0" \
-    "${command[@]}" "$1" /root "/packages/$2" "${@:3}" >/dev/null 2>/agent.log || status=$?
-  cat /agent.log
-  return "$status"
-}
-
-interrupt() { agent interrupt "$1" "$(base64 -w0 <<<"$2")"; }
+# shellcheck source=packaging/images/src/test/guest.sh
+. /guest.sh
 
 # configure PACKAGE KEY VALUE
 configure() {
   mkdir -p "/packages/$1/configmaps"
   echo "$3" >"/packages/$1/configmaps/$2"
 }
-
-fails() { ! "$@"; }
 
 service_restart_applies_the_dropin() {
   printf '[Service]\nType=exec\nExecStart=sleep infinity\n' >/etc/systemd/system/demo.service
@@ -88,11 +67,6 @@ reboot_happens_once() {
   interrupt reboot '{"type":"node_restart"}'
   grep -q 'already done' /agent.log
   test "$(wc -l </boots)" = 2
-}
-
-check() {
-  (set -e; "$1")
-  case $? in 0) echo "PASS $1" ;; *) echo "FAIL $1" ;; esac
 }
 
 echo >>/boots

@@ -1,19 +1,18 @@
 package io.nodewright.images;
 
-import java.util.stream.Stream;
 import io.nodewright.images.debian.DebianPackage;
 import io.nodewright.images.process.Folders;
 import io.nodewright.images.program.ImageContents;
 import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.images.sbom.Sbom;
 import io.nodewright.images.sbom.SbomComponent;
+import io.nodewright.library.Catalog;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
 import io.nodewright.oci.layer.FixedTime;
 import io.nodewright.oci.layer.LayerPacker;
 import io.nodewright.oci.layer.PackedLayer;
-import io.nodewright.library.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Builds one image: assembles its root file system in a directory, then packs it into layers, with
 /// those that change least often at the bottom.
@@ -36,8 +36,10 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
     Path target = settings.project().resolve("apps").resolve(program.name()).resolve("target");
     Path libraries = target.resolve("image-lib");
     files.copyJars(ownJar(target), libraries);
-    if (program.equals(ImageDefinition.AGENT)) { Catalog.install(root); }
-FixedTime.stamp(root);
+    if (program.equals(ImageDefinition.AGENT)) {
+      Catalog.install(root);
+    }
+    FixedTime.stamp(root);
     List<PackedLayer> layers = new ArrayList<>(plainLayers(root, work));
     String plain =
         image(work.resolve("plain"), layers, files.entrypoint(false)).manifest().digest();
@@ -55,7 +57,13 @@ FixedTime.stamp(root);
 
   private List<PackedLayer> plainLayers(Path root, Path work) throws IOException {
     List<String> above =
-        Stream.of(ImageContents.JAVA, ImageContents.LIBRARIES, Catalog.DIRECTORY.substring(1), ImageContents.PROGRAM).filter(folder -> Files.exists(root.resolve(folder))).toList();
+        Stream.of(
+                ImageContents.JAVA,
+                ImageContents.LIBRARIES,
+                Catalog.DIRECTORY.substring(1),
+                ImageContents.PROGRAM)
+            .filter(folder -> Files.exists(root.resolve(folder)))
+            .toList();
     List<PackedLayer> layers = new ArrayList<>();
     layers.add(
         LayerPacker.pack(

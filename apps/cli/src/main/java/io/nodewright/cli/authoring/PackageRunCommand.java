@@ -1,7 +1,5 @@
 package io.nodewright.cli.authoring;
 
-import java.util.TreeMap;
-import java.util.Map;
 import io.nodewright.cli.console.ExitException;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
@@ -14,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -73,12 +73,15 @@ public final class PackageRunCommand implements Callable<Integer> {
       TrialPlan plan =
           flags.plan(
               Path.of(folder),
-              path -> PackageFolder.read(image.merge(context, PackageSource.directory(path, scratch.path()), scratch.path())));
+              path ->
+                  PackageFolder.read(
+                      image.merge(
+                          context, PackageSource.directory(path, scratch.path()), scratch.path())));
       Map<String, String> config = new TreeMap<>(plan.config());
-PackageSource.requireValid(folder, config);
-config.putAll(plan.change());
-PackageSource.requireValid(folder, config);
-TrialRun trial =
+      PackageSource.requireValid(folder, config);
+      config.putAll(plan.change());
+      PackageSource.requireValid(folder, config);
+      TrialRun trial =
           new TrialRun(
               plan,
               outcome -> {

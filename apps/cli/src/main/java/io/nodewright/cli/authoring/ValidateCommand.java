@@ -53,7 +53,10 @@ public final class ValidateCommand implements Callable<Integer> {
     String folder = AuthoringContext.requireArguments(arguments, 1).getFirst();
     List<Issue> issues;
     try (WorkFolder work = WorkFolder.make("")) {
-      issues = Lint.of(image.merge(context, PackageSource.directory(Path.of(folder), work.path()), work.path()));
+      issues =
+          Lint.of(
+              image.merge(
+                  context, PackageSource.directory(Path.of(folder), work.path()), work.path()));
     } catch (IOException e) {
       throw AuthoringContext.failure(e);
     }

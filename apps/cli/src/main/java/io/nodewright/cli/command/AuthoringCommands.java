@@ -1,12 +1,12 @@
 package io.nodewright.cli.command;
 
-import io.nodewright.cli.authoring.PackageShowCommand;
-import io.nodewright.cli.authoring.PackageListCommand;
 import io.nodewright.cli.authoring.AuthoringContext;
 import io.nodewright.cli.authoring.BuildCommand;
 import io.nodewright.cli.authoring.DiffCommand;
 import io.nodewright.cli.authoring.InitCommand;
+import io.nodewright.cli.authoring.PackageListCommand;
 import io.nodewright.cli.authoring.PackageRunCommand;
+import io.nodewright.cli.authoring.PackageShowCommand;
 import io.nodewright.cli.authoring.PushCommand;
 import io.nodewright.cli.authoring.ValidateCommand;
 import java.io.Console;
@@ -30,8 +30,9 @@ final class AuthoringCommands {
             AuthoringCommands::hasTerminal,
             session.environment());
     SequencedMap<String, Supplier<Object>> all = new LinkedHashMap<>();
-    all.put("list", () -> new PackageListCommand(context)); all.put("show", () -> new PackageShowCommand(context));
-all.put("init", () -> new InitCommand(context));
+    all.put("list", () -> new PackageListCommand(context));
+    all.put("show", () -> new PackageShowCommand(context));
+    all.put("init", () -> new InitCommand(context));
     all.put("validate", () -> new ValidateCommand(context));
     all.put("run", () -> new PackageRunCommand(context));
     all.put("build", () -> new BuildCommand(context));

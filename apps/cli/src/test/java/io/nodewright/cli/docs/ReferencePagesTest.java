@@ -27,9 +27,12 @@ class ReferencePagesTest {
     assertCurrent("helm-values.md", ChartReference.render());
   }
 
-  @Test void standardLibrary() throws IOException { assertCurrent("standard-library.md", LibraryReference.render()); }
+  @Test
+  void standardLibrary() throws IOException {
+    assertCurrent("standard-library.md", LibraryReference.render());
+  }
 
-@Test
+  @Test
   void events() throws IOException {
     assertCurrent("events.md", EventReference.render());
   }

@@ -1,66 +1,113 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.api.v1alpha1.PackageDefinition;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import io.nodewright.api.resource.LibrarySpecs;
-import io.nodewright.api.value.NullDefaults;
-import java.util.TreeSet;
-import java.util.List;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
+import io.nodewright.api.v1alpha1.PackageDefinition;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
-import java.util.Objects;
-import java.util.ArrayList;
 import io.nodewright.library.ConfigKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /// Validates the packages that use the standard library.
 final class LibraryRules {
-/// Bounds the cost of a review, because each key is searched for in the whole config.
-private static final int MAX_SEARCHED_KEYS = 50;
+  /// Bounds the cost of a review, because each key is searched for in the whole config.
+  private static final int MAX_SEARCHED_KEYS = 50;
 
-private LibraryRules() {}
+  private LibraryRules() {}
 
-static List<Violation> violations(NodeWrightWrite write) {
-List<Violation> found = new ArrayList<>();
-write.packages().forEach((name, each) -> {
-String path = "spec.packages." + name + ".";
-LibrarySpecs.problems(each).forEach(problem -> found.add(new Violation("V29", path + problem.field(), problem.message())));
-if (replacesImageInPlace(write.storedPackages().get(name), each) && !write.context().recorded().nodesWith(name).isEmpty()) {
-found.add(new Violation("V29", path + "image", "package %s changes its image but not its version, so nodes would not run %s; add it under a new package name".formatted(name, each.image())));
-}});
-return found;
-}
+  static List<Violation> violations(NodeWrightWrite write) {
+    List<Violation> found = new ArrayList<>();
+    write
+        .packages()
+        .forEach(
+            (name, each) -> {
+              String path = "spec.packages." + name + ".";
+              LibrarySpecs.problems(each)
+                  .forEach(
+                      problem ->
+                          found.add(
+                              new Violation("V29", path + problem.field(), problem.message())));
+              if (replacesImageInPlace(write.storedPackages().get(name), each)
+                  && !write.context().recorded().nodesWith(name).isEmpty()) {
+                found.add(
+                    new Violation(
+                        "V29",
+                        path + "image",
+                        "package %s changes its image but not its version, so nodes would not run %s; add it under a new package name"
+                            .formatted(name, each.image())));
+              }
+            });
+    return found;
+  }
 
-/// A library package's version is not the user's choice, so it can equal the previous image's by chance.
-private static boolean replacesImageInPlace(@Nullable PackageDefinition before, PackageDefinition now) {
-return before != null && LibrarySpecs.find(now).isPresent() && Objects.equals(before.version(), now.version()) && !Objects.equals(before.image(), now.image());
-}
+  /// A library package's version is not the user's choice, so it can equal the previous image's by
+  /// chance.
+  private static boolean replacesImageInPlace(
+      @Nullable PackageDefinition before, PackageDefinition now) {
+    return before != null
+        && LibrarySpecs.find(now).isPresent()
+        && Objects.equals(before.version(), now.version())
+        && !Objects.equals(before.image(), now.image());
+  }
 
-/// A warning for each key that may need an interrupt which the package does not declare.
-static List<String> missingInterrupts(PackageDefinition stored) {
-List<String> warnings = new ArrayList<>();
-Map<String, InterruptDefinition> onEdit = LibrarySpecs.configInterrupts(stored);
-for (String key : new TreeSet<>(NullDefaults.map(stored.configMap()).keySet())) {
-String needed = LibrarySpecs.find(stored).flatMap(found -> found.key(key)).map(ConfigKey::interrupt).orElse("");
-if (needed.isEmpty()) { continue; }
-String prefix = "%s may take effect only after a %s; ".formatted(key, needed.equals("reboot") ? "reboot" : "restart");
-if (!provides(stored.interrupt(), needed)) { warnings.add(prefix + "set interrupt: {type: reboot, when: Required}"); }
-else if (onEdit.entrySet().stream().noneMatch(each -> ConfigKeyPattern.matches(each.getKey(), key) && provides(each.getValue(), needed))) {
-warnings.add(prefix + "give its configInterrupts entry the type " + needed);
-}}
-return warnings;
-}
+  /// A warning for each key that may need an interrupt which the package does not declare.
+  static List<String> missingInterrupts(PackageDefinition stored) {
+    List<String> warnings = new ArrayList<>();
+    Map<String, InterruptDefinition> onEdit = LibrarySpecs.configInterrupts(stored);
+    for (String key : new TreeSet<>(NullDefaults.map(stored.configMap()).keySet())) {
+      String needed =
+          LibrarySpecs.find(stored)
+              .flatMap(found -> found.key(key))
+              .map(ConfigKey::interrupt)
+              .orElse("");
+      if (needed.isEmpty()) {
+        continue;
+      }
+      String prefix =
+          "%s may take effect only after a %s; "
+              .formatted(key, needed.equals("reboot") ? "reboot" : "restart");
+      if (!provides(stored.interrupt(), needed)) {
+        warnings.add(prefix + "set interrupt: {type: reboot, when: Required}");
+      } else if (onEdit.entrySet().stream()
+          .noneMatch(
+              each ->
+                  ConfigKeyPattern.matches(each.getKey(), key)
+                      && provides(each.getValue(), needed))) {
+        warnings.add(prefix + "give its configInterrupts entry the type " + needed);
+      }
+    }
+    return warnings;
+  }
 
-/// A package that takes any key cannot reject a mistyped one, such as `aply.sh`.
-static List<String> unusedKeys(PackageDefinition stored) {
-Map<String, String> config = NullDefaults.map(stored.configMap());
-return config.keySet().stream().sorted()
-.filter(key -> LibrarySpecs.find(stored).flatMap(found -> found.key(key)).filter(known -> known.glob().equals("*")).isPresent())
-.limit(MAX_SEARCHED_KEYS)
-.filter(key -> config.values().stream().noneMatch(text -> NullDefaults.text(text).contains(key)))
-.map(key -> "%s is not run, and no script names it; see: kubectl nodewright package show %s".formatted(key, stored.image())).toList();
-}
+  /// A package that takes any key cannot reject a mistyped one, such as `aply.sh`.
+  static List<String> unusedKeys(PackageDefinition stored) {
+    Map<String, String> config = NullDefaults.map(stored.configMap());
+    return config.keySet().stream()
+        .sorted()
+        .filter(
+            key ->
+                LibrarySpecs.find(stored)
+                    .flatMap(found -> found.key(key))
+                    .filter(known -> known.glob().equals("*"))
+                    .isPresent())
+        .limit(MAX_SEARCHED_KEYS)
+        .filter(
+            key ->
+                config.values().stream().noneMatch(text -> NullDefaults.text(text).contains(key)))
+        .map(
+            key ->
+                "%s is not run, and no script names it; see: kubectl nodewright package show %s"
+                    .formatted(key, stored.image()))
+        .toList();
+  }
 
-private static boolean provides(@Nullable InterruptDefinition interrupt, String needed) {
-return interrupt != null && (needed.equals(interrupt.type()) || "reboot".equals(interrupt.type()));
-}
+  private static boolean provides(@Nullable InterruptDefinition interrupt, String needed) {
+    return interrupt != null
+        && (needed.equals(interrupt.type()) || "reboot".equals(interrupt.type()));
+  }
 }

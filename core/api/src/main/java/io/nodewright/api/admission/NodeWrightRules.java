@@ -35,7 +35,8 @@ public final class NodeWrightRules {
           DurationRules::gracePeriods,
           NameRules::policyExists,
           NameRules::fitsIntoKeys,
-          new ConfigSizeRule(), LibraryRules::violations);
+          new ConfigSizeRule(),
+          LibraryRules::violations);
 
   /// The rules that a rollback is exempt from, because it runs the uninstalls itself.
   private static final List<NodeWrightRule> UPDATE_RULES =

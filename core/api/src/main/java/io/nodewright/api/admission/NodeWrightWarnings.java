@@ -41,7 +41,8 @@ final class NodeWrightWarnings {
     warnings.eachPackage(warnings::lateInterrupt);
     warnings.zeroBudget();
     warnings.statusSelector();
-    warnings.rollbackTo(); warnings.eachPackage(warnings::library);
+    warnings.rollbackTo();
+    warnings.eachPackage(warnings::library);
     return warnings.found;
   }
 
@@ -187,9 +188,11 @@ final class NodeWrightWarnings {
   }
 
   private void library(String name, PackageDefinition now, @Nullable PackageDefinition before) {
-LibraryRules.missingInterrupts(now).forEach(text -> add("W13", name, text)); LibraryRules.unusedKeys(now).forEach(text -> add("W14", name, text)); }
+    LibraryRules.missingInterrupts(now).forEach(text -> add("W13", name, text));
+    LibraryRules.unusedKeys(now).forEach(text -> add("W14", name, text));
+  }
 
-private void add(String rule, String name, String what) {
+  private void add(String rule, String name, String what) {
     found.add(new Warning(rule, "package \"%s\": %s".formatted(name, what)));
   }
 

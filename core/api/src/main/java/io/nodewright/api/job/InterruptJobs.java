@@ -62,7 +62,8 @@ public final class InterruptJobs {
             .withSpec(spec.build())
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(wanted)));
-    return PinnedImages.pin(job, wanted.pulledImages(), wanted.host().agentImage(settings.agentImage()));
+    return PinnedImages.pin(
+        job, wanted.pulledImages(), wanted.host().agentImage(settings.agentImage()));
   }
 
   private static Map<String, String> annotations(InterruptJob wanted, String identity) {

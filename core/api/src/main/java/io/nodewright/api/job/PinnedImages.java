@@ -13,24 +13,31 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Makes a Job run the images that a preflight has pulled, so that its pod needs no registry.
-/// A package of the standard library resolves to the agent image.
+/// Makes a Job run the images that a preflight has pulled, so that its pod needs no registry. A
+/// package of the standard library resolves to the agent image.
 final class PinnedImages {
   private PinnedImages() {}
 
   /// Rewrites the Job's containers in place.
   ///
   /// @param pulled the digest of each image; an image with an empty digest keeps its tag
-static Job pin(Job job, SortedMap<String, String> pulled, String agentImage) {
-SortedSet<String> lines = new TreeSet<>();
-for (Container container : containers(job)) {
-String requested = container.getImage();
-String image = Catalog.isLibraryImage(requested) ? agentImage : requested;
-String digest = pulled.getOrDefault(image, "");
-if (pulled.containsKey(image)) { preferLocal(container); }
-if (!digest.isEmpty() && !image.contains("@")) { image = image.replaceFirst(":[^/]*$", "") + "@" + digest; }
-if (!image.equals(requested)) { container.setImage(image); lines.add(container.getName() + " " + requested); }
-}
+  static Job pin(Job job, SortedMap<String, String> pulled, String agentImage) {
+    SortedSet<String> lines = new TreeSet<>();
+    for (Container container : containers(job)) {
+      String requested = container.getImage();
+      String image = Catalog.isLibraryImage(requested) ? agentImage : requested;
+      String digest = pulled.getOrDefault(image, "");
+      if (pulled.containsKey(image)) {
+        preferLocal(container);
+      }
+      if (!digest.isEmpty() && !image.contains("@")) {
+        image = image.replaceFirst(":[^/]*$", "") + "@" + digest;
+      }
+      if (!image.equals(requested)) {
+        container.setImage(image);
+        lines.add(container.getName() + " " + requested);
+      }
+    }
     if (!lines.isEmpty()) {
       job.getMetadata().getAnnotations().put(Keys.PINNED_IMAGES, String.join("\n", lines));
     }

@@ -71,7 +71,8 @@ public final class StageJobs {
             .endSpec()
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(stage, init)));
-    return PinnedImages.pin(job, stage.pulledImages(), stage.spec().agentImage(settings.agentImage()));
+    return PinnedImages.pin(
+        job, stage.pulledImages(), stage.spec().agentImage(settings.agentImage()));
   }
 
   private static PodFailurePolicy ignoringDisruptions() {

@@ -54,8 +54,9 @@ final class PackageSpecs {
   }
 
   private PackageSpec read(String path, PackageRef ref, PackageDefinition stored) {
-    LibrarySpecs.problems(stored).forEach(each -> problems.add(path + "." + each.field(), each.message()));
-UninstallSettings uninstall = stored.uninstall();
+    LibrarySpecs.problems(stored)
+        .forEach(each -> problems.add(path + "." + each.field(), each.message()));
+    UninstallSettings uninstall = stored.uninstall();
     return new PackageSpec(
             ref,
             NullDefaults.text(stored.image()),
@@ -64,8 +65,7 @@ UninstallSettings uninstall = stored.uninstall();
             ownInterrupt(path + ".interrupt", stored.interrupt()),
             new TreeMap<>(NullDefaults.map(stored.dependsOn())),
             new TreeMap<>(NullDefaults.map(stored.configMap())),
-            configInterrupts(
-                path + ".configInterrupts", LibrarySpecs.configInterrupts(stored)),
+            configInterrupts(path + ".configInterrupts", LibrarySpecs.configInterrupts(stored)),
             EnvEntries.read(NullDefaults.list(stored.env())),
             resources(path + ".resources", stored.resources()),
             limit(path + ".gracefulShutdown", stored.gracefulShutdown()),

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Builds the tasks that run a package's stages on a [TrialHost] and check their effects.
 final class TrialStages {
 
-  /// Paths that the agent, the standard library and the stubs keep state in. They do not count as changes.
+  /// Paths that the agent, the standard library and the stubs keep state in. They do not count as
+  /// changes.
   private static final List<String> IGNORED_PATHS =
       List.of(InstalledPackage.STATE, InstalledPackage.LOGS, "/var/lib/nodewright", "/run/trial");
 

@@ -72,7 +72,8 @@ final class Demo implements AutoCloseable {
       DashboardProcess.start(sandbox).ifPresent(address -> screen.println("Dashboard: " + address));
       screen.println("Starting the operator");
       OperatorProcess operator = release.startOperator();
-      screen.println("Applying " + MANIFEST + ": sysctls, a limit and a file, three nodes at a time");
+      screen.println(
+          "Applying " + MANIFEST + ": sysctls, a limit and a file, three nodes at a time");
       sandbox.apply(Files.readString(project.resolve(MANIFEST)));
       return new Demo(
           sandbox,

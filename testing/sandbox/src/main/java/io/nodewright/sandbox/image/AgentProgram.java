@@ -1,7 +1,7 @@
 package io.nodewright.sandbox.image;
 
-import io.nodewright.sandbox.process.FolderCopy;
 import io.nodewright.library.Catalog;
+import io.nodewright.sandbox.process.FolderCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
@@ -55,7 +55,8 @@ final class AgentProgram {
     }
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     List<String> start = new ArrayList<>();
-    if (classPath.equals(currentBuild())) { Catalog.install(layer);
+    if (classPath.equals(currentBuild())) {
+      Catalog.install(layer);
       try (InputStream in = AgentProgram.class.getResourceAsStream("/" + LAUNCHER)) {
         Files.copy(
             Objects.requireNonNull(in, LAUNCHER),

@@ -1,0 +1,65 @@
+package io.nodewright.images;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/// Runs the standard library from the agent image, in a guest that boots through GRUB. The checks
+/// are in `src/test/grub`.
+@Tag("slow")
+class LibraryGuestTest {
+  static final List<String> CHECKS =
+      List.of(
+          "sysctls_modules_files_and_units_need_no_reboot",
+          "drift_in_the_running_system_is_found_and_repaired",
+          "an_edit_restarts_an_own_unit",
+          "a_value_that_the_kernel_rejects_undoes_the_edit",
+          "removing_keys_restores_the_running_system",
+          "what_the_host_cannot_take_is_rejected_first",
+          "a_revert_before_the_reboot_needs_none",
+          "a_service_restart_satisfies_a_drop_in",
+          "a_kernel_argument_asks_for_a_reboot",
+          "it_is_in_effect_after_exactly_one_reboot",
+          "its_removal_asks_for_a_reboot",
+          "it_is_gone_after_exactly_one_reboot",
+          "uninstalling_restores_etc",
+          "an_update_that_needs_no_reboot_causes_none",
+          "an_update_that_needs_a_reboot_asks_for_one",
+          "it_causes_exactly_one_reboot",
+          "a_blacklist_reaches_the_initramfs");
+
+  private static String output = "";
+
+  @BeforeAll
+  static void runScenario(@TempDir Path folder) throws IOException {
+    SystemdMachine machine = new SystemdMachine(folder);
+    machine.install(
+        List.of(
+            "apt",
+            "containerd",
+            "dpkg",
+            "grub-pc-bin",
+            "grub2-common",
+            "gzip",
+            "initramfs-tools",
+            "libc-bin",
+            "linux-image-cloud-amd64",
+            "perl-base"));
+    Files.write(machine.root().resolve("checks"), CHECKS);
+    output = machine.run("grub");
+  }
+
+  @ParameterizedTest
+  @FieldSource("CHECKS")
+  void passes(String check) {
+    assertTrue(output.lines().anyMatch(("PASS " + check)::equals), output);
+  }
+}
