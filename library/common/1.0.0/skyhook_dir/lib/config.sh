@@ -27,28 +27,28 @@ value() {
   say "${line:-$2}"
 }
 
-# require_match PATTERN EXPECTED LINE
-require_match() {
-  [[ $3 =~ ^($1)$ ]] || die "$WHERE: \"$3\" is not valid; expected $2"
+# validate_line NAME-PATTERN LINE
+validate_line() {
+  [[ $2 =~ ^(${schema[Line: $1]})$ ]] || die "$WHERE: \"$2\" is not valid; expected ${schema[Expected: $1]}"
+  [[ ! $2 =~ ^(${schema[Forbidden: $1]:-})$ ]] || die "$WHERE: ${schema[Because: $1]}"
 }
 
 # Rejects unknown keys and malformed lines. Admission does so too, but a ConfigMap can be edited.
 validate_config() {
   local field content file key name='' names=() keys=''
-  local -A patterns=() expected=()
+  local -A schema=()
   while read -r field content; do
     case $field in
       Key:) keys+=${keys:+, }$content ;;
       Name:) name=$content names+=("$content") ;;
-      Line:) patterns[$name]=$content ;;
-      Expected:) expected[$name]=$content ;;
+      *) schema[$field $name]=$content ;;
     esac
   done <"$STEP_ROOT/schema"
   for file in "$CONFIG"/*; do
     key=${file##*/}
     for name in "${names[@]}"; do
       [[ $key =~ ^($name)$ ]] || continue
-      [[ -z ${patterns[$name]:-} ]] || each_line "$key" require_match "${patterns[$name]}" "${expected[$name]}"
+      [[ -z ${schema[Line: $name]:-} ]] || each_line "$key" validate_line "$name"
       continue 2
     done
     die "$key: unknown key; use $keys"

@@ -31,11 +31,7 @@ plan_files() { each_line files.conf plan_file; }
 plan_file() {
   local path key mode owner reader='' user group
   read -r path key mode owner <<<"$1"
-  case $path/ in
-    /proc/* | /sys/* | /dev/* | /run/* | /var/run/*) die "$WHERE: $path would not survive a reboot; write it from a unit_NAME.service" ;;
-    "$STATE"/*) die "$WHERE: $STATE has the package's own state; choose another path" ;;
-    /etc/containerd/config.toml/) reader=unit:containerd.service ;;
-  esac
+  [[ $path != /etc/containerd/config.toml ]] || reader=unit:containerd.service
   [[ -f $CONFIG/$key ]] || die "$WHERE: the configMap has no key $key; add it, or correct the name"
   if [[ $owner ]]; then
     user=$(numeric_id passwd user "${owner%:*}")

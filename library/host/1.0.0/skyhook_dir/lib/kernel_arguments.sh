@@ -57,10 +57,6 @@ plan_argument_line() {
   read -ra words <<<"${line//= /=}"
   for word in "${words[@]}"; do
     identify_argument "$word"
-    case $ID in
-      root | initrd | BOOT_IMAGE | ro | rw) die "$WHERE: the boot loader sets $ID itself; remove it" ;;
-      GRUB_*) die "$WHERE: $ID is a variable of GRUB; list only the kernel arguments" ;;
-    esac
     earlier=${WANTED[argument $ID]:-}
     [[ $ID == hugepages || " $earlier " != *" $word "* ]] || continue
     want argument "$ID" "${earlier:+$earlier }$word"

@@ -6,7 +6,7 @@ UNITS=/etc/systemd/system
 
 unit_property() { [[ ! -d /run/systemd/system ]] || systemctl show --value --property "$2" "$1"; }
 unit_file_state() { systemctl is-enabled "$1" 2>/dev/null || true; }
-is_essential() { [[ ${1%.*} == @(kubelet|containerd|crio|docker|k3s|k3s-agent|rke2-agent|rke2-server) ]]; }
+is_essential() { [[ ${1%.*} == @(kubelet|containerd|crio|k3s|k3s-agent|rke2-agent|rke2-server) ]]; }
 is_running() { [[ $(unit_property "$1" ActiveState) == @(active|activating|reloading) ]]; }
 stop_unit() { is_essential "$1" || ! is_running "$1" || run systemctl stop "$1"; }
 
@@ -66,7 +66,6 @@ verify_directives() {
 plan_unit_state() {
   local unit state=${1#* }
   unit=$(unit_name "${1% *}")
-  [[ $state == enabled ]] || ! is_essential "$unit" || die "$WHERE: stopping $unit would take the node down; remove the line"
   [[ -d /run/systemd/system ]] || die "$WHERE: this host ($(distribution)) does not run systemd; remove the key"
   [[ $state == masked ]] || require_unit "$unit"
   require_writable "$UNITS" "$WHERE"

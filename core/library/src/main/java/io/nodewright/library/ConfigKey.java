@@ -17,13 +17,15 @@ public final class ConfigKey {
   private final SchemaParagraph schema;
   private final Pattern name;
   private final Pattern line;
-  private final Format format;
+  private final Pattern forbidden;
+private final Format format;
 
   ConfigKey(SchemaParagraph schema) {
     this.schema = schema;
     this.name = Pattern.compile(schema.get("Name"));
     this.line = Pattern.compile(schema.get("Line"));
-    this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
+    this.forbidden = Pattern.compile(schema.get("Forbidden"));
+this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
   }
 
   /// The key, with `NAME` for its variable part.
@@ -61,7 +63,9 @@ public final class ConfigKey {
     return line.matches(text);
   }
 
-  Format format() {
+  boolean forbids(String text) { return forbidden.matches(text); }
+
+Format format() {
     return format;
   }
 

@@ -104,7 +104,7 @@ final class TrialStages {
         return outcome;
       }
       List<FileChange> left = new ArrayList<>(before.changesTo(tree()));
-      left.removeIf(change -> byInterrupt.contains(change.path()));
+      left.removeIf(change -> change.rewrittenUnchanged() || byInterrupt.contains(change.path()));
       if (left.isEmpty()) {
         return outcome;
       }
