@@ -1,0 +1,81 @@
+# shellcheck shell=bash
+# Records what each config updated, and undoes it in a rollback.
+#
+# In $OWN_STATE/journal, a line "@ SELECTION" is followed by the plans that ran with that selection.
+# A plan is recorded before it runs, so that a transaction that fails halfway can be undone too.
+
+journal() { [[ ! -f $OWN_STATE/journal ]] || cat "$OWN_STATE/journal"; }
+
+last_selection() { journal | sed -n 's/^@ //p' | tail -n 1; }
+
+# record PLAN
+record() {
+  {
+    journal
+    [[ $(last_selection) == "$SELECTION" ]] || say "@ $SELECTION"
+    cat "$1"
+  } >"$WORK/journal"
+  write_state "$OWN_STATE/journal" <"$WORK/journal"
+  write_state "$OWN_STATE/last-plan" <"$1"
+}
+
+# Writes the plans since this selection was last in effect to $WORK/undone, and the rest to $WORK/kept.
+# On a host that never had this selection, only the latest one is undone.
+split_journal() {
+  local number selection previous='' first='' latest=1
+  journal >"$WORK/kept"
+  : >"$WORK/undone"
+  while IFS=':@ ' read -r number _ selection; do
+    [[ $previous != "$SELECTION" ]] || first=$number
+    previous=$selection latest=$number
+  done < <(grep -n '^@' "$WORK/kept")
+  [[ $previous != "$SELECTION" ]] || return 0
+  journal | sed -n "${first:-$latest},\$ { /^@/!p }" >"$WORK/undone"
+  sed -i "${first:-$latest},\$ d" "$WORK/kept"
+}
+
+# The variable stays set in later repairs, which find nothing left to undo.
+rollback_is_due() { [[ ${NODEWRIGHT_ROLLBACK:-} == true ]] && split_journal && [[ -s $WORK/undone ]]; }
+
+# Prints the plan that reverses $WORK/undone, and warns about what it leaves out.
+reverse_plan() {
+  installed | awk '
+    function leave(why) { print "warning: not rolled back: " $1 " " $2 " " why | "cat >&2" }
+    FILENAME == ARGV[1] { if (!($1 in old)) old[$1] = $2; ours[$1, $3]; next }
+    !($1 in old) || old[$1] "" == $2 "" { next }
+    old[$1] == "-" { if (($1, $2) in ours) leave("was newly installed, and stays"); next }
+    ($1, $2) in ours { print $1, $2, old[$1]; next }
+    { leave("was installed by something else") }
+  ' "$WORK/undone" -
+}
+
+# can_downgrade PLAN: whether it is possible without changing any other package.
+can_downgrade() {
+  plan_downgrade "$1" >"$WORK/effects" && [[ $(sort -u "$WORK/effects") == "$(sort -u "$1")" ]]
+}
+
+# Writes to $WORK/plan as much of the reverse plan as is possible.
+plan_rollback() {
+  local name current old groups group progress=true
+  reverse_plan >"$WORK/reverse"
+  cp "$WORK/reverse" "$WORK/plan"
+  if [[ ! -s $WORK/plan ]] || can_downgrade "$WORK/plan"; then return; fi
+  : >"$WORK/plan"
+  while $progress; do
+    progress=false
+    # Packages from one source share their versions, and often can only move together.
+    not_named_in "$WORK/plan" <"$WORK/reverse" >"$WORK/remaining"
+    mapfile -t groups < <(awk '
+      { names[$2, $3] = names[$2, $3] " " $1; count[$2, $3]++; print $1 }
+      END { for (versions in names) if (count[versions] > 1) print names[versions] }' "$WORK/remaining" | sort)
+    for group in "${groups[@]}"; do
+      named_in <(tr ' ' '\n' <<<"$group") <"$WORK/remaining" | not_named_in "$WORK/plan" >"$WORK/attempt"
+      [[ -s $WORK/attempt ]] || continue
+      cat "$WORK/plan" >>"$WORK/attempt"
+      if can_downgrade "$WORK/attempt"; then mv "$WORK/attempt" "$WORK/plan" && progress=true; fi
+    done
+  done
+  while read -r name current old; do
+    warn "not rolled back: $name stays at $current, because $old is no longer available, or a hold or dependency forbids it"
+  done <"$WORK/remaining"
+}
