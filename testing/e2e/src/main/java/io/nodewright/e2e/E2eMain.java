@@ -12,6 +12,7 @@ import io.nodewright.e2e.scenario.ManualChangesScenario;
 import io.nodewright.e2e.scenario.MetricsScenario;
 import io.nodewright.e2e.scenario.OperatorResourceUsage;
 import io.nodewright.e2e.scenario.OperatorUpgradeScenario;
+import io.nodewright.e2e.scenario.OsUpdatesScenario;
 import io.nodewright.e2e.scenario.PackageAuthorScenario;
 import io.nodewright.e2e.scenario.PreflightScenario;
 import io.nodewright.e2e.scenario.RbacAudit;
@@ -93,6 +94,7 @@ public final class E2eMain implements Callable<Integer> {
     SAMPLES,
     REBOOTS,
     PREFLIGHT,
+    OS_UPDATES,
     NO_BUDGET,
     UPGRADE,
     AUTHORS,
@@ -243,6 +245,7 @@ public final class E2eMain implements Callable<Integer> {
             phases.run("reboots, budget kept", () -> new RollingRebootScenario(cluster).rollOut());
         case PREFLIGHT ->
             phases.run("preflight", () -> new PreflightScenario(cluster, images).run());
+        case OS_UPDATES -> phases.run("os-updates", () -> new OsUpdatesScenario(cluster).run());
         case NO_BUDGET ->
             phases.run(
                 "reboots without a budget",

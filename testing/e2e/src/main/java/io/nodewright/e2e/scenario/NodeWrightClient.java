@@ -60,12 +60,21 @@ public record NodeWrightClient(RealCluster cluster) {
 
   /// The message of a condition; empty if the NodeWright does not have it.
   public String message(String name, String type) {
+    return condition(name, type, "message");
+  }
+
+  /// The reason of a condition; empty if the NodeWright does not have it.
+  public String reason(String name, String type) {
+    return condition(name, type, "reason");
+  }
+
+  private String condition(String name, String type, String field) {
     return read(name).get("status", "conditions") instanceof List<?> conditions
         ? conditions.stream()
             .flatMap(
                 each ->
                     each instanceof Map<?, ?> map && type.equals(map.get("type"))
-                        ? Stream.of(text(map.get("message")))
+                        ? Stream.of(text(map.get(field)))
                         : Stream.empty())
             .findFirst()
             .orElse("")
