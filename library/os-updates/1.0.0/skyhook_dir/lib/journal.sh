@@ -22,12 +22,12 @@ record() {
 # Writes the plans since this selection was last in effect to $WORK/undone, and the rest to $WORK/kept.
 # On a host that never had this selection, only the latest one is undone.
 split_journal() {
-  local number selection previous='' first='' latest=1
+  local number marker previous='' first='' latest=1
   journal >"$WORK/kept"
   : >"$WORK/undone"
-  while IFS=':@ ' read -r number _ selection; do
+  while IFS=':@ ' read -r number _ marker; do
     [[ $previous != "$SELECTION" ]] || first=$number
-    previous=$selection latest=$number
+    previous=$marker latest=$number
   done < <(grep -n '^@' "$WORK/kept")
   [[ $previous != "$SELECTION" ]] || return 0
   journal | sed -n "${first:-$latest},\$ { /^@/!p }" >"$WORK/undone"

@@ -73,5 +73,8 @@ change() {
 read_settings
 select_manager
 make_scratch
-# On one line, because a retry may replace this file while bash still reads it.
-"$@"; exit
+# Exit here, because a retry may replace this file while bash still reads it.
+case $1 in
+  inspect) inspect "$2"; exit ;;
+  change) change "$2"; exit ;;
+esac
