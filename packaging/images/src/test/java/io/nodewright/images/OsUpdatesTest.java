@@ -68,19 +68,30 @@ class OsUpdatesTest {
   }
 
   private static void unpack(Path folder, String manager, String packages) throws IOException {
-    DebianPackages debian = new DebianPackages(CacheDirectory.folder().resolve("nodewright-images/os-updates-" + manager));
-    DebianRoot.unpack(debian.fetch(List.of((BASE + packages).split(" ", -1))), folder.resolve("root"));
+    DebianPackages debian =
+        new DebianPackages(
+            CacheDirectory.folder().resolve("nodewright-images/os-updates-" + manager));
+    DebianRoot.unpack(
+        debian.fetch(List.of((BASE + packages).split(" ", -1))), folder.resolve("root"));
     Catalog.find("os-updates", "1.0.0").orElseThrow().writeTo(folder.resolve("package"));
   }
 
-  private static List<DynamicTest> tests(Path folder, String manager, String... topics) throws IOException {
+  private static List<DynamicTest> tests(Path folder, String manager, String... topics)
+      throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     for (String topic : topics) {
       String file = topic + "-tests.sh";
-      List<String> names = TEST.matcher(Files.readString(SCRIPTS.resolve(file))).results().map(each -> each.group()).toList();
+      List<String> names =
+          TEST.matcher(Files.readString(SCRIPTS.resolve(file)))
+              .results()
+              .map(each -> each.group())
+              .toList();
       assertFalse(names.isEmpty(), file + " has no tests");
       for (String name : names) {
-        ChildProcess test = new ChildProcess(List.of(SCRIPTS.resolve("run.sh").toString(), folder.toString(), manager, file, name));
+        ChildProcess test =
+            new ChildProcess(
+                List.of(
+                    SCRIPTS.resolve("run.sh").toString(), folder.toString(), manager, file, name));
         tests.add(dynamicTest(name, test::run));
       }
     }

@@ -45,23 +45,33 @@ public record OsUpdatesScenario(RealCluster cluster) {
     client.apply(NODEWRIGHT);
     client.awaitComplete(NAME);
     flag(flagged);
-    cluster.until("the repair waits for the window", TIMEOUT,
-        () -> client.reason(NAME, "Drifted").equals("Repairing") && client.message(NAME, "NodesHeld").contains("window"));
+    cluster.until(
+        "the repair waits for the window",
+        TIMEOUT,
+        () ->
+            client.reason(NAME, "Drifted").equals("Repairing")
+                && client.message(NAME, "NodesHeld").contains("window"));
     System.out.println("  " + client.message(NAME, "Drifted"));
     CheckFailedException.unless(bootIds().equals(before), "a node rebooted outside the window");
 
     Instant opens = Instant.now().plusSeconds(80).truncatedTo(ChronoUnit.MINUTES);
     cluster.apply(policy(opens));
     cluster.until("a node is cordoned", TIMEOUT, () -> !cordoned().isEmpty());
-    CheckFailedException.unless(!Instant.now().isBefore(opens), "a node was cordoned before the window opened");
-    CheckFailedException.unless(cordoned().equals(List.of(flagged.name())), "the cordoned nodes are " + cordoned());
+    CheckFailedException.unless(
+        !Instant.now().isBefore(opens), "a node was cordoned before the window opened");
+    CheckFailedException.unless(
+        cordoned().equals(List.of(flagged.name())), "the cordoned nodes are " + cordoned());
     client.awaitComplete(NAME);
-    CheckFailedException.unless(Instant.now().isBefore(opens.plus(WINDOW)), "the reboot ended after the window");
-    CheckFailedException.unless(!flagged.bootId().equals(before.getLast()), "the flagged node did not reboot");
+    CheckFailedException.unless(
+        Instant.now().isBefore(opens.plus(WINDOW)), "the reboot ended after the window");
+    CheckFailedException.unless(
+        !flagged.bootId().equals(before.getLast()), "the flagged node did not reboot");
 
     List<String> expected = new ArrayList<>(before);
     expected.set(expected.size() - 1, flagged.bootId());
-    cluster.until("every node is clean and uncordoned", TIMEOUT,
+    cluster.until(
+        "every node is clean and uncordoned",
+        TIMEOUT,
         () -> client.reason(NAME, "Drifted").equals("Clean") && cordoned().isEmpty());
     CheckFailedException.unless(bootIds().equals(expected), "there was another reboot");
     client.delete(NAME);
@@ -101,7 +111,10 @@ public record OsUpdatesScenario(RealCluster cluster) {
         """
             .formatted(node.name(), TestImages.reference("motd", "1.0.0")));
     Resource<Pod> pod = cluster.client().pods().inNamespace("default").withName("flag");
-    cluster.until("the node is flagged", TIMEOUT, () -> "Succeeded".equals(pod.require().getStatus().getPhase()));
+    cluster.until(
+        "the node is flagged",
+        TIMEOUT,
+        () -> "Succeeded".equals(pod.require().getStatus().getPhase()));
     pod.delete();
   }
 
