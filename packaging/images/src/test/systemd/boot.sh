@@ -9,7 +9,7 @@ cd "$1"
 cp root/usr/share/base-passwd/passwd.master root/etc/passwd
 cp root/usr/share/base-passwd/group.master root/etc/group
 tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id
-cp -r "$here/../../../../samples/packages" "$here/scenario.sh" "$here/../guest.sh" root/
+cp -r "$here/../../../../../samples/packages" "$here/scenario.sh" "$here/../guest.sh" root/
 cat >root/etc/systemd/system/scenario.service <<'UNIT'
 [Unit]
 Wants=dbus.service systemd-logind.service

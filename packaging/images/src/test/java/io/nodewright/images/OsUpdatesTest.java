@@ -54,7 +54,7 @@ class OsUpdatesTest {
   @Test
   void aTransactionOutlivesItsPodUnderSystemd(@TempDir Path folder) throws IOException {
     SystemdMachine machine = new SystemdMachine(folder);
-    machine.install();
+    machine.installDebian(List.of());
     unpack(folder, "apt", APT);
     Path root = machine.root();
     Files.move(folder.resolve("package"), root.resolve("package"));
@@ -62,7 +62,7 @@ class OsUpdatesTest {
     Path dropIns = Files.createDirectories(root.resolve("etc/systemd/system/scenario.service.d"));
     Files.copy(SCRIPTS.resolve("scenario.conf"), dropIns.resolve("scenario.conf"));
 
-    String output = machine.run();
+    String output = machine.run("systemd");
 
     assertTrue(output.lines().anyMatch("PASSED"::equals), output);
   }

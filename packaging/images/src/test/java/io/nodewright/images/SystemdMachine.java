@@ -34,6 +34,12 @@ record SystemdMachine(Path folder) {
 
   /// Unpacks the guest, with further Debian packages and the agent image.
   void install(List<String> packages) throws IOException {
+    installDebian(packages);
+    installAgentImage();
+  }
+
+  /// Like [#install], without the agent image.
+  void installDebian(List<String> packages) throws IOException {
     DebianPackages debian =
         new DebianPackages(CacheDirectory.folder().resolve("nodewright-images/systemd"));
     DebianRoot.unpack(
@@ -47,7 +53,6 @@ record SystemdMachine(Path folder) {
     DebianRoot.unpack(
         kernel.stream().filter(each -> each.name().startsWith("linux-image")).toList(),
         folder.resolve("kernel"));
-    installAgentImage();
   }
 
   private void installAgentImage() throws IOException {
