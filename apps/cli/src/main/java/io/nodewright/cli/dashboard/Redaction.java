@@ -4,10 +4,12 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Masks the packages' `env` values and `configMap` lines in logs and error messages.
+/// Masks the packages' `env` values and `configMap` lines in logs and error messages, unless they
+/// are ordinary words.
 ///
 /// @param values longest first, so that a value that contains another is hidden whole
 record Redaction(List<String> values) {
@@ -15,22 +17,44 @@ record Redaction(List<String> values) {
   /// Shorter values, such as `true` or `1`, are not masked, as they would match unrelated text.
   private static final int MIN_LENGTH = 6;
 
+  private static final Pattern SEPARATOR = Pattern.compile("[\\s./=:,_-]+");
+  private static final Pattern WORD_OR_NUMBER =
+      Pattern.compile("\\p{Lu}?\\p{Ll}{0,14}|\\p{Lu}{1,8}|[0-9]{1,3}");
+  private static final Pattern CREDENTIAL =
+      Pattern.compile("(?i)pass|pwd|secret|token|key|cred|licen[cs]e|auth");
+
   private static final JsonMapper JSON = new JsonMapper();
 
   static Redaction of(Collection<PackageSpec> packages) {
     Stream<String> env =
         packages.stream()
             .flatMap(spec -> spec.env().stream())
-            .map(entry -> JSON.readTree(entry.definition()).path("value").stringValue(""));
-    Stream<String> config = packages.stream().flatMap(spec -> spec.configMap().values().stream());
+            .flatMap(
+                entry ->
+                    sensitiveLines(
+                        entry.name(),
+                        JSON.readTree(entry.definition()).path("value").stringValue("")));
+    Stream<String> config =
+        packages.stream()
+            .flatMap(spec -> spec.configMap().entrySet().stream())
+            .flatMap(file -> sensitiveLines(file.getKey(), file.getValue()));
     return new Redaction(
         Stream.concat(env, config)
-            .flatMap(String::lines)
-            .map(String::strip)
-            .filter(line -> line.length() >= MIN_LENGTH)
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList());
+  }
+
+  /// A password can be an ordinary word, so the name of the variable or file counts too.
+  static Stream<String> sensitiveLines(String name, String value) {
+    return value
+        .lines()
+        .map(String::strip)
+        .filter(line -> line.length() >= MIN_LENGTH)
+        .filter(
+            line ->
+                CREDENTIAL.matcher(name + " " + line).find()
+                    || !SEPARATOR.splitAsStream(line).allMatch(WORD_OR_NUMBER.asMatchPredicate()));
   }
 
   String apply(String text) {
