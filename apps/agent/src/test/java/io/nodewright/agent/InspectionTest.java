@@ -50,12 +50,16 @@ class InspectionTest {
   }
 
   private void asks(String... scripts) throws IOException {
+    optionalSteps("needs-interrupt", scripts);
+  }
+
+  private void optionalSteps(String mode, String... scripts) throws IOException {
     StringBuilder steps = new StringBuilder();
     for (int i = 0; i < scripts.length; i++) {
       host.script("ask" + i + ".sh", scripts[i]);
       steps.append(i == 0 ? "" : ", ").append(aStep("ask" + i + ".sh").json());
     }
-    host.config(anApplyPackage().with("optional_modes", "{\"needs-interrupt\": [" + steps + "]}"));
+    host.config(anApplyPackage().with("optional_modes", "{\"" + mode + "\": [" + steps + "]}"));
   }
 
   private void install() {
@@ -237,5 +241,44 @@ class InspectionTest {
     RunResult run = host.run("apply");
     assertEquals(exit, run.exit());
     assertTrue(run.stderr().contains(message), run::stderr);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo clean, echo clean, CLEAN",
+    "echo clean, echo outdated, OUTDATED",
+    "echo outdated, echo drifted, DRIFTED",
+    "exit 1, echo outdated, OUTDATED",
+    "echo clean, echo drifted; exit 1, UNKNOWN",
+    "echo clean, echo live, UNKNOWN",
+    "echo clean, true, UNKNOWN"
+  })
+  void recheckStepsReplaceTheChecks(String first, String second, Result result) throws IOException {
+    install();
+    host.script("a_check.sh", "exit 1");
+    optionalSteps("recheck", first, second);
+    assertEquals(result, inspect("recheck").result());
+  }
+
+  @Test
+  void filesAreComparedBesideRecheckSteps() throws IOException {
+    optionalSteps("recheck", "echo 2 updates; echo outdated");
+    assertEquals(
+        "result=drifted\n  /etc/managed.conf is missing\n  2 updates\n", inspect("recheck").text());
+  }
+
+  @Test
+  void aReportHasNoSecretAndMaskingChangesNoAnswer() throws IOException {
+    host.set("NODEWRIGHT_SECRET_ENV", "KEY").set("KEY", "live");
+    asks("echo $KEY");
+    assertEquals("result=live\n  *****\n", inspect("needs-interrupt").text());
+  }
+
+  @Test
+  void aReportQuotesNothingIfThatIsTurnedOff() throws IOException {
+    install();
+    host.set("NODEWRIGHT_QUOTE_OUTPUT", "false");
+    optionalSteps("recheck", "echo private; echo drifted");
+    assertEquals(List.of("step \"ask0.sh\" answered drifted"), inspect("recheck").details());
   }
 }

@@ -238,7 +238,7 @@ class RunOrderTest {
   }
 
   @Test
-  @DisplayName("the ERROR line and termination log name the stage, step, exit code and log")
+  @DisplayName("the ERROR line and termination log name the step, exit code and log")
   void failedStep() throws IOException {
     Files.writeString(host.container.terminationLog(), "x".repeat(5000));
     host.script("b.sh", "exit 9");
@@ -247,11 +247,11 @@ class RunOrderTest {
     assertEquals(1, result.errors().size());
     String error = result.errors().getFirst();
     String log = TestHost.LOGS + "/tuning/1.1.6/";
-    String cause = "step \"b.sh\": step failed";
+    String cause = "step \"b.sh\" exited with 9";
     String details = " stage=\"apply\" step=\"b.sh\" exit_code=\"9\" accepted=\"0\" log=\"" + log;
     assertTrue(error.contains("msg=\"" + cause + "\"" + details), error);
     String terminationMessage = Files.readString(host.container.terminationLog());
-    assertTrue(terminationMessage.startsWith(cause + details), terminationMessage);
+    assertTrue(terminationMessage.startsWith(cause + " log=\"" + log), terminationMessage);
     String path = error.substring(error.indexOf("log=\"") + 5, error.length() - 1);
     assertTrue(host.exists(path), path);
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A list of steps in config.json: a stage, the check of a stage, or `needs-interrupt`.
+/// A list of steps in config.json: a stage, the check of a stage, or an inspection.
 public enum Mode {
   UNINSTALL("uninstall"),
   UNINSTALL_CHECK("uninstall-check"),
@@ -17,7 +17,8 @@ public enum Mode {
   INTERRUPT("interrupt"),
   POST_INTERRUPT("post-interrupt"),
   POST_INTERRUPT_CHECK("post-interrupt-check"),
-  NEEDS_INTERRUPT("needs-interrupt");
+  NEEDS_INTERRUPT("needs-interrupt"),
+  RECHECK("recheck");
 
   private final String id;
 
@@ -53,7 +54,8 @@ public enum Mode {
   public boolean isCheck() {
     return switch (this) {
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK, POST_INTERRUPT_CHECK -> true;
-      case UNINSTALL, UPGRADE, APPLY, CONFIG, INTERRUPT, POST_INTERRUPT, NEEDS_INTERRUPT -> false;
+      case UNINSTALL, UPGRADE, APPLY, CONFIG, INTERRUPT, POST_INTERRUPT -> false;
+      case NEEDS_INTERRUPT, RECHECK -> false;
     };
   }
 
@@ -67,14 +69,14 @@ public enum Mode {
       case CONFIG -> Optional.of(CONFIG_CHECK);
       case POST_INTERRUPT -> Optional.of(POST_INTERRUPT_CHECK);
       case UNINSTALL_CHECK, UPGRADE_CHECK, APPLY_CHECK, CONFIG_CHECK -> Optional.empty();
-      case INTERRUPT, POST_INTERRUPT_CHECK, NEEDS_INTERRUPT -> Optional.empty();
+      case INTERRUPT, POST_INTERRUPT_CHECK, NEEDS_INTERRUPT, RECHECK -> Optional.empty();
     };
   }
 
   /// Whether released agents and upstream's reject the mode, so that it belongs in
   /// `optional_modes`.
   public boolean optional() {
-    return this == NEEDS_INTERRUPT;
+    return this == NEEDS_INTERRUPT || this == RECHECK;
   }
 
   /// The top-level field of config.json that holds its steps.

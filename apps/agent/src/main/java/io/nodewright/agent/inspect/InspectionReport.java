@@ -30,6 +30,8 @@ public record InspectionReport(Result result, List<String> details, boolean fail
     INTERRUPT,
     CLEAN,
     DRIFTED,
+    /// Drift that recurs in normal operation, such as new OS updates.
+    OUTDATED,
     UNKNOWN;
 
     public String word() {

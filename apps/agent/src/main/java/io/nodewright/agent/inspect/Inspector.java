@@ -13,11 +13,11 @@ import io.nodewright.agent.step.CapturedStep;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 
 /// Carries out an [Inspection] of a package whose config.json is valid.
 public record Inspector(
@@ -64,57 +64,105 @@ public record Inspector(
     Result strongest = Result.LIVE;
     List<String> details = new ArrayList<>();
     for (Step step : steps) {
-      CapturedStep ran = capture(Mode.NEEDS_INTERRUPT, step);
-      if (!ran.succeeded()) {
-        return InspectionReport.error(Inspection.NEEDS_INTERRUPT, ran.describe());
+      InspectionReport answer =
+          answerOf(
+              Inspection.NEEDS_INTERRUPT,
+              capture(Mode.NEEDS_INTERRUPT, step),
+              List.of(Result.LIVE, Result.DRAIN, Result.INTERRUPT));
+      if (answer.failed()) {
+        return answer;
       }
-      Optional<Result> answer =
-          Result.of(ran.lastStdoutLine())
-              .filter(List.of(Result.LIVE, Result.DRAIN, Result.INTERRUPT)::contains);
-      if (answer.isEmpty()) {
-        return InspectionReport.error(
-            Inspection.NEEDS_INTERRUPT,
-            List.of(
-                "step \"%s\" must end its stdout with the line live, drain or interrupt, not \"%s\""
-                    .formatted(step.path(), ran.lastStdoutLine())));
-      }
-      strongest = answer.get().compareTo(strongest) > 0 ? answer.get() : strongest;
-      ran.output().stream().filter(line -> !line.equals(answer.get().word())).forEach(details::add);
+      strongest = answer.result().compareTo(strongest) > 0 ? answer.result() : strongest;
+      details.addAll(answer.details());
     }
     return InspectionReport.of(strongest, details);
   }
 
-  /// Drift that one check has found stands, even if another could not run.
+  /// The last line of a successful step's stdout, explained by the rest of its output.
+  private static InspectionReport answerOf(
+      Inspection inspection, CapturedStep ran, List<Result> possible) {
+    if (!ran.succeeded()) {
+      return InspectionReport.error(inspection, ran.describe());
+    }
+    List<String> details = new ArrayList<>(ran.output());
+    Optional<Result> answer = Result.of(ran.lastStdoutLine()).filter(possible::contains);
+    if (answer.isEmpty()) {
+      details.add(
+          "step \"%s\" must end its stdout with one of the lines %s"
+              .formatted(
+                  ran.step().path(),
+                  String.join(", ", possible.stream().map(Result::word).toList())));
+      return InspectionReport.error(inspection, details);
+    }
+    details.removeIf(answer.get().word()::equals);
+    return InspectionReport.of(answer.get(), details);
+  }
+
   private InspectionReport recheck(List<Mode> stages) throws AgentFailure {
     requireConfigFiles();
     RootDirComparison files = RootDirComparison.of(context.root(), context.copy());
-    List<String> drift = new ArrayList<>(abridged(files.differences()));
-    List<String> unknown = new ArrayList<>(abridged(files.unreadable()));
-    int checked = files.files();
+    // A set, because one script is often the check of several stages.
+    SequencedSet<InspectionReport> found = new LinkedHashSet<>();
+    if (!files.differences().isEmpty()) {
+      found.add(InspectionReport.of(Result.DRIFTED, abridged(files.differences())));
+    }
+    if (!files.unreadable().isEmpty()) {
+      found.add(InspectionReport.error(Inspection.RECHECK, abridged(files.unreadable())));
+    }
+    found.addAll(config.steps(Mode.RECHECK).isEmpty() ? runChecks(stages) : runRecheckSteps());
+    if (found.isEmpty() && files.files() == 0) {
+      return InspectionReport.error(
+          Inspection.RECHECK,
+          List.of("the package has no check step for these stages, and no root_dir file"));
+    }
+    return worst(found);
+  }
+
+  private List<InspectionReport> runChecks(List<Mode> stages) throws AgentFailure {
+    List<InspectionReport> found = new ArrayList<>();
     for (Mode stage : stages) {
       Mode check = stage.check().orElseThrow();
       for (Step step : config.steps(check)) {
         CapturedStep ran = capture(check, step);
-        checked++;
-        if (!ran.succeeded()) {
-          List<String> lines = ran.outcome() instanceof StepOutcome.Exited ? drift : unknown;
-          // One script is often the check of several stages.
-          if (Collections.indexOfSubList(lines, ran.describe()) < 0) {
-            lines.addAll(ran.describe());
-          }
-        }
+        found.add(
+            ran.outcome() instanceof StepOutcome.Exited
+                ? InspectionReport.of(
+                    ran.succeeded() ? Result.CLEAN : Result.DRIFTED, ran.describe())
+                : InspectionReport.error(Inspection.RECHECK, ran.describe()));
       }
     }
-    if (!drift.isEmpty()) {
-      drift.addAll(unknown);
-      return InspectionReport.of(Result.DRIFTED, drift);
+    return found;
+  }
+
+  private List<InspectionReport> runRecheckSteps() throws AgentFailure {
+    List<InspectionReport> found = new ArrayList<>();
+    for (Step step : config.steps(Mode.RECHECK)) {
+      InspectionReport answer =
+          answerOf(
+              Inspection.RECHECK,
+              capture(Mode.RECHECK, step),
+              List.of(Result.CLEAN, Result.DRIFTED, Result.OUTDATED));
+      String fallback = "step \"%s\" answered %s".formatted(step.path(), answer.result().word());
+      found.add(
+          answer.details().isEmpty()
+              ? InspectionReport.of(answer.result(), List.of(fallback))
+              : answer);
     }
-    if (checked == 0) {
-      unknown.add("the package has no check step for these stages, and no root_dir file");
-    }
-    return unknown.isEmpty()
+    return found;
+  }
+
+  /// Drift that one check has found stands, even if another could not run.
+  private static InspectionReport worst(SequencedSet<InspectionReport> found) {
+    List<InspectionReport> problems =
+        Stream.of(Result.DRIFTED, Result.OUTDATED, Result.UNKNOWN)
+            .flatMap(result -> found.stream().filter(each -> each.result() == result))
+            .toList();
+    return problems.isEmpty()
         ? InspectionReport.of(Result.CLEAN, List.of())
-        : InspectionReport.error(Inspection.RECHECK, unknown);
+        : new InspectionReport(
+            problems.getFirst().result(),
+            problems.stream().flatMap(each -> each.details().stream()).toList(),
+            problems.getFirst().failed());
   }
 
   private static List<String> abridged(List<String> files) {

@@ -6,6 +6,7 @@ import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.LogField;
+import io.nodewright.agent.step.AgentOutput;
 import io.nodewright.agent.step.ProgramRunner;
 import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
@@ -40,7 +41,12 @@ record HostCommandRunner(String type, StepContext context, AgentLog messages) {
             command.arguments(),
             context.stepEnvironment());
     return new ProgramRunner(context, messages)
-        .run(program, found.get().file(), place, LogField.of("command", command.line()), log);
+        .run(
+            program,
+            found.get().file(),
+            place,
+            LogField.of("command", command.line()),
+            new AgentOutput(context, log));
   }
 
   /// The path to execute. In prefix mode (no chroot), symlinks are resolved first, because an

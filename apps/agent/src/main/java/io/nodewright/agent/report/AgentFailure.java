@@ -9,26 +9,28 @@ public final class AgentFailure extends Exception {
 
   private final String text;
   private final transient List<LogField> details;
+  private final transient List<LogField> essentials;
 
-  private AgentFailure(String text, List<LogField> details) {
+  private AgentFailure(String text, List<LogField> details, List<LogField> essentials) {
     super(text, null, false, false);
     this.text = text;
     this.details = List.copyOf(details);
+    this.essentials = List.copyOf(essentials);
   }
 
   public static AgentFailure of(String text) {
-    return new AgentFailure(text, List.of());
+    return new AgentFailure(text, List.of(), List.of());
   }
 
-  /// A step failure. The message is prefixed with `step "<path>"`.
-  public static AgentFailure ofStep(String path, String text, List<LogField> details) {
-    String name = "step \"" + path + "\"";
-    return new AgentFailure(text.startsWith(name) ? text : name + ": " + text, details);
+  /// A step failure, whose `text` names the step and how it ended.
+  public static AgentFailure ofStep(
+      String text, List<LogField> details, List<LogField> essentials) {
+    return new AgentFailure(text, details, essentials);
   }
 
   /// An interrupt failure. The message is prefixed with `interrupt "<type>"`.
   public static AgentFailure ofInterrupt(String type, String text, List<LogField> details) {
-    return new AgentFailure("interrupt \"" + type + "\": " + text, details);
+    return new AgentFailure("interrupt \"" + type + "\": " + text, details, details);
   }
 
   public String text() {
@@ -38,5 +40,10 @@ public final class AgentFailure extends Exception {
   /// Log fields such as the stage, step and exit code, in print order.
   public List<LogField> details() {
     return details;
+  }
+
+  /// The fields that the termination message has too.
+  List<LogField> essentials() {
+    return essentials;
   }
 }

@@ -47,7 +47,7 @@ public final class AgentLog {
   public void failed(AgentFailure failure) {
     line("ERROR", failure.text(), failure.details());
     StringBuilder cause = new StringBuilder(LineEscaper.of(failure.text()));
-    append(cause, failure.details());
+    append(cause, failure.essentials());
     terminationMessage(cause.toString());
   }
 

@@ -1,27 +1,92 @@
 package io.nodewright.agent.step;
 
+import io.nodewright.agent.config.Step;
 import io.nodewright.agent.process.OutputSink;
 import io.nodewright.agent.record.StepLog;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/// Forwards a child's stdout and stderr unchanged to the agent's own, and copies both to a log.
-public record AgentOutput(OutputStream stdout, OutputStream stderr, StepLog log)
-    implements OutputSink {
+/// Forwards a child's stdout and stderr to the agent's own and to a log, with secrets masked. Keeps
+/// their last lines for messages.
+public final class AgentOutput implements OutputSink {
+  /// Set to `false`, in the resource's or the step's `env`, to keep output out of messages.
+  private static final String QUOTE = "NODEWRIGHT_QUOTE_OUTPUT";
+
+  private final StepContext context;
+  private final StepLog log;
+  private final SecretMask stdoutMask;
+  private final SecretMask stderrMask;
+  private final OutputTail unmaskedStdout = new OutputTail();
+  private final OutputTail errors = new OutputTail();
+  private final OutputTail both = new OutputTail();
+
+  public AgentOutput(StepContext context, StepLog log) {
+    this.context = context;
+    this.log = log;
+    this.stdoutMask =
+        new SecretMask(
+            context.ownEnvironment(), (masked, count) -> forward(context.stdout(), masked, count));
+    this.stderrMask = new SecretMask(context.ownEnvironment(), this::forwardError);
+  }
 
   @Override
   public void stdout(byte[] bytes, int count) throws IOException {
-    pass(stdout, bytes, count);
+    unmaskedStdout.append(bytes, count);
+    stdoutMask.write(bytes, count);
   }
 
   @Override
   public void stderr(byte[] bytes, int count) throws IOException {
-    pass(stderr, bytes, count);
+    stderrMask.write(bytes, count);
   }
 
-  private void pass(OutputStream stream, byte[] bytes, int count) throws IOException {
-    log.write(bytes, count);
-    stream.write(bytes, 0, count);
+  /// Forwards what the masks have held back. Call once the child has ended.
+  void finish() throws IOException {
+    stdoutMask.finish();
+    stderrMask.finish();
+  }
+
+  private void forwardError(byte[] masked, int count) throws IOException {
+    errors.append(masked, count);
+    forward(context.stderr(), masked, count);
+  }
+
+  private void forward(OutputStream stream, byte[] masked, int count) throws IOException {
+    both.append(masked, count);
+    log.write(masked, count);
+    stream.write(masked, 0, count);
     stream.flush();
+  }
+
+  /// Not masked, because a secret may happen to be part of a step's answer. Never show it.
+  String lastStdoutLine() {
+    List<String> lines = unmaskedStdout.lines();
+    return lines.isEmpty() ? "" : lines.getLast();
+  }
+
+  /// The last lines of both streams; empty if the step must not be quoted.
+  List<String> lastLines(Step step) {
+    return quotable(step) ? both.lines() : List.of();
+  }
+
+  /// The last line of stderr, or else of stdout; empty if the step must not be quoted.
+  Optional<String> errorLine(Step step) {
+    return quotable(step) ? lastMessage(errors).or(() -> lastMessage(both)) : Optional.empty();
+  }
+
+  /// Skips the trace of `set -x`, whose last line is usually just the `exit`.
+  private static Optional<String> lastMessage(OutputTail tail) {
+    return tail.lines().reversed().stream().filter(line -> !line.matches("[+]+ .*")).findFirst();
+  }
+
+  private boolean quotable(Step step) {
+    return allowsQuotes(context.ownEnvironment()) && allowsQuotes(step.env());
+  }
+
+  private static boolean allowsQuotes(Map<String, String> environment) {
+    return Boolean.parseBoolean(environment.getOrDefault(QUOTE, "true"));
   }
 }

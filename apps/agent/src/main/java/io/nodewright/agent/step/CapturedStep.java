@@ -2,7 +2,6 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.config.Mode;
 import io.nodewright.agent.config.Step;
-import io.nodewright.agent.process.SignalName;
 import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.report.AgentFailure;
 import io.nodewright.agent.report.AgentLog;
@@ -12,8 +11,8 @@ import java.util.Optional;
 
 /// A step that has run without a completion marker or a host log, and the end of its output.
 ///
-/// @param lastStdoutLine the last line that is not blank, stripped; empty if there is none
-/// @param output the last lines of stdout and stderr
+/// @param lastStdoutLine the last line that is not blank, or empty; not masked, so never show it
+/// @param output the last lines of stdout and stderr that may be quoted
 public record CapturedStep(
     Step step, StepOutcome outcome, String lastStdoutLine, List<String> output) {
 
@@ -26,23 +25,15 @@ public record CapturedStep(
   /// @throws AgentFailure if stdout cannot be written
   public static CapturedStep run(Mode mode, Step step, StepContext context, AgentLog messages)
       throws AgentFailure {
-    OutputTail stdout = new OutputTail();
-    OutputTail both = new OutputTail();
+    AgentOutput output = new AgentOutput(context, new StepLog.Disabled());
     StepHeader.print(context.stdout(), mode, step, new PackageVersionsForStep.None());
-    StepRun run =
-        stepRun(
-            context.withOutput(
-                stdout.recording(both.recording(context.stdout())),
-                both.recording(context.stderr())),
-            messages);
+    StepRun run = stepRun(context, messages);
     StepOutcome outcome =
         switch (run.prepare(step)) {
           case StepRun.Prepared.CannotStart(var notStarted) -> notStarted;
-          case StepRun.Prepared.Ready ready -> run.run(step, ready, new StepLog.Disabled());
+          case StepRun.Prepared.Ready ready -> run.run(step, ready, output);
         };
-    List<String> printed = stdout.lines();
-    return new CapturedStep(
-        step, outcome, printed.isEmpty() ? "" : printed.getLast(), both.lines());
+    return new CapturedStep(step, outcome, output.lastStdoutLine(), output.lastLines(step));
   }
 
   /// Why the step could not start, as far as that is known without starting it.
@@ -63,17 +54,8 @@ public record CapturedStep(
 
   /// The end of the step's output, followed by how it ended.
   public List<String> describe() {
-    String name = "step \"" + step.path() + "\"";
     List<String> lines = new ArrayList<>(output);
-    lines.add(
-        switch (outcome) {
-          case StepOutcome.Exited(int code) -> name + " exited with " + code;
-          case StepOutcome.Killed(int signal) -> name + " was killed by " + SignalName.of(signal);
-          case StepOutcome.NotStarted(String cause) ->
-              AgentFailure.ofStep(step.path(), cause, List.of()).text();
-          case StepOutcome.OutputLost(String cause) ->
-              name + ": output cannot be forwarded: " + cause;
-        });
+    lines.add(outcome.describe(step));
     return lines;
   }
 }

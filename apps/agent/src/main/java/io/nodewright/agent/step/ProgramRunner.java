@@ -5,9 +5,10 @@ import io.nodewright.agent.process.Command;
 import io.nodewright.agent.process.ExitStatus;
 import io.nodewright.agent.process.LaunchResult;
 import io.nodewright.agent.process.ProcessResult;
-import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.report.AgentLog;
+import io.nodewright.agent.report.IoErrorMessages;
 import io.nodewright.agent.report.LogField;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -22,7 +23,7 @@ public record ProgramRunner(StepContext context, AgentLog messages) {
   /// @param file its path in the container, used to diagnose why it cannot be executed
   /// @param subject identifies it in log messages, such as `step="a.sh"`
   public StepOutcome run(
-      Command program, Path file, StepRoot place, LogField subject, StepLog log) {
+      Command program, Path file, StepRoot place, LogField subject, AgentOutput output) {
     LaunchResult start;
     try {
       start = ChildLauncher.start(program);
@@ -34,8 +35,13 @@ public record ProgramRunner(StepContext context, AgentLog messages) {
           new StepOutcome.NotStarted(
               ExecFailureDiagnosis.text(refused, subject.value(), file, place, context.root()));
       case LaunchResult.Running(var child) -> {
-        AgentOutput output = new AgentOutput(context.stdout(), context.stderr(), log);
-        yield outcome(subject, child.follow(output, HELD_OUTPUT));
+        ProcessResult result = child.follow(output, HELD_OUTPUT);
+        try {
+          output.finish();
+        } catch (IOException e) {
+          yield new StepOutcome.OutputLost(IoErrorMessages.of(e));
+        }
+        yield outcome(subject, result);
       }
     };
   }

@@ -65,7 +65,7 @@ public final class StepCompletionTracker {
         history.record(VersionHistory.UNINSTALLED);
         stale.removeBefore(mode);
       }
-      case CONFIG_CHECK, POST_INTERRUPT_CHECK, NEEDS_INTERRUPT -> {}
+      case CONFIG_CHECK, POST_INTERRUPT_CHECK, NEEDS_INTERRUPT, RECHECK -> {}
       case APPLY, CONFIG, UPGRADE, UNINSTALL, INTERRUPT, POST_INTERRUPT -> {}
     }
   }

@@ -28,11 +28,6 @@ public record StepContext(
     stepEnvironment = Collections.unmodifiableMap(new LinkedHashMap<>(stepEnvironment));
   }
 
-  StepContext withOutput(OutputStream out, OutputStream err) {
-    return new StepContext(
-        root, rootMode, copy, tempFiles, ownEnvironment, stepEnvironment, out, err);
-  }
-
   /// The root that a step runs in. Prefix mode never chroots, even for on-host steps.
   public StepRoot stepRoot(boolean onHost) {
     String path = root.path().toString();

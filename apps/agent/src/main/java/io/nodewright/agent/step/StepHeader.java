@@ -8,7 +8,6 @@ import io.nodewright.agent.report.IoErrorMessages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /// The line printed to stdout before each step runs. Other programs parse it.
 final class StepHeader {
@@ -21,8 +20,9 @@ final class StepHeader {
       stdout.write(of(mode, step, versions).getBytes(StandardCharsets.UTF_8));
       stdout.flush();
     } catch (IOException e) {
-      throw AgentFailure.ofStep(
-          step.path(), "output cannot be written: " + IoErrorMessages.of(e), List.of());
+      throw AgentFailure.of(
+          "step \"%s\": output cannot be written: %s"
+              .formatted(step.path(), IoErrorMessages.of(e)));
     }
   }
 

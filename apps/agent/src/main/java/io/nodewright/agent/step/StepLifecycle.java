@@ -18,6 +18,9 @@ import java.util.List;
 /// deletes old logs.
 record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog messages) {
 
+  /// Leaves room for the name of the step in conditions and events.
+  private static final int MAX_QUOTED = 300;
+
   /// Check steps write no completion marker.
   static final SuccessRecorder NOTHING_TO_RECORD = () -> {};
 
@@ -36,7 +39,7 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
     StepHeader.print(stepRun.context().stdout(), mode, step, stepRun.versions());
     switch (stepRun.prepare(step)) {
       case StepRun.Prepared.CannotStart(var outcome) ->
-          throw failed(step, outcome, new StepLog.Disabled()); // never started, so no log
+          throw failed(step, outcome, outcome.describe(step), new StepLog.Disabled());
       case StepRun.Prepared.Ready ready -> run(step, ready, record);
     }
   }
@@ -44,10 +47,11 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
   private void run(Step step, StepRun.Prepared.Ready ready, SuccessRecorder record)
       throws AgentFailure, StepFailedException {
     StepLog log = logs.openForStep(step.path());
-    StepOutcome outcome = stepRun.run(step, ready, log);
+    AgentOutput output = new AgentOutput(stepRun.context(), log);
+    StepOutcome outcome = stepRun.run(step, ready, output);
     if (!outcome.success(step)) {
       closeQuietly(log);
-      throw failed(step, outcome, log);
+      throw failed(step, outcome, message(step, outcome, output), log);
     }
     try {
       record.write();
@@ -73,25 +77,32 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
     }
   }
 
-  private StepFailedException failed(Step step, StepOutcome outcome, StepLog log) {
+  /// Leads with the step's own error line, unless something else ended the step.
+  private static String message(Step step, StepOutcome outcome, AgentOutput output) {
+    String ending = outcome.describe(step);
+    return output
+        .errorLine(step)
+        .filter(_ -> outcome instanceof StepOutcome.Exited)
+        .map(line -> line.length() > MAX_QUOTED ? line.substring(0, MAX_QUOTED) + "..." : line)
+        .map(line -> line + " (" + ending + ")")
+        .orElse(ending);
+  }
+
+  private StepFailedException failed(Step step, StepOutcome outcome, String text, StepLog log) {
     List<LogField> details = new ArrayList<>();
     details.add(LogField.of("stage", mode.id()));
     details.add(LogField.of("step", step.path()));
-    String text =
-        switch (outcome) {
-          case StepOutcome.Exited(int code) -> {
-            details.add(LogField.of("exit_code", Integer.toString(code)));
-            yield "step failed";
-          }
-          case StepOutcome.Killed(int signal) -> {
-            details.add(LogField.of("signal", SignalName.of(signal)));
-            yield "step failed";
-          }
-          case StepOutcome.NotStarted(String cause) -> cause;
-          case StepOutcome.OutputLost(String cause) -> "output cannot be forwarded: " + cause;
-        };
+    switch (outcome) {
+      case StepOutcome.Exited(int code) ->
+          details.add(LogField.of("exit_code", Integer.toString(code)));
+      case StepOutcome.Killed(int signal) ->
+          details.add(LogField.of("signal", SignalName.of(signal)));
+      case StepOutcome.NotStarted _, StepOutcome.OutputLost _ -> {}
+    }
     details.add(LogField.of("accepted", step.acceptedCodes()));
     details.add(LogField.of("log", log.hostPath().orElse("none")));
-    return new StepFailedException(AgentFailure.ofStep(step.path(), text, details));
+    return new StepFailedException(
+        AgentFailure.ofStep(
+            text, details, log.hostPath().stream().map(path -> LogField.of("log", path)).toList()));
   }
 }

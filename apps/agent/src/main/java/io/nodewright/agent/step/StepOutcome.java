@@ -1,6 +1,7 @@
 package io.nodewright.agent.step;
 
 import io.nodewright.agent.config.Step;
+import io.nodewright.agent.process.SignalName;
 
 /// How a step or interrupt command ended.
 public sealed interface StepOutcome {
@@ -18,5 +19,20 @@ public sealed interface StepOutcome {
   /// Whether the step exited with one of its accepted codes.
   default boolean success(Step step) {
     return this instanceof Exited(int code) && step.returnCodes().contains((long) code);
+  }
+
+  /// How the step ended, such as `step "a.sh" exited with 3`.
+  default String describe(Step step) {
+    String name = "step \"" + step.path() + "\"";
+    return switch (this) {
+      case Exited(int code) ->
+          name
+              + " exited with "
+              + code
+              + (step.returnCodes().contains(0L) ? "" : ", and accepts " + step.acceptedCodes());
+      case Killed(int signal) -> name + " was killed by " + SignalName.of(signal);
+      case NotStarted(String cause) -> cause.startsWith(name) ? cause : name + ": " + cause;
+      case OutputLost(String cause) -> name + ": output cannot be forwarded: " + cause;
+    };
   }
 }

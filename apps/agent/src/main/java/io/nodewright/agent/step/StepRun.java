@@ -2,7 +2,6 @@ package io.nodewright.agent.step;
 
 import io.nodewright.agent.config.Step;
 import io.nodewright.agent.process.Command;
-import io.nodewright.agent.record.StepLog;
 import io.nodewright.agent.report.AgentLog;
 import io.nodewright.agent.report.LogField;
 import java.util.LinkedHashMap;
@@ -53,14 +52,14 @@ record StepRun(StepContext context, PackageVersionsForStep versions, AgentLog me
     return new Prepared.CannotStart(new StepOutcome.NotStarted(cause));
   }
 
-  StepOutcome run(Step step, Prepared.Ready ready, StepLog log) {
+  StepOutcome run(Step step, Prepared.Ready ready, AgentOutput output) {
     return new ProgramRunner(context, messages)
         .run(
             ready.command(),
             ready.file().file(),
             ready.place(),
             LogField.of("step", step.path()),
-            log);
+            output);
   }
 
   /// Precedence, lowest first: the container's variables, the step's `env`, the agent's variables.

@@ -161,11 +161,10 @@ public record Evidence(
                   String message,
                   Instant _)
           && exitCode != 0) {
-        String what =
-            message.isBlank()
-                ? "exit code " + exitCode + (reason.isEmpty() ? "" : " (" + reason + ")")
-                : message.strip();
-        return "container " + container.name() + ": " + what;
+        return message.isBlank()
+            ? "container %s: exit code %s%s"
+                .formatted(container.name(), exitCode, reason.isEmpty() ? "" : " (" + reason + ")")
+            : message.strip() + " [container " + container.name() + "]";
       }
     }
     return ofPod(attempt);

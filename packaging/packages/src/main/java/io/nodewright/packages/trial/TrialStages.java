@@ -30,6 +30,10 @@ final class TrialStages {
   private static final Pattern HEADER =
       Pattern.compile("[a-z-]+ (?<path>\\S+) \\[.*] \\[.*] Idempotence[.]\\w+ (True|False)");
 
+  /// Matches the agent's error for a failed step.
+  private static final Pattern STEP_FAILURE =
+      Pattern.compile("agent: msg=\"(?<text>.*)\" stage=\"[a-z-]+\" step=.*");
+
   private final TrialHost host;
   private final TrialPlan plan;
 
@@ -125,7 +129,8 @@ final class TrialStages {
       Optional<InspectionReport> report = InspectionReport.parse(result.stdout());
       if (report.isEmpty()
           || report.get().failed()
-          || report.get().result() == InspectionReport.Result.DRIFTED) {
+          || report.get().result() == InspectionReport.Result.DRIFTED
+          || report.get().result() == InspectionReport.Result.OUTDATED) {
         String why =
             report
                 .map(each -> String.join("\n", each.details()))
@@ -199,7 +204,8 @@ final class TrialStages {
         why.strip());
   }
 
-  /// The steps' output and the agent's errors, without the banner and other log lines.
+  /// The failed step's message, the output and any other errors, without the banner and other log
+  /// lines.
   private static String failureOutput(TrialHost.CommandResult result) {
     int end = result.stdout().lastIndexOf(BANNER_END);
     String out = end < 0 ? result.stdout() : result.stdout().substring(end + BANNER_END.length());
@@ -215,6 +221,11 @@ final class TrialStages {
         .map(line -> line.replaceFirst("^time=\\S+ level=ERROR ", "agent: "))
         .map(line -> line.replaceFirst(" log=\"[^\"]*\"", "")) // deleted with the host
         .forEach(lines::add);
+    Matcher failure = STEP_FAILURE.matcher(lines.isEmpty() ? "" : lines.getLast());
+    if (failure.matches()) {
+      lines.removeLast();
+      lines.addFirst(failure.group("text"));
+    }
     return String.join("\n", lines);
   }
 }

@@ -178,8 +178,7 @@ class TrialRunTest {
     assertEquals(StageOutcome.Verdict.FAILED, outcomes.getLast().verdict());
     String message = outcomes.getLast().message();
     assertTrue(message.contains("demo: wrote /etc/demo/settings\n"), message);
-    assertTrue(message.contains("cannot do this\n"), message);
-    assertTrue(message.contains("agent: msg=") && message.contains("exit_code=\"7\""), message);
+    assertTrue(message.startsWith("cannot do this (step \"config.sh\" exited with 7)\n"), message);
   }
 
   @Test

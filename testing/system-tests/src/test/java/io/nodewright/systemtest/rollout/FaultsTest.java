@@ -68,7 +68,7 @@ class FaultsTest {
   @Test
   void aFailingStepIsNamedAndTheOtherNodeCompletes() {
     cluster.awaitNode("failing", "node-0", Status.COMPLETE);
-    awaitFailure("failing", "node-1", "exit_code=\"7\"");
+    awaitFailure("failing", "node-1", "exited with 7");
   }
 
   @Test
