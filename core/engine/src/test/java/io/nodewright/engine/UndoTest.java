@@ -4,6 +4,7 @@ import static io.nodewright.engine.Fixtures.START;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.Action;
@@ -11,6 +12,7 @@ import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
@@ -247,5 +249,15 @@ class UndoTest extends RevisionFixture {
         .complete("n1", "lib")
         .runToCompletion();
     assertEquals(1, Collections.frequency(ran("n1"), "reboot"));
+  }
+
+  @Test
+  void onlyTheStagesOfARollbackAreMarkedAsSuch() {
+    install(spec(app("1.0.0")));
+    edit(spec(app("2.0.0"))).runToCompletion();
+    assertFalse(fleet.built("n1", "app", Stage.UPGRADE).orElseThrow().rollback());
+    undo(spec(app("1.0.0"))).runToCompletion();
+    assertTrue(fleet.built("n1", "app", Stage.UNINSTALL).orElseThrow().rollback());
+    assertTrue(fleet.built("n1", "app", Stage.APPLY).orElseThrow().rollback());
   }
 }

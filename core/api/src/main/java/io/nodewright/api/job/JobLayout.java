@@ -30,8 +30,17 @@ public final class JobLayout {
   /// The copy container's only environment variable: the host directory to copy the package to.
   public static final String COPY_DIR = "SKYHOOK_DIR";
 
-  /// Makes the agent rerun steps flagged as done. Follows [#OPERATOR_VARIABLES] in `env`.
+  /// Makes the agent rerun steps flagged as done.
   static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
+
+  /// Tells steps that their stage belongs to a rollback.
+  static final String ROLLBACK = "NODEWRIGHT_ROLLBACK";
+
+  /// The comma-separated names of the variables whose values the agent masks.
+  static final String SECRET_ENV = "NODEWRIGHT_SECRET_ENV";
+
+  /// The variables that follow [#OPERATOR_VARIABLES] in the Jobs that need them.
+  static final List<String> OPTIONAL_VARIABLES = List.of(ALWAYS_RUN, ROLLBACK, SECRET_ENV);
 
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 

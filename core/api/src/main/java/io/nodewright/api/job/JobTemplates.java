@@ -60,9 +60,7 @@ final class JobTemplates {
   private static List<EnvEntry> packageEnv(List<EnvVar> all) {
     Set<String> own = new HashSet<>(JobLayout.OPERATOR_VARIABLES);
     int end = all.size();
-    if (end > 1
-        && JobLayout.ALWAYS_RUN.equals(all.get(end - 1).getName())
-        && JobLayout.NODE_ORDER.equals(all.get(end - 2).getName())) {
+    while (end > 0 && JobLayout.OPTIONAL_VARIABLES.contains(all.get(end - 1).getName())) {
       end--;
     }
     while (end > 0 && own.remove(all.get(end - 1).getName())) {

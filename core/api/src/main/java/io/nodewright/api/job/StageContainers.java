@@ -157,9 +157,22 @@ final class StageContainers {
   private List<EnvVar> environment(StageJob stage) {
     List<EnvVar> all = new ArrayList<>();
     stage.spec().env().forEach(each -> all.add(JSON.readValue(each.definition(), EnvVar.class)));
+    String secrets =
+        all.stream()
+            .filter(
+                each ->
+                    each.getValueFrom() != null && each.getValueFrom().getSecretKeyRef() != null)
+            .map(EnvVar::getName)
+            .collect(Collectors.joining(","));
     all.addAll(variables(stage).all());
     if (stage.ignoreMarkers()) {
       all.add(AgentVariables.variable(JobLayout.ALWAYS_RUN, Keys.TRUE));
+    }
+    if (stage.rollback()) {
+      all.add(AgentVariables.variable(JobLayout.ROLLBACK, Keys.TRUE));
+    }
+    if (!secrets.isEmpty()) {
+      all.add(AgentVariables.variable(JobLayout.SECRET_ENV, secrets));
     }
     return all;
   }

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nodewright.engine.action.StageJob;
+import io.nodewright.engine.lifecycle.EnvEntry;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
@@ -21,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.SerializationFeature;
@@ -257,20 +258,7 @@ class StageJobsTest {
   private static Job build(boolean heldConfig, boolean ignoreMarkers) {
     StageJob plain = aStage().stage();
     return new StageJobs(aStage().settings())
-        .build(
-            new StageJob(
-                plain.key(),
-                plain.nodeWrightUid(),
-                plain.generation(),
-                plain.spec(),
-                0,
-                plain.timeout(),
-                3,
-                List.of(),
-                plain.configKeys(),
-                heldConfig,
-                ignoreMarkers,
-                new TreeMap<>()));
+        .build(plain.toBuilder().heldConfig(heldConfig).ignoreMarkers(ignoreMarkers).build());
   }
 
   @Test
@@ -289,5 +277,26 @@ class StageJobsTest {
     assertEquals(
         JobViews.of(build(false, false)).orElseThrow().template(),
         JobViews.of(job).orElseThrow().template());
+  }
+
+  @Test
+  void aJobMatchesItsSpecWithOrWithoutTheOptionalVariables() {
+    EnvEntry secret =
+        new EnvEntry(
+            "KEY",
+            "{\"name\":\"KEY\",\"valueFrom\":{\"secretKeyRef\":{\"key\":\"k\",\"name\":\"s\"}}}");
+    Job job =
+        new StageJobs(aStage().settings())
+            .build(
+                aStage().stage().toBuilder()
+                    .spec(aStage().spec().toBuilder().env(List.of(secret)).build())
+                    .rollback(true)
+                    .build());
+    List<EnvVar> env = job.getSpec().getTemplate().getSpec().getInitContainers().get(1).getEnv();
+    assertEquals(List.of(secret), JobViews.of(job).orElseThrow().template().env());
+
+    assertEquals(new EnvVar("NODEWRIGHT_SECRET_ENV", "KEY", null), env.removeLast());
+    assertEquals(new EnvVar("NODEWRIGHT_ROLLBACK", "true", null), env.removeLast());
+    assertEquals(List.of(secret), JobViews.of(job).orElseThrow().template().env());
   }
 }

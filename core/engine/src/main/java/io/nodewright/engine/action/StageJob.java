@@ -23,6 +23,7 @@ import java.util.TreeSet;
 /// @param heldConfig whether `spec` has an earlier generation's config, because a `configMap` edit
 ///   is held back or the operator has rolled back
 /// @param ignoreMarkers whether the agent must rerun steps that it has marked as done
+/// @param rollback whether the stage belongs to a rollback
 /// @param pulledImages the digest of each image that a preflight has pulled to the node
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
@@ -38,9 +39,10 @@ public record StageJob(
     SortedSet<String> configKeys,
     boolean heldConfig,
     boolean ignoreMarkers,
+    boolean rollback,
     SortedMap<String, String> pulledImages) {
 
-  /// A stage with `heldConfig` and `ignoreMarkers` both false.
+  /// A stage with `heldConfig`, `ignoreMarkers` and `rollback` all false.
   public StageJob(
       JobKey key,
       String nodeWrightUid,
@@ -61,6 +63,7 @@ public record StageJob(
         backoffLimit,
         additionalTolerations,
         configKeys,
+        false,
         false,
         false,
         ByName.empty());

@@ -245,6 +245,7 @@ public final class StageStarter {
             .heldConfig(
                 !spec.checksum().equals(wanted.checksum()) || context.view().rollback().automatic())
             .ignoreMarkers(ignoresMarkers(spec, record) || node.inspections(spec).drifted())
+            .rollback(context.view().rollback().active() || spec.undo() != PackageSpec.Undo.NONE)
             .pulledImages(node.inspections(spec).pulledImages())
             .build());
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
