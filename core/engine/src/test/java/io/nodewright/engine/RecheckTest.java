@@ -34,7 +34,13 @@ class RecheckTest extends InspectionFixture {
     return app("1.0.0").recheck(HOUR);
   }
 
+  /// The nodes report this result until they are repaired.
   private void report(String result, String... nodes) {
+    Stream.of(nodes).forEach(fleet.hosts()::repairable);
+    keepReporting(result, nodes);
+  }
+
+  private void keepReporting(String result, String... nodes) {
     Stream.of(nodes)
         .forEach(
             node ->
@@ -317,7 +323,7 @@ class RecheckTest extends InspectionFixture {
   void aLiveRepairIsNotCleanUntilThePostInterruptChecksPass() {
     install(spec(checked().repairing().whenRequired()));
     fleet.hosts().answer("n1", "live", "live");
-    report("drifted", "n1");
+    keepReporting("drifted", "n1");
     verify("n1").runToCompletion();
     assertEquals("RepairsExhausted", drifted().reason());
     assertTrue(
@@ -327,5 +333,27 @@ class RecheckTest extends InspectionFixture {
                     action instanceof Action.CreateInspectionJob(var job)
                         && job.key().inspection() == Inspection.RECHECK
                         && !job.stages().contains(Stage.POST_INTERRUPT)));
+  }
+
+  @Test
+  void regularUpdatesNeverExhaustTheRepairsEvenWithFailedChecksBetween() {
+    install(spec(checked().repairing()));
+    for (int i = 0; i < 5; i++) {
+      report("unknown", "n1");
+      verify("n1").runToCompletion();
+      report("outdated", "n1");
+      runFor(HOUR);
+    }
+    assertEquals(5, cordons().size());
+    assertEquals("Clean", drifted().reason());
+  }
+
+  @Test
+  void anUpdateThatNoRepairInstallsExhaustsThem() {
+    install(spec(checked().repairing()));
+    keepReporting("outdated", "n1");
+    runFor(HOUR.multipliedBy(6));
+    assertEquals(3, cordons().size());
+    assertEquals("RepairsExhausted", drifted().reason());
   }
 }

@@ -869,7 +869,10 @@ public final class TestFleet {
               new MetadataView(
                   owner.name(), seen.name(), owner.name() + "-" + seen.name(), "uid", packages));
       case Action.DeleteNodeMetadata(MetadataView seen) -> metadata.remove(seen.name());
-      case Action.CreateStageJob(StageJob job) -> create(job);
+      case Action.CreateStageJob(StageJob job) -> {
+        hosts.started(job.key());
+        create(job);
+      }
       case Action.DeleteJob(JobFacts seen, String _) -> {
         if (slowDeletes) {
           jobs.computeIfPresent(seen.name(), (_, job) -> deleting(job));

@@ -4,13 +4,17 @@ import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.JobTemplate;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// What the agent reports when it inspects a host of a [TestFleet]. By default a package is valid,
 /// needs its interrupt, and has not drifted.
@@ -18,6 +22,7 @@ final class TestHosts {
   static final String DIGEST = "sha256:" + "a".repeat(64);
 
   private final Map<String, String> reports = new HashMap<>();
+  private final Set<String> repairable = new HashSet<>();
 
   /// Sets the agent's termination message.
   TestHosts report(String node, Inspection inspection, String text) {
@@ -29,6 +34,17 @@ final class TestHosts {
   TestHosts answer(String node, String before, String after) {
     return report(node, Inspection.NEEDS_INTERRUPT, "result=" + before)
         .report(node, Inspection.STILL_NEEDS_INTERRUPT, "result=" + after);
+  }
+
+  /// Makes the node's next `apply` remove its drift.
+  void repairable(String node) {
+    repairable.add(node);
+  }
+
+  void started(JobKey job) {
+    if (job.stage() == Stage.APPLY && repairable.remove(job.node())) {
+      reports.remove(job.node() + Inspection.RECHECK);
+    }
   }
 
   static JobFacts job(InspectionJob job, String name, String uid, Instant now) {

@@ -66,7 +66,8 @@ final class InspectionResults {
             Math.max(0, repairs.path("count").intValue(0)),
             repairs.path("running").booleanValue(false),
             RolloutAnnotation.time(repairs.path("last")),
-            RolloutAnnotation.time(repairs.path("round"))));
+            RolloutAnnotation.time(repairs.path("round")),
+            repairs.path("verified").booleanValue(false)));
   }
 
   static void write(NodeInspections inspections, ObjectNode json) {
@@ -90,7 +91,8 @@ final class InspectionResults {
           .put("count", repairs.count())
           .put("running", repairs.running())
           .put("last", Times.text(repairs.last()))
-          .put("round", Times.text(repairs.round()));
+          .put("round", Times.text(repairs.round()))
+          .put("verified", repairs.verified());
     }
   }
 

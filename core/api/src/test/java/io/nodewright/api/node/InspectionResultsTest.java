@@ -15,7 +15,7 @@ class InspectionResultsTest {
         {"inspections":{"app|1.0.0":{\
         "recheck":{"spec":"1f","result":"drifted","since":"2026-03-04T10:00:00Z","at":"2026-03-05T10:00:00Z","message":"a < b"},\
         "images":{"example/app:1.0.0":"sha256:%s"},"requested":1772618400000,"answered":7,\
-        "repairs":{"count":2,"running":true,"last":"2026-03-05T11:00:00Z","round":"2026-03-04T10:00:00Z"}}}}"""
+        "repairs":{"count":2,"running":true,"last":"2026-03-05T11:00:00Z","round":"2026-03-04T10:00:00Z","verified":true}}}}"""
             .formatted("a".repeat(64));
     assertEquals(text, RolloutAnnotation.write(RolloutAnnotation.read(text)));
   }

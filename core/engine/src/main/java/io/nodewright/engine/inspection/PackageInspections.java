@@ -64,7 +64,7 @@ public record PackageInspections(
 
   /// A copy for a package that has run since its recheck. Drift stays, but matches no spec, so that
   /// the next check is due at once.
-  public PackageInspections withRecheckOutdated() {
+  public PackageInspections withRecheckExpired() {
     InspectionResult last = latest(Inspection.RECHECK);
     return drifted()
         ? with(

@@ -25,13 +25,21 @@ import java.util.stream.Stream;
 /// What an inspection's Job has shown.
 ///
 /// @param pulledImages the digests of the images that a successful preflight ran
+/// @param recurring whether the drift is of a kind that recurs in normal operation
 record InspectionEvidence(
-    InspectionOutcome outcome, String message, SortedMap<String, String> pulledImages) {
+    InspectionOutcome outcome,
+    String message,
+    SortedMap<String, String> pulledImages,
+    boolean recurring) {
   /// How long to wait for the status of a finished Job's pod, which comes from another watch.
   private static final Duration POD_STATUS_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Pattern RESULT = Pattern.compile("result=([a-z]+)(?: .*)?");
   private static final Pattern IMAGE_ID = Pattern.compile("(.+)@(sha256:[0-9a-f]{64})");
+
+  private InspectionEvidence(InspectionOutcome outcome, String message) {
+    this(outcome, message, ByName.empty(), false);
+  }
 
   /// Empty while the Job may still produce a result.
   static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
@@ -99,8 +107,8 @@ record InspectionEvidence(
       return notStarted(inspection, cause.isEmpty() ? "its pod failed" : cause);
     }
     Matcher first = RESULT.matcher(agent.message().lines().findFirst().orElse(""));
-    InspectionOutcome outcome =
-        InspectionOutcome.of(inspection.kind(), first.matches() ? first.group(1) : "");
+    String word = first.matches() ? first.group(1) : "";
+    InspectionOutcome outcome = InspectionOutcome.of(inspection.kind(), word);
     String details =
         agent
             .message()
@@ -114,18 +122,22 @@ record InspectionEvidence(
     }
     if (inspection.kind() == Inspection.PREFLIGHT) {
       // An earlier agent validates nothing, but both images have been pulled and have run.
-      return new InspectionEvidence(InspectionOutcome.VALID, "", digests(job.template(), pod));
+      return new InspectionEvidence(
+          InspectionOutcome.VALID, "", digests(job.template(), pod), false);
+    }
+    if (inspection.kind() == Inspection.RECHECK && word.equals("outdated")) {
+      return new InspectionEvidence(InspectionOutcome.DRIFTED, details, ByName.empty(), true);
     }
     return outcome == InspectionOutcome.NONE
         ? failed(inspection, "the agent reported no result; it may be too old for inspections")
-        : new InspectionEvidence(outcome, details, ByName.empty());
+        : new InspectionEvidence(outcome, details);
   }
 
   /// The package's pod cannot start. Nor could a stage's, so that is no reason to drain the node.
   static InspectionEvidence notStarted(PendingInspection inspection, String cause) {
     return inspection.kind() == Inspection.NEEDS_INTERRUPT
             && !DisruptiveWork.begun(inspection.node())
-        ? new InspectionEvidence(InspectionOutcome.INVALID, cause, ByName.empty())
+        ? new InspectionEvidence(InspectionOutcome.INVALID, cause)
         : failed(inspection, cause);
   }
 
@@ -136,7 +148,7 @@ record InspectionEvidence(
           case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> InspectionOutcome.INTERRUPT;
           case RECHECK, NONE -> InspectionOutcome.UNKNOWN;
         };
-    return new InspectionEvidence(outcome, cause, ByName.empty());
+    return new InspectionEvidence(outcome, cause);
   }
 
   private static SortedMap<String, String> digests(JobTemplate template, Attempt pod) {

@@ -2,7 +2,6 @@ package io.nodewright.engine.internal.plan.inspection;
 
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.drain.QuietStep;
-import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
@@ -14,7 +13,6 @@ import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
-import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -145,7 +143,7 @@ public final class InspectionExpiry {
         work.put(ref, repairDue(node, work, spec, stored, repairRound));
       } else if (!node.context().uninstalls(spec)
           && PackageProgress.done(spec, work.entries(), List.of())) {
-        work.put(ref, done(node, work, spec, withoutRollout(stored)));
+        work.put(ref, done(node, spec, withoutRollout(stored)));
       } else {
         work.put(ref, inProgress(node, work, ref, stored));
       }
@@ -171,24 +169,14 @@ public final class InspectionExpiry {
   }
 
   private static PackageInspections done(
-      NodeContext node, NodePlanBuilder work, PackageSpec spec, PackageInspections stored) {
+      NodeContext node, PackageSpec spec, PackageInspections stored) {
     Repairs repairs = stored.repairs();
     if (repairs.running()) {
-      // The repair's stages have just passed the same checks, unless it skipped `post-interrupt`.
-      boolean checked =
-          spec.interrupt() instanceof Interrupt.None
-              || Objects.requireNonNull(work.entries().get(spec.ref())).stage()
-                  == Stage.POST_INTERRUPT;
-      InspectionResult clean =
-          stored
-              .latest(Inspection.RECHECK)
-              .next(
-                  InspectionResult.hash(Inspection.RECHECK, spec),
-                  InspectionOutcome.CLEAN,
-                  "",
-                  node.context().now());
-      return (checked ? stored.with(Inspection.RECHECK, clean) : stored.withRecheckOutdated())
-          .with(new Repairs(repairs.count(), false, clean.at(), repairs.round()));
+      // Its stages prove nothing: they skip the `recheck` steps, and may skip `post-interrupt`.
+      Instant ended = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+      return stored
+          .withRecheckExpired()
+          .with(new Repairs(repairs.count(), false, ended, repairs.round()));
     }
     return stored.result(Inspection.RECHECK, spec).present()
             || (stored.drifted() && spec.inspection().rechecks())
@@ -201,7 +189,7 @@ public final class InspectionExpiry {
     PackageInspections kept =
         stored.repairs().running()
             ? stored
-            : stored.withRecheckOutdated().with(stored.repairs().cleared());
+            : stored.withRecheckExpired().with(stored.repairs().cleared());
     PackageRecord entry = work.entries().get(ref);
     if (entry == null || entry.stage().before(Stage.CONFIG) || entry.openAt(Stage.CONFIG)) {
       kept = kept.without(Inspection.STILL_NEEDS_INTERRUPT);

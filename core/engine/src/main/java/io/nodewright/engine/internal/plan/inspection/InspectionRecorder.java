@@ -46,18 +46,24 @@ final class InspectionRecorder {
     if (inspection.requested()) {
       next.answered(stored.requested()).requested(0);
     }
-    Instant stable =
-        stored
-            .repairs()
-            .last()
-            .plus(spec.inspection().recheckEvery().multipliedBy(Repairs.STABLE_INTERVALS));
-    if (result.outcome() == InspectionOutcome.CLEAN && !result.at().isBefore(stable)) {
-      next.repairs(stored.repairs().cleared());
-    }
+    next.repairs(repairsAfter(evidence, stored.repairs(), spec, result.at()));
     work.put(spec.ref(), next.build());
     if (result.outcome() != inspection.last().outcome()) {
       emit(inspection, result, work);
     }
+  }
+
+  /// Recurring drift counts against the last repair only if that never left the host clean.
+  private static Repairs repairsAfter(
+      InspectionEvidence evidence, Repairs repairs, PackageSpec spec, Instant at) {
+    if (evidence.outcome() == InspectionOutcome.CLEAN) {
+      Instant stable =
+          repairs
+              .last()
+              .plus(spec.inspection().recheckEvery().multipliedBy(Repairs.STABLE_INTERVALS));
+      return at.isBefore(stable) ? repairs.asVerified() : repairs.cleared();
+    }
+    return evidence.recurring() && repairs.verified() ? repairs.cleared() : repairs;
   }
 
   private static void emit(
