@@ -6,6 +6,7 @@ import io.nodewright.images.program.ImageContents;
 import io.nodewright.images.program.ImageDefinition;
 import io.nodewright.images.sbom.Sbom;
 import io.nodewright.images.sbom.SbomComponent;
+import io.nodewright.library.Catalog;
 import io.nodewright.oci.image.ImageArchive;
 import io.nodewright.oci.image.ImageConfig;
 import io.nodewright.oci.image.ImageLayout;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Builds one image: assembles its root file system in a directory, then packs it into layers, with
 /// those that change least often at the bottom.
@@ -34,6 +36,9 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
     Path target = settings.project().resolve("apps").resolve(program.name()).resolve("target");
     Path libraries = target.resolve("image-lib");
     files.copyJars(ownJar(target), libraries);
+    if (program.equals(ImageDefinition.AGENT)) {
+      Catalog.install(root);
+    }
     FixedTime.stamp(root);
     List<PackedLayer> layers = new ArrayList<>(plainLayers(root, work));
     String plain =
@@ -52,7 +57,13 @@ record ImageBuild(ImageDefinition program, RuntimeSource runtimeSource, BuildSet
 
   private List<PackedLayer> plainLayers(Path root, Path work) throws IOException {
     List<String> above =
-        List.of(ImageContents.JAVA, ImageContents.LIBRARIES, ImageContents.PROGRAM);
+        Stream.of(
+                ImageContents.JAVA,
+                ImageContents.LIBRARIES,
+                Catalog.DIRECTORY.substring(1),
+                ImageContents.PROGRAM)
+            .filter(folder -> Files.exists(root.resolve(folder)))
+            .toList();
     List<PackedLayer> layers = new ArrayList<>();
     layers.add(
         LayerPacker.pack(

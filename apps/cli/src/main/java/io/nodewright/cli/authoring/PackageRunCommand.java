@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
       "",
       "Examples:",
       "  kubectl nodewright package run kernel-tune --config settings='color = green'",
+      "  kubectl nodewright package run nodewright.internal/host --config-file sysctl.conf",
       "  kubectl nodewright package run new --upgrade-from old --config-file settings=my.conf"
     })
 public final class PackageRunCommand implements Callable<Integer> {
@@ -70,7 +73,14 @@ public final class PackageRunCommand implements Callable<Integer> {
       TrialPlan plan =
           flags.plan(
               Path.of(folder),
-              path -> PackageFolder.read(image.merge(context, path, scratch.path())));
+              path ->
+                  PackageFolder.read(
+                      image.merge(
+                          context, PackageSource.directory(path, scratch.path()), scratch.path())));
+      Map<String, String> config = new TreeMap<>(plan.config());
+      PackageSource.requireValid(folder, config);
+      config.putAll(plan.change());
+      PackageSource.requireValid(folder, config);
       TrialRun trial =
           new TrialRun(
               plan,

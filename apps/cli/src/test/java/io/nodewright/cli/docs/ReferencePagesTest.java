@@ -28,6 +28,11 @@ class ReferencePagesTest {
   }
 
   @Test
+  void standardLibrary() throws IOException {
+    assertCurrent("standard-library.md", LibraryReference.render());
+  }
+
+  @Test
   void events() throws IOException {
     assertCurrent("events.md", EventReference.render());
   }

@@ -42,6 +42,7 @@ final class NodeWrightWarnings {
     warnings.zeroBudget();
     warnings.statusSelector();
     warnings.rollbackTo();
+    warnings.eachPackage(warnings::library);
     return warnings.found;
   }
 
@@ -184,6 +185,11 @@ final class NodeWrightWarnings {
           name,
           "the interrupt does not run on nodes where the package is complete; to run it there: package rerun --stage interrupt");
     }
+  }
+
+  private void library(String name, PackageDefinition now, @Nullable PackageDefinition before) {
+    LibraryRules.missingInterrupts(now).forEach(text -> add("W13", name, text));
+    LibraryRules.unusedKeys(now).forEach(text -> add("W14", name, text));
   }
 
   private void add(String rule, String name, String what) {

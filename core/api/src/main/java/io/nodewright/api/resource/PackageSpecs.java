@@ -54,6 +54,8 @@ final class PackageSpecs {
   }
 
   private PackageSpec read(String path, PackageRef ref, PackageDefinition stored) {
+    LibrarySpecs.problems(stored)
+        .forEach(each -> problems.add(path + "." + each.field(), each.message()));
     UninstallSettings uninstall = stored.uninstall();
     return new PackageSpec(
             ref,
@@ -63,8 +65,7 @@ final class PackageSpecs {
             ownInterrupt(path + ".interrupt", stored.interrupt()),
             new TreeMap<>(NullDefaults.map(stored.dependsOn())),
             new TreeMap<>(NullDefaults.map(stored.configMap())),
-            configInterrupts(
-                path + ".configInterrupts", NullDefaults.map(stored.configInterrupts())),
+            configInterrupts(path + ".configInterrupts", LibrarySpecs.configInterrupts(stored)),
             EnvEntries.read(NullDefaults.list(stored.env())),
             resources(path + ".resources", stored.resources()),
             limit(path + ".gracefulShutdown", stored.gracefulShutdown()),

@@ -1,5 +1,6 @@
 package io.nodewright.sandbox.image;
 
+import io.nodewright.library.Catalog;
 import io.nodewright.sandbox.process.FolderCopy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,6 +56,7 @@ final class AgentProgram {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     List<String> start = new ArrayList<>();
     if (classPath.equals(currentBuild())) {
+      Catalog.install(layer);
       try (InputStream in = AgentProgram.class.getResourceAsStream("/" + LAUNCHER)) {
         Files.copy(
             Objects.requireNonNull(in, LAUNCHER),
