@@ -39,4 +39,8 @@ public record InspectionSettings(
     return new InspectionSettings(
         optionalInterrupt, optionalConfigInterrupts, recheckEvery, repairs, true);
   }
+
+  public InspectionSettings withOptionalConfigInterrupts(SortedSet<String> keys) {
+    return new InspectionSettings(optionalInterrupt, keys, recheckEvery, repairs, repairDue);
+  }
 }

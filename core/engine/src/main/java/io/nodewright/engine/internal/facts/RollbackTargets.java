@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -61,9 +62,26 @@ final class RollbackTargets {
       interrupts.merge(
           ConfigKeyPattern.ofVersion(abandoned.ref().version()), interrupt, RollbackTargets::merge);
     }
-    return interrupts.equals(spec.configInterrupts())
-        ? spec
-        : spec.withConfigInterrupts(interrupts);
+    PackageSpec merged =
+        interrupts.equals(spec.configInterrupts()) ? spec : spec.withConfigInterrupts(interrupts);
+    return rollback.active()
+        ? merged.toBuilder()
+            .inspection(
+                spec.inspection().withOptionalConfigInterrupts(optionalKeys(abandoned, spec)))
+            .build()
+        : merged;
+  }
+
+  /// An entry stays optional unless either revision always runs it. If only the abandoned one has
+  /// it, the version must be the same, or there may be no step that can judge it.
+  private static SortedSet<String> optionalKeys(PackageSpec abandoned, PackageSpec spec) {
+    SortedSet<String> keys = new TreeSet<>(spec.inspection().optionalConfigInterrupts());
+    if (abandoned.ref().equals(spec.ref())) {
+      keys.addAll(abandoned.inspection().optionalConfigInterrupts());
+    }
+    keys.removeAll(spec.withoutOptionalInterrupts().configInterrupts().keySet());
+    keys.removeAll(abandoned.withoutOptionalInterrupts().configInterrupts().keySet());
+    return keys;
   }
 
   static Interrupt.Of merge(Interrupt.Of one, Interrupt.Of other) {
