@@ -59,8 +59,14 @@ class DriftCommandsTest {
 
     Files.writeString(file("node-1"), EDIT);
     assertContains(verify(2, ""), "node-1  app:1.0.0  drifted", EDIT, "1 clean, 1 drifted");
-    assertContains(run(0, "explain app"), "node-1, app: drifted", EDIT, "remedy: set recheck");
+    assertContains(
+        run(0, "explain app"),
+        ", 1 drifted\n",
+        "node-1, app: drifted",
+        EDIT,
+        "remedy: set recheck");
     assertContains(run(0, "explain node-1 -o json"), "\"waitReason\": \"DriftDetected\"", EDIT);
+    assertContains(run(0, "explain node-1"), "NodeWright app: complete, drifted");
     assertFalse(run(0, "explain node-0").contains("drifted"));
     assertContains(run(0, "plan -f " + manifest), "drift was found on 1 node", EDIT);
     assertDashboardShowsDrift();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +55,10 @@ abstract class InspectionFixture extends RevisionFixture {
       fleet.wait(Duration.between(fleet.now(), fleet.last().requeueAt()));
     }
     fleet.wait(Duration.between(fleet.now(), end)).runToCompletion();
+  }
+
+  void fillAnnotations(String node, int kibibytes) {
+    fleet.record(node, "other", new NodeState.Unreadable("x".repeat(kibibytes * 1024)));
   }
 
   void assertComplete() {

@@ -3,6 +3,7 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.revision.RolloutSettings;
 import java.time.Duration;
@@ -215,5 +216,28 @@ class OptionalInterruptTest extends InspectionFixture {
         .relabel("n1", "pool", "a")
         .runToCompletion();
     assertEquals("apply config reboot post-interrupt", stages("n1"));
+  }
+
+  @Test
+  void aLateInterruptIsExplainedWhileItWaits() {
+    closeWindowFor(DAY);
+    answer("live", "interrupt\n  the module is in use");
+    fleet.nodeWright(spec(optional("1"))).runToCompletion();
+    assertContains(
+        fleet.last().verdicts().toString(),
+        "needs its interrupt to take effect: the module is in use");
+  }
+
+  @Test
+  void aNodeWithoutRoomForTheAnswerIsNotAsked() {
+    answer("live", "live");
+    install(spec(optional("1")));
+    fillAnnotations("n1", 210);
+    edit(spec(optional("2"))).runToCompletion();
+    assertEquals(List.of(), inspected(Inspection.NEEDS_INTERRUPT));
+    assertContains(message("NodesHeld"), "no room for the result of needs-interrupt");
+    fillAnnotations("n1", 0);
+    fleet.runToCompletion();
+    assertComplete();
   }
 }

@@ -12,6 +12,7 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RolloutSettings;
@@ -355,5 +356,59 @@ class RecheckTest extends InspectionFixture {
     runFor(HOUR.multipliedBy(6));
     assertEquals(3, cordons().size());
     assertEquals("RepairsExhausted", drifted().reason());
+  }
+
+  @Test
+  void repairsOfCanariesStopAtTheFirstStepWhileTheRevisionWaits() {
+    install(spec(checked().repairing()).budget(new Budget.Unset()).pauseAt("1", "3"));
+    approve().runToCompletion().allActions().clear();
+    report("drifted", "n1", "n2", "n3");
+    runFor(HOUR);
+    assertEquals(1, cordons().size());
+    assertContains(message("AwaitingApproval"), "revision 1 has reached 3");
+
+    approve().runToCompletion();
+    assertEquals(List.of("n4"), reached().subList(1, reached().size()));
+    assertContains(message("AwaitingApproval"), "repair");
+    approve().runToCompletion();
+    assertComplete();
+  }
+
+  @Test
+  void aLiveRepairOfConfigIsFollowedByThePostInterruptChecks() {
+    install(
+        spec(
+            aPackage("app", "1.0.0")
+                .config("a", "1")
+                .onChange("a", Interrupt.Type.REBOOT)
+                .whenRequired("a")
+                .recheck(HOUR)
+                .repairing()));
+    fleet.hosts().answer("n1", "live", "live");
+    report("drifted", "n1");
+    verify("n1").runToCompletion();
+    assertEquals(
+        List.of(Stage.CONFIG, Stage.POST_INTERRUPT),
+        fleet.allActions().stream()
+            .flatMap(
+                action ->
+                    action instanceof Action.CreateInspectionJob(var job)
+                            && job.key().node().equals("n1")
+                            && job.key().inspection() == Inspection.RECHECK
+                        ? Stream.of(job.stages().getLast())
+                        : Stream.empty())
+            .toList());
+  }
+
+  @Test
+  void aCrowdedNodeStoresNoOutputAndAFullOneNoResult() {
+    install(spec(checked()));
+    fillAnnotations("n1", 150);
+    fillAnnotations("n2", 210);
+    report("drifted", "n1", "n2");
+    runFor(HOUR.multipliedBy(3));
+    assertEquals("[truncated]", stored("n1").latest(Inspection.RECHECK).message().strip());
+    assertEquals(PackageInspections.NONE, stored("n2"));
+    assertContains(message("Drifted"), "no room for the result");
   }
 }

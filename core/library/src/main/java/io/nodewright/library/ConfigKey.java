@@ -18,14 +18,14 @@ public final class ConfigKey {
   private final Pattern name;
   private final Pattern line;
   private final Pattern forbidden;
-private final Format format;
+  private final Format format;
 
   ConfigKey(SchemaParagraph schema) {
     this.schema = schema;
     this.name = Pattern.compile(schema.get("Name"));
     this.line = Pattern.compile(schema.get("Line"));
     this.forbidden = Pattern.compile(schema.get("Forbidden"));
-this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
+    this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
   }
 
   /// The key, with `NAME` for its variable part.
@@ -63,9 +63,11 @@ this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
     return line.matches(text);
   }
 
-  boolean forbids(String text) { return forbidden.matches(text); }
+  boolean forbids(String text) {
+    return forbidden.matches(text);
+  }
 
-Format format() {
+  Format format() {
     return format;
   }
 

@@ -123,8 +123,11 @@ final class ConfigValidator {
       reportMalformed(line, known.schema().get("Expected"));
       return;
     }
-    if (known.forbids(line.text())) { report(line, known.schema().get("Because")); return; }
-String[] words = line.text().split(" ", -1);
+    if (known.forbids(line.text())) {
+      report(line, known.schema().get("Because"));
+      return;
+    }
+    String[] words = line.text().split(" ", -1);
     String noun = known.schema().get("Unique");
     Line first = noun.isEmpty() ? null : firstUse.putIfAbsent(noun + " " + words[0], line);
     if (first != null && !(first.key().equals(line.key()) && first.text().equals(line.text()))) {

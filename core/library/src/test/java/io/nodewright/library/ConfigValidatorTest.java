@@ -1,20 +1,26 @@
 package io.nodewright.library;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class ConfigValidatorTest {
 
-private static List<String> errors(Map<String, String> config) { return Catalog.resolve("host").validate(config).stream().map(Problem::message).toList(); }
+  private static List<String> errors(Map<String, String> config) {
+    return Catalog.resolve("host").validate(config).stream().map(Problem::message).toList();
+  }
 
-/// In a value, `~` is a line break.
-@ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+  /// In a value, `~` is a line break.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
 sysctl.cfg | a.b = 1 | sysctl.cfg: unknown key; use sysctl.conf, grub.conf
 sysctl.conf | a.b = 1~~vm.swappiness 10 | sysctl.conf, line 3: "vm.swappiness 10" is not valid; expected NAME = VALUE
 sysctl.conf | vm.swappiness = # later | sysctl.conf, line 1:
@@ -35,22 +41,34 @@ service_a.conf | [Service]~Nice 1 | service_a.conf, line 2:
 containerd_a.toml | [debug]~level = info | containerd_a.toml, line 2: is not valid TOML
 replaces | a/b~c/d | replaces, line 2: only one value
 """)
-void anErrorNamesTheKeyAndLine(String key, String value, String message) {
-List<String> found = errors(Map.of(key, value.replace('~', '\n')));
-assertEquals(1, found.size(), found::toString);
-assertTrue(found.getFirst().startsWith(message), found::toString);
-}
+  void anErrorNamesTheKeyAndLine(String key, String value, String message) {
+    List<String> found = errors(Map.of(key, value.replace('~', '\n')));
+    assertEquals(1, found.size(), found::toString);
+    assertTrue(found.getFirst().startsWith(message), found::toString);
+  }
 
-@Test void aModuleCannotBeLoadedAndBlacklisted() {
-assertEquals(List.of("modules.conf, line 1: module nbd is already in blacklist.conf, line 1; keep one of them"), errors(Map.of("modules.conf", "nbd", "blacklist.conf", "nbd")));
-}
+  @Test
+  void aModuleCannotBeLoadedAndBlacklisted() {
+    assertEquals(
+        List.of(
+            "modules.conf, line 1: module nbd is already in blacklist.conf, line 1; keep one of them"),
+        errors(Map.of("modules.conf", "nbd", "blacklist.conf", "nbd")));
+  }
 
-@Test void aUnitMayContinueALine() {
-assertEquals(List.of(), errors(Map.of("service_a.conf", "[Service]\nExecStart=a \\\n# why\n  --flag\n")));
-}
+  @Test
+  void aUnitMayContinueALine() {
+    assertEquals(
+        List.of(),
+        errors(Map.of("service_a.conf", "[Service]\nExecStart=a \\\n# why\n  --flag\n")));
+  }
 
-@Test void inputPastTheLimitsIsRejectedWithOneError() {
-assertEquals(List.of("grub.conf: has more than 1000 lines; split it between packages"), errors(Map.of("grub.conf", "?\n".repeat(400_000))));
-assertEquals(List.of("grub.conf, line 1: is longer than 4096 characters; shorten it"), errors(Map.of("grub.conf", "a ".repeat(400_000))));
-}
+  @Test
+  void inputPastTheLimitsIsRejectedWithOneError() {
+    assertEquals(
+        List.of("grub.conf: has more than 1000 lines; split it between packages"),
+        errors(Map.of("grub.conf", "?\n".repeat(400_000))));
+    assertEquals(
+        List.of("grub.conf, line 1: is longer than 4096 characters; shorten it"),
+        errors(Map.of("grub.conf", "a ".repeat(400_000))));
+  }
 }

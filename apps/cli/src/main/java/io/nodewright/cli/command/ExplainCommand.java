@@ -113,7 +113,10 @@ final class ExplainCommand implements Callable<Integer> {
       session.printDocument(report.document());
       return;
     }
-    fleet.nodeWright(name).ifPresent(view -> session.console().result(header(view)));
+    fleet
+        .nodeWright(name)
+        .ifPresent(
+            view -> session.console().result(header(view) + DriftText.headline(report.drift())));
     if (findings.isEmpty() && !fleet.selectsAnyNode(name)) {
       session.console().result("  no node matches spec.nodeSelectors");
       return;
@@ -153,7 +156,8 @@ final class ExplainCommand implements Callable<Integer> {
               .console()
               .result(
                   "node %s, NodeWright %s: %s"
-                      .formatted(node, view.name(), fleet.status(view, node)));
+                          .formatted(node, view.name(), fleet.status(view, node))
+                      + (report.drifted() ? ", drifted" : ""));
           ExplainRenderer.lines(report.findings(), true, now).forEach(session.console()::result);
           DriftText.lines(report.drift(), now).forEach(session.console()::result);
         }

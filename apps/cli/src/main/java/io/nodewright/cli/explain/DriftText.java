@@ -25,6 +25,17 @@ public final class DriftText {
         .toList();
   }
 
+  /// The end of a headline, such as `, 2 drifted`; empty if nothing has drifted.
+  public static String headline(List<DriftFinding> findings) {
+    long nodes =
+        findings.stream()
+            .filter(each -> each.state().drifted())
+            .map(DriftFinding::node)
+            .distinct()
+            .count();
+    return nodes == 0 ? "" : ", " + nodes + " drifted";
+  }
+
   /// The remedy, with a placeholder for the node's name.
   public static String remedyForAnyNode(DriftFinding finding) {
     return finding.remedy().replace("--node " + finding.node(), "--node <node>");

@@ -76,6 +76,10 @@ public final class Explanation {
           drift.stream().filter(each -> each.node().equals(node)).toList());
     }
 
+    public boolean drifted() {
+      return drift.stream().anyMatch(each -> each.state().drifted());
+    }
+
     /// The entries for JSON or YAML output.
     public ArrayNode document() {
       return ExplainRenderer.document(findings).addAll(DriftText.document(nodeWright, drift));

@@ -93,13 +93,20 @@ class InspectionJobsTest {
         pod.getInitContainers().getLast().getResources().getLimits().get("memory"));
   }
 
-
-@Test void aLibraryPackageRunsThePinnedAgentImageAndStillMatchesItsSpec() {
-StageJob plain = aStage().withAgent("example/agent:7").stage();
-StageJob stage = plain.toBuilder().spec(plain.spec().toBuilder().image("nodewright.internal/host").build()).pulledImages(new TreeMap<>(Map.of("example/agent:7", DIGEST))).build();
-Job job = new StageJobs(aStage().settings()).build(stage);
-assertEquals(List.of("example/agent@" + DIGEST + " IfNotPresent"), images(job));
-assertEquals("example/agent@" + DIGEST, job.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage());
-assertEquals(stage.spec().pulledImage(), JobViews.of(job).orElseThrow().template().packageImage());
-}
+  @Test
+  void aLibraryPackageRunsThePinnedAgentImageAndStillMatchesItsSpec() {
+    StageJob plain = aStage().withAgent("example/agent:7").stage();
+    StageJob stage =
+        plain.toBuilder()
+            .spec(plain.spec().toBuilder().image("nodewright.internal/host").build())
+            .pulledImages(new TreeMap<>(Map.of("example/agent:7", DIGEST)))
+            .build();
+    Job job = new StageJobs(aStage().settings()).build(stage);
+    assertEquals(List.of("example/agent@" + DIGEST + " IfNotPresent"), images(job));
+    assertEquals(
+        "example/agent@" + DIGEST,
+        job.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage());
+    assertEquals(
+        stage.spec().pulledImage(), JobViews.of(job).orElseThrow().template().packageImage());
+  }
 }

@@ -7,7 +7,6 @@ import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
 import io.nodewright.engine.internal.admission.NodeStartThrottle;
-import io.nodewright.engine.internal.admission.RepairRound;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.DecisionValidity;
 import io.nodewright.engine.internal.cache.PlanCache;
@@ -105,8 +104,7 @@ public final class Reconcile {
         new AdmissionCheck.SlotAndPodWatchRequests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
-    SharedPlanState shared =
-        new SharedPlanState(configDelivery, orders, RepairRound.of(scope).orElse(Instant.EPOCH));
+    SharedPlanState shared = new SharedPlanState(configDelivery, orders, scope.repairRound());
     NodePlans plans = planner.plan(batches, startLimit, shared, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());

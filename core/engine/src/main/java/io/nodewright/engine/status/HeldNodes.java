@@ -103,10 +103,7 @@ public record HeldNodes(List<Verdict> waits) {
 
   /// Normalizes a wait for storage: whole seconds, and a cause on one line of limited length.
   private static Verdict bounded(Verdict wait) {
-    String cause = wait.message().replaceAll("\\R+", " ").replaceFirst("\\.$", "");
-    if (cause.codePointCount(0, cause.length()) > MAX_CAUSE) {
-      cause = cause.substring(0, cause.offsetByCodePoints(0, MAX_CAUSE)) + " [truncated]";
-    }
+    String cause = Texts.abridged(wait.message().replaceFirst("\\.$", ""), MAX_CAUSE);
     Since since =
         wait.since() instanceof Since.At(var time)
             ? new Since.At(time.truncatedTo(ChronoUnit.SECONDS))

@@ -108,4 +108,12 @@ public final class Texts {
     String more = names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "";
     return String.join(", ", shown) + more;
   }
+
+  /// The text on one line, cut after `limit` characters with a notice.
+  public static String abridged(String text, int limit) {
+    String line = text.replaceAll("[\\p{Cc}\\v]+", " ").strip();
+    return line.codePointCount(0, line.length()) > limit
+        ? line.substring(0, line.offsetByCodePoints(0, limit)) + " [truncated]"
+        : line;
+  }
 }

@@ -10,10 +10,12 @@ import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Lets only as many nodes begin a revision as its next `spec.rollout.pauseAt` step allows.
 public final class ApprovalCheck implements AdmissionCheck {
@@ -21,15 +23,45 @@ public final class ApprovalCheck implements AdmissionCheck {
   private static final int MAX_POD_WATCHES = 64;
 
   private final Scope scope;
-  private final CanaryProgress progress;
+  private final Predicate<NodeContext> limited;
   private final SortedSet<String> nextCanaries = new TreeSet<>();
   private final int free;
   private final Held hold;
 
+  /// The checks for the steps that are left to approve.
+  ///
   /// @param earlier the checks that take precedence; a node that they skip is not made a canary
-  public ApprovalCheck(Scope scope, CanaryProgress progress, List<AdmissionCheck> earlier) {
+  public static List<AdmissionCheck> of(Scope scope, List<AdmissionCheck> earlier) {
+    CanaryProgress progress = CanaryProgress.of(scope).orElse(null);
+    if (progress == null) {
+      return List.of();
+    }
+    // Only one approval can be pending, so further repairs of canaries wait for the revision's.
+    Held hold = hold(scope.context(), progress);
+    List<AdmissionCheck> checks = new ArrayList<>();
+    checks.add(new ApprovalCheck(scope, progress, progress::limits, hold, earlier));
+    progress
+        .ofCanaryRepairs(scope)
+        .map(
+            repairs ->
+                new ApprovalCheck(
+                    scope,
+                    repairs,
+                    node -> repairs.limits(node) && CanaryProgress.awaitsOnlyRepair(node),
+                    hold,
+                    earlier))
+        .ifPresent(checks::add);
+    return checks;
+  }
+
+  private ApprovalCheck(
+      Scope scope,
+      CanaryProgress progress,
+      Predicate<NodeContext> limited,
+      Held hold,
+      List<AdmissionCheck> earlier) {
     this.scope = scope;
-    this.progress = progress;
+    this.limited = limited;
     int places = Math.max(0, progress.limit() - progress.canaries());
     // Batch members outnumber the places if they were admitted for an earlier revision.
     scope.nodes().values().stream()
@@ -40,8 +72,7 @@ public final class ApprovalCheck implements AdmissionCheck {
         .limit(places)
         .forEach(node -> nextCanaries.add(node.name()));
     this.free = places - nextCanaries.size();
-    this.hold =
-        hold(scope.context(), progress).with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
+    this.hold = hold.with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
   }
 
   private static Held hold(ReconcileContext context, CanaryProgress progress) {
@@ -71,7 +102,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   /// Whether the node needs no place. A node that an earlier revision left out of service does not
   /// wait either, because it would stay cordoned.
   private boolean passes(NodeContext node) {
-    return !progress.limits(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
+    return !limited.test(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
   }
 
   @Override
@@ -89,7 +120,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   @Override
   public void request(Batches batches, SlotAndPodWatchRequests requests) {
     scope.nodes().values().stream()
-        .filter(node -> PolicyExemption.candidate(node) && progress.limits(node) && !node.ignored())
+        .filter(node -> PolicyExemption.candidate(node) && limited.test(node) && !node.ignored())
         .sorted(
             Comparator.comparing((NodeContext node) -> !node.member())
                 .thenComparing(node -> !node.entries().isEmpty()))

@@ -2,7 +2,9 @@ package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RepairRound;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.revision.Approval;
 import io.nodewright.engine.revision.NodeRun;
@@ -30,7 +32,7 @@ public record CanaryProgress(
     if (context.view().deleting() || context.view().spec().rollout().pauseAt().isEmpty()) {
       return Optional.empty();
     }
-    Optional<Instant> round = RepairRound.of(scope);
+    Optional<Instant> round = scope.openRepairRound();
     if (revision.complete() || revision.restores(context.view().rollback())) {
       return round.flatMap(start -> next(scope, start));
     }
@@ -39,13 +41,37 @@ public record CanaryProgress(
     Optional<CanaryProgress> rollout = next(scope, Instant.EPOCH);
     boolean repairsOnly =
         round.filter(revision.state().started()::isBefore).isPresent()
-            && rollout
-                .filter(
-                    step ->
-                        scope.nodes().values().stream()
-                            .anyMatch(node -> !node.ignored() && step.limits(node)))
-                .isEmpty();
+            && rollout.filter(step -> step.holdsNodes(scope)).isEmpty();
     return repairsOnly ? next(scope, round.orElseThrow()) : rollout;
+  }
+
+  private boolean holdsNodes(Scope scope) {
+    return scope.nodes().values().stream().anyMatch(node -> !node.ignored() && limits(node));
+  }
+
+  /// The first step of the repairs on this revision's canaries, while the revision holds other
+  /// nodes.
+  Optional<CanaryProgress> ofCanaryRepairs(Scope scope) {
+    return scope
+        .openRepairRound()
+        .filter(
+            _ ->
+                !ofRepairs()
+                    && holdsNodes(scope)
+                    && scope.nodes().values().stream().anyMatch(CanaryProgress::awaitsOnlyRepair))
+        .flatMap(round -> next(scope, round));
+  }
+
+  /// Whether the node has completed the revision as a canary, and has drifted since.
+  static boolean awaitsOnlyRepair(NodeContext node) {
+    String revision = node.context().revision().deliveredId();
+    return !node.settled()
+        && Rechecks.allInstalled(node)
+        && isCanary(node, Instant.EPOCH)
+        && node.rollout().history().runs().stream()
+            .anyMatch(
+                run ->
+                    run.revisionId().equals(revision) && run.result() == NodeRun.Result.COMPLETE);
   }
 
   private static Optional<CanaryProgress> next(Scope scope, Instant round) {
@@ -69,7 +95,10 @@ public record CanaryProgress(
         new Approval(id(revision, round), revision.state().sequence(), step),
         step.nodes(scope.nodes().size()),
         canaries.size(),
-        canaries.stream().allMatch(CanaryProgress::finished),
+        // A canary's repair may wait for the revision's approval, so it must not hold that up.
+        canaries.stream()
+            .allMatch(
+                node -> finished(node) || (round.equals(Instant.EPOCH) && awaitsOnlyRepair(node))),
         round);
   }
 

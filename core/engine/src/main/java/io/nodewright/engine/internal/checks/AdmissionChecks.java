@@ -7,7 +7,6 @@ import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.ApprovalCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
-import io.nodewright.engine.internal.admission.CanaryProgress;
 import io.nodewright.engine.internal.admission.FailureThresholdCheck;
 import io.nodewright.engine.internal.admission.OnFailureCheck;
 import io.nodewright.engine.internal.admission.PreflightChecks;
@@ -59,8 +58,7 @@ public final class AdmissionChecks {
     if (OnFailureCheck.applies(context)) {
       all.add(new OnFailureCheck(scope, context.view().status().compartments()));
     }
-    CanaryProgress.of(scope)
-        .ifPresent(progress -> all.add(new ApprovalCheck(scope, progress, List.copyOf(all))));
+    all.addAll(ApprovalCheck.of(scope, List.copyOf(all)));
     if (context.view().spec().rollout().preflight()) {
       all.add(PreflightChecks::finished);
     }

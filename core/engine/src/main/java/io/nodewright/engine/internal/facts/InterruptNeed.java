@@ -67,6 +67,11 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return before() != InspectionOutcome.DRAIN && after() == InspectionOutcome.DRAIN;
   }
 
+  /// Whether the package awaits an interrupt that only the answer after `config` has asked for.
+  public boolean foundLate() {
+    return after() == InspectionOutcome.INTERRUPT && configured() && optional();
+  }
+
   private boolean waived() {
     return optional() && (after() == InspectionOutcome.LIVE || after() == InspectionOutcome.DRAIN);
   }

@@ -1,13 +1,22 @@
 package io.nodewright.engine.internal.facts;
 
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /// Limits the state stored on a node. Kubernetes allows 256 KiB of annotations, and a write that
 /// exceeds this would fail on every retry.
 public final class NodeAnnotationSizeLimit {
+
+  public static final String REMEDY =
+      "clear packages that are no longer in the spec with kubectl nodewright reset"
+          + " --package, or use fewer packages";
 
   /// The maximum total length of our annotations on one node, in characters.
   static final int MAX_CHARS = 192 * 1024;
@@ -15,6 +24,17 @@ public final class NodeAnnotationSizeLimit {
   /// The higher limit for writing the backup annotation `managed_<nw>`. Records written by an
   /// earlier version of the operator may exceed [#MAX_CHARS] once the backup duplicates them.
   private static final int MAX_CHARS_WITH_COPIES = 224 * 1024;
+
+  /// The limit for inspection results. A package whose record just fits can still be inspected.
+  private static final int MAX_CHARS_WITH_RESULTS = 208 * 1024;
+
+  /// The limit for the messages of those results, which must not keep a package from starting.
+  private static final int MAX_CHARS_WITH_MESSAGES = 128 * 1024;
+
+  private static final int MAX_BYTES_PER_CHARACTER = 4;
+
+  /// A result without a message, with either two image digests or its repairs.
+  private static final int RESULT_PARTS = 340;
 
   private static final int FIXED_PARTS = 160;
 
@@ -41,13 +61,41 @@ public final class NodeAnnotationSizeLimit {
     return stored(node) - node.record().managed().text().length() + size <= MAX_CHARS_WITH_COPIES;
   }
 
+  /// Whether the node has room for the result of an inspection.
+  public static boolean fitsResult(NodeContext node, Inspection kind, PackageSpec spec) {
+    if (node.inspections(spec).latest(kind).present()) {
+      return true;
+    }
+    // Only rechecks run one at a time.
+    Collection<PackageSpec> inspected =
+        kind == Inspection.RECHECK ? List.of(spec) : node.packages().values();
+    String agent = node.context().settings().agentImage();
+    int size =
+        inspected.stream()
+            .filter(each -> !node.inspections(each).latest(kind).present())
+            .mapToInt(
+                each ->
+                    RESULT_PARTS
+                        + each.ref().key().length()
+                        + each.pulledImage().length()
+                        + each.agentImage(agent).length())
+            .sum();
+    return stored(node) + size <= MAX_CHARS_WITH_RESULTS;
+  }
+
+  /// How many more characters of inspection output the node can store.
+  public static int roomForMessages(NodeContext node) {
+    return Math.max(0, MAX_CHARS_WITH_MESSAGES - stored(node)) / MAX_BYTES_PER_CHARACTER;
+  }
+
+  /// The output of inspections is the only part that may not be ASCII.
   private static int stored(NodeContext node) {
     return node.node().records().values().stream()
         .mapToInt(
             each ->
                 each.stateText().length()
                     + each.managed().text().length()
-                    + each.rollout().text().length())
+                    + each.rollout().text().getBytes(StandardCharsets.UTF_8).length)
         .sum();
   }
 

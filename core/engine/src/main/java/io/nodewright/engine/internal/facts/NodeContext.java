@@ -33,6 +33,7 @@ public final class NodeContext {
   private final Optional<OrderGate.Closed> order;
   private @Nullable NodeFacts facts;
   private @Nullable DrainReadiness drain;
+  private @Nullable Rechecks rechecks;
 
   /// Creates a context that ignores the order of NodeWrights, so [#order] is empty.
   public NodeContext(ReconcileContext context, NodeView node) {
@@ -184,6 +185,13 @@ public final class NodeContext {
       drain = new DrainReadiness(this);
     }
     return drain;
+  }
+
+  public Rechecks rechecks() {
+    if (rechecks == null) {
+      rechecks = new Rechecks(this);
+    }
+    return rechecks;
   }
 
   /// What to do about the runtime-required taint.

@@ -7,6 +7,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.PullFailure;
 import io.nodewright.engine.maintenance.HealthVerification;
+import io.nodewright.engine.status.Texts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,10 +108,7 @@ public record NodeFailure(
   }
 
   private static String quoted(String error) {
-    String line = error.replaceAll("\\R+", " ");
-    if (line.codePointCount(0, line.length()) > MAX_QUOTED) {
-      line = line.substring(0, line.offsetByCodePoints(0, MAX_QUOTED)) + " [truncated]";
-    }
+    String line = Texts.abridged(error, MAX_QUOTED);
     return line.isEmpty() ? "" : ": " + line;
   }
 }

@@ -66,7 +66,7 @@ public record PendingInspection(
   /// The earliest time to start it.
   public Instant dueAt() {
     if (kind == Inspection.RECHECK) {
-      return urgent() ? Instant.EPOCH : Rechecks.nextAt(node, spec);
+      return urgent() ? Instant.EPOCH : node.rechecks().nextAt(spec);
     }
     InspectionResult last = last();
     long failing = Duration.between(last.since(), last.at()).toSeconds();
@@ -76,14 +76,20 @@ public record PendingInspection(
         : Instant.EPOCH;
   }
 
-  /// Whether it is due, and neither a Job nor a missing ConfigMap is in the way.
+  /// Whether it is due and fits, and neither a Job nor a missing ConfigMap is in the way.
   public boolean ready() {
     return !dueAt().isAfter(node.context().now())
         && blockingJob().isEmpty()
+        && fits()
         && node.context()
             .configMap(spec.ref())
             .filter(map -> map.data().equals(spec.configMap()))
             .isPresent();
+  }
+
+  /// Whether the node's annotations have room for its result.
+  public boolean fits() {
+    return NodeAnnotationSizeLimit.fitsResult(node, kind, spec);
   }
 
   /// Its own Job, or another that must end first.

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -12,10 +13,17 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Which of a node's packages can be checked for drift, and when.
 public final class Rechecks {
-  private Rechecks() {}
+  private final NodeContext node;
+  private final SortedMap<String, Instant> schedule = new TreeMap<>();
+
+  Rechecks(NodeContext node) {
+    this.node = node;
+  }
 
   /// The node's scheduled and requested rechecks, due or not. There are none in the middle of a
   /// change, when a check could fail without any drift.
@@ -41,26 +49,34 @@ public final class Rechecks {
     return !node.context().view().deleting()
         && node.node().records().values().stream()
             .noneMatch(each -> each.cordons() || each.rollout().value().disrupting())
-        && (node.settled()
-            || node.packages().values().stream()
-                .allMatch(
-                    spec ->
-                        installed(node, spec)
-                            || !PackageProgress.active(spec, node.entries(), false)));
+        && (node.settled() || allInstalled(node));
+  }
+
+  /// Whether the node has nothing left to run, except for repairs that are due.
+  public static boolean allInstalled(NodeContext node) {
+    return node.packages().values().stream()
+        .allMatch(
+            spec -> installed(node, spec) || !PackageProgress.active(spec, node.entries(), false));
   }
 
   /// The `post-interrupt` checks show that a change is in effect, so they also count on a host that
-  /// needed no interrupt.
+  /// needed no interrupt. A first installation owes no `configInterrupts`, but a repair does.
   private static List<Stage> stages(NodeContext node, PackageSpec spec) {
+    boolean repaired = !node.inspections(spec).repairs().equals(Repairs.NONE);
     return Objects.requireNonNull(node.entries().get(spec.ref())).stage() == Stage.POST_INTERRUPT
             || spec.interrupt() instanceof Interrupt.Of
+            || (repaired && !spec.interrupting(spec.configMap().keySet()).isEmpty())
         ? List.of(Stage.APPLY, Stage.CONFIG, Stage.POST_INTERRUPT)
         : List.of(Stage.APPLY, Stage.CONFIG);
   }
 
   /// When the package's next scheduled check is due. Each node has a fixed offset within the
   /// interval, so the checks stay spread out without a stored schedule.
-  public static Instant nextAt(NodeContext node, PackageSpec spec) {
+  public Instant nextAt(PackageSpec spec) {
+    return schedule.computeIfAbsent(spec.name(), _ -> computeNextAt(spec));
+  }
+
+  private Instant computeNextAt(PackageSpec spec) {
     InspectionResult last = node.inspections(spec).result(Inspection.RECHECK, spec);
     long after =
         (last.present() ? last.at() : node.rollout().history().last().updated()).getEpochSecond();

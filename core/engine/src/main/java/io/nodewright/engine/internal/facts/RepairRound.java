@@ -1,15 +1,10 @@
-package io.nodewright.engine.internal.admission;
+package io.nodewright.engine.internal.facts;
 
-import io.nodewright.engine.internal.facts.FailedStages;
-import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.Rechecks;
-import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Groups repairs, so that `pauseAt` applies to them as it does to a rollout. A round begins when
@@ -17,22 +12,18 @@ import java.util.stream.Stream;
 public final class RepairRound {
   private RepairRound() {}
 
-  /// When the current round began; empty if no repair is due or running.
-  public static Optional<Instant> of(Scope scope) {
-    List<PackageSpec> repaired =
-        scope.context().packages().values().stream()
-            .filter(spec -> spec.inspection().repairs())
-            .toList();
-    if (repaired.isEmpty()) {
-      return Optional.empty();
+  /// When the current round began; [Instant#EPOCH] if no repair is due or running.
+  static Instant of(ReconcileContext context, Collection<NodeContext> nodes) {
+    if (context.packages().values().stream().noneMatch(spec -> spec.inspection().repairs())) {
+      return Instant.EPOCH;
     }
     Instant latest =
-        scope.representatives().values().stream()
+        nodes.stream()
             .flatMap(RepairRound::joined)
             .max(Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
     // A node that cannot proceed must not keep its round, and that round's approval, open forever.
-    return scope.representatives().values().stream()
+    return nodes.stream()
         .filter(
             node ->
                 !node.settled()
@@ -44,7 +35,8 @@ public final class RepairRound {
                 node.packages().values().stream()
                     .filter(spec -> Rechecks.repairing(node, spec))
                     .map(spec -> roundOf(node, spec, latest)))
-        .min(Comparator.naturalOrder());
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
   }
 
   private static Instant roundOf(NodeContext node, PackageSpec spec, Instant latest) {
@@ -56,7 +48,7 @@ public final class RepairRound {
   }
 
   /// The rounds in which the node's packages were last repaired.
-  static Stream<Instant> joined(NodeContext node) {
+  public static Stream<Instant> joined(NodeContext node) {
     return node.inspections().packages().values().stream().map(each -> each.repairs().round());
   }
 }

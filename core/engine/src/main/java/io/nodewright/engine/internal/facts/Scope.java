@@ -5,8 +5,10 @@ import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Selection;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The nodes in a NodeWright's scope: those that it selects and can work on.
@@ -15,13 +17,38 @@ import java.util.stream.Stream;
 /// @param representatives maps each node's name to a node with identical facts. Many names share
 ///   one object, which makes a scan of a large cluster faster.
 /// @param outside all other nodes of the cluster
+/// @param repairRound when the current [RepairRound] began; [Instant#EPOCH] if there is none
 public record Scope(
     ReconcileContext context,
     NodeIndex index,
     BitSet inScope,
     ByName<NodeContext> nodes,
     ByName<NodeContext> representatives,
-    List<NodeView> outside) {
+    List<NodeView> outside,
+    Instant repairRound) {
+
+  public Scope(
+      ReconcileContext context,
+      NodeIndex index,
+      BitSet inScope,
+      ByName<NodeContext> nodes,
+      ByName<NodeContext> representatives,
+      List<NodeView> outside) {
+    this(
+        context,
+        index,
+        inScope,
+        nodes,
+        representatives,
+        outside,
+        RepairRound.of(context, representatives.values()));
+  }
+
+  /// [#repairRound], if a repair is due or running.
+  public Optional<Instant> openRepairRound() {
+    return Optional.of(repairRound).filter(Instant.EPOCH::isBefore);
+  }
+
   /// The positions in `index` of the Linux nodes that the NodeWright selects, except new nodes that
   /// have yet to be tainted.
   public static BitSet select(

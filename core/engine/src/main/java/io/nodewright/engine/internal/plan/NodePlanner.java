@@ -90,7 +90,7 @@ public final class NodePlanner {
     RolloutRecordUpdate.run(node, work, admission, progress.settled());
     // Don't write the status if the node just joined a batch: the next reconcile will patch it.
     if (!admission.admittedNow() && !reset) {
-      work.publish(progress.status());
+      NodeStatuses.publish(node, work, progress.status());
     }
     NodeStatuses.events(node, work, progress.status());
     reportWait(progress);

@@ -5,6 +5,7 @@ import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -68,11 +69,17 @@ public final class DriftReport {
     DriftFinding.State state = state(node, spec, last.outcome());
     String message =
         state == DriftFinding.State.UNKNOWN && last.outcome() != InspectionOutcome.UNKNOWN
-            ? "its check is overdue; checks do not run while the node is on hold or being changed"
+            ? whyOverdue(node, spec)
             : last.message();
     findings.add(
         new DriftFinding(
             node.name(), spec.name(), state, last.at(), message, remedy(state, node, spec)));
+  }
+
+  private static String whyOverdue(NodeContext node, PackageSpec spec) {
+    return NodeAnnotationSizeLimit.fitsResult(node, Inspection.RECHECK, spec)
+        ? "its check is overdue; checks do not run while the node is on hold or being changed"
+        : "its check is overdue; the node's annotations have no room for the result";
   }
 
   private DriftFinding.State state(NodeContext node, PackageSpec spec, InspectionOutcome outcome) {
@@ -96,7 +103,7 @@ public final class DriftReport {
   /// Counts from the revision's start at the earliest, because that may have added the `recheck`.
   private boolean overdue(NodeContext node, PackageSpec spec) {
     Instant limit =
-        Collections.max(List.of(Rechecks.nextAt(node, spec), context.revision().state().started()))
+        Collections.max(List.of(node.rechecks().nextAt(spec), context.revision().state().started()))
             .plus(spec.inspection().recheckEvery())
             .plus(GRACE);
     if (limit.isAfter(context.now()) && limit.isBefore(changesAt)) {

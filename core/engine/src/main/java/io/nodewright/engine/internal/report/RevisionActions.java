@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.admission.CanaryProgress;
-import io.nodewright.engine.internal.admission.RepairRound;
 import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.IntermediateRevisions;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -134,7 +133,8 @@ public final class RevisionActions {
 
   /// Names the round too, so that the same step of a later round gets its own event.
   private Optional<String> approvedRepairs() {
-    return RepairRound.of(scope)
+    return scope
+        .openRepairRound()
         .flatMap(
             round ->
                 CanaryProgress.approved(context, round)

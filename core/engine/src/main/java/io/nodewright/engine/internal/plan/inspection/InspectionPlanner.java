@@ -4,8 +4,11 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.action.StageJobBuilder;
+import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.internal.admission.InspectionSchedule;
 import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.facts.InterruptNeed;
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.facts.PendingInspections;
@@ -17,10 +20,13 @@ import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.Refusal;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,6 +68,24 @@ public final class InspectionPlanner {
       each.job().ifPresentOrElse(job -> follow(each, job), () -> consider(each));
     }
     delete(obsolete, work);
+    node.packages().values().forEach(this::reportLateInterrupt);
+  }
+
+  /// The package's other wait reason names only the window, slot or drain that is in the way.
+  private void reportLateInterrupt(PackageSpec spec) {
+    PackageRecord entry = work.entries().get(spec.ref());
+    if (entry != null
+        && !node.context().uninstalls(spec)
+        && new InterruptNeed(node, spec, entry).foundLate()) {
+      InspectionResult answer = node.inspections(spec).latest(Inspection.STILL_NEEDS_INTERRUPT);
+      work.report(
+          spec.name(),
+          Verdict.Reason.WAITS_FOR_INTERRUPT,
+          "config has run, but needs its interrupt to take effect"
+              + (answer.message().isEmpty() ? "" : ": " + answer.message()),
+          new Since.At(answer.at()),
+          "");
+    }
   }
 
   /// Deletes inspection Jobs, whatever their state.
@@ -91,6 +115,15 @@ public final class InspectionPlanner {
 
   private void consider(PendingInspection inspection) {
     if (!permitted(inspection)) {
+      return;
+    }
+    if (!inspection.fits()) {
+      work.report(
+          inspection.spec().name(),
+          Verdict.Reason.RECORD_TOO_LARGE,
+          "the node's annotations have no room for the result of " + inspection.kind().word(),
+          new Since.Unknown(),
+          NodeAnnotationSizeLimit.REMEDY);
       return;
     }
     Instant now = node.context().now();

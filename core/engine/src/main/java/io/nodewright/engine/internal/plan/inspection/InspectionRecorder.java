@@ -6,11 +6,13 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.PackageInspectionsBuilder;
 import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.status.Texts;
 import java.time.Instant;
 
 /// Stores an inspection's result on the Node, and emits an event if the outcome has changed.
@@ -26,10 +28,9 @@ final class InspectionRecorder {
       PendingInspection inspection, InspectionEvidence evidence, NodePlanBuilder work) {
     NodeContext node = inspection.node();
     PackageSpec spec = inspection.spec();
+    int room = Math.min(MAX_MESSAGES_PER_NODE, NodeAnnotationSizeLimit.roomForMessages(node));
     String message =
-        abridged(
-            evidence.message(),
-            Math.min(MAX_MESSAGE, MAX_MESSAGES_PER_NODE / node.packages().size()));
+        Texts.abridged(evidence.message(), Math.min(MAX_MESSAGE, room / node.packages().size()));
     InspectionResult result =
         inspection
             .last()
@@ -91,12 +92,5 @@ final class InspectionRecorder {
       }
       case NONE, VALID, LIVE, DRAIN, CLEAN -> {}
     }
-  }
-
-  private static String abridged(String text, int limit) {
-    String line = text.replaceAll("\\p{Cc}+", " ").strip();
-    return line.codePointCount(0, line.length()) > limit
-        ? line.substring(0, line.offsetByCodePoints(0, limit)) + " [truncated]"
-        : line;
   }
 }

@@ -3,11 +3,9 @@ package io.nodewright.engine.internal.plan.interrupt;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.InterruptJob;
-import io.nodewright.engine.action.InterruptJobBuilder;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.VolumeWait;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
@@ -17,20 +15,16 @@ import io.nodewright.engine.internal.plan.node.RebootReset;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.InterruptGroup;
-import io.nodewright.engine.interrupt.InterruptId;
 import io.nodewright.engine.interrupt.InterruptMembers;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.interrupt.Member;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.lifecycle.ResourceId;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
-import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
@@ -207,7 +201,7 @@ public final class InterruptStarter {
       VolumeWait.end(node, work);
       // Record the boot ID only on the first attempt: before a retry, the node may have rebooted.
       if (!recordOf(job.key().ref()).pending().interruptId().equals(job.resourceId())) {
-        work.startReboot();
+        work.reboot().start(node);
       }
     }
     Stage stage = job.key().stage();
@@ -227,39 +221,13 @@ public final class InterruptStarter {
   }
 
   private InterruptJob job(Stage stage, InterruptGroup.Ready group, int nodeOrder) {
-    ReconcileContext context = node.context();
-    PackageSpec host = specOf(group.host());
-    boolean reboots = group.interrupt().type() == Interrupt.Type.REBOOT;
-    return InterruptJobBuilder.builder()
-        .key(new JobKey(context.name(), group.host(), stage, node.name()))
-        .interrupt(group.interrupt())
-        .covers(group.covers())
-        .nodeWrightUid(context.view().uid())
-        .generation(context.view().generation())
-        .host(host)
-        .nodeOrder(nodeOrder)
-        .allowance(reboots ? -1 : context.settings().backoffLimit())
-        .deadline(host.stageTimeout().or(context.settings().stageTimeout()))
-        .additionalTolerations(context.view().spec().additionalTolerations())
-        .resourceId(id(stage, group))
-        .pulledImages(node.inspections(host).pulledImages())
-        .build();
-  }
-
-  private String id(Stage stage, InterruptGroup.Ready group) {
-    NodeWrightView view = node.context().view();
-    // The Node's resourceVersion makes the ID unique, as each interrupt starts from a different
-    // one. The time is added because resourceVersions can repeat after an etcd restore.
-    String occasion = node.node().resourceVersion() + " " + node.context().now();
-    return InterruptId.ofRetry(
-            group.covers().stream().map(this::recordOf).toList(), stage, group.interrupt())
-        .orElseGet(
-            () ->
-                InterruptId.create(
-                    ResourceId.of(view.name(), view.uid(), view.generation()),
-                    occasion,
-                    group.interrupt(),
-                    group.host()));
+    return new InterruptJobInputs(
+            node,
+            stage,
+            group,
+            specOf(group.host()),
+            group.covers().stream().map(this::recordOf).toList())
+        .job(nodeOrder);
   }
 
   /// Completes a reboot interrupt without a Job, for packages whose version and config the host has

@@ -61,7 +61,7 @@ public final class HealthCheckPlanner {
 
   private static void store(
       NodeContext node, NodePlanBuilder work, SortedMap<String, HealthVerification> next) {
-    next.replaceAll((_, each) -> each.withReboot(work.reboot(each.reboot())));
+    next.replaceAll((_, each) -> each.withReboot(work.reboot().applyTo(each.reboot())));
     if (!next.equals(node.node().verifications())) {
       work.edit(new NodeEdit.PutPendingHealthChecks(next));
     }

@@ -2,13 +2,16 @@ package io.nodewright.engine.internal.plan.node;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Holds;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -122,5 +125,22 @@ public final class NodeStatuses {
 
   private static boolean healthTimedOut(NodeContext node) {
     return node.stagesEnded() && node.health().timedOut();
+  }
+
+  /// Updates the node's status annotation and labels if they are out of date. If the node is being
+  /// patched anyway, also updates its annotation with the operator's version.
+  public static void publish(NodeContext node, NodePlanBuilder work, Status status) {
+    String word = status.word();
+    if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
+      work.edit(new NodeEdit.PutStatus(status));
+      ReconcileContext context = node.context();
+      NodeLabels.summary(
+              context.snapshot(), node.node(), Map.of(context.name(), status), context.now())
+          .ifPresent(work::edit);
+    }
+    String version = node.context().settings().operatorVersion();
+    if (!node.record().versionText().equals(version) && work.patches()) {
+      work.edit(new NodeEdit.PutVersion(version));
+    }
   }
 }

@@ -92,7 +92,7 @@ public final class JobResultRecorder {
       if (job.run().reboots()
           && job.phase() instanceof JobPhase.Complete
           && result.changesRecord()) {
-        work.completeReboot();
+        work.reboot().complete();
       }
       interrupts.emitEnd(job, result);
       apply(job, result, evidence);

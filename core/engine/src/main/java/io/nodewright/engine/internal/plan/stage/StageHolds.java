@@ -145,8 +145,7 @@ final class StageHolds {
             Reason.RECORD_TOO_LARGE,
             "the node's state annotations would be %d characters too large".formatted(excess),
             new Since.Unknown(),
-            "clear packages that are no longer in the spec with kubectl nodewright reset"
-                + " --package, or use fewer packages");
+            NodeAnnotationSizeLimit.REMEDY);
   }
 
   /// No stage starts while any NodeWright's interrupt runs on the node, or while this NodeWright is

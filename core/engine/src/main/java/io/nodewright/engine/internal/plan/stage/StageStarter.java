@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.plan.stage;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.action.StageJob;
-import io.nodewright.engine.action.StageJobBuilder;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -17,7 +16,6 @@ import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.NextStage;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -225,38 +223,12 @@ public final class StageStarter {
   }
 
   private void start(PackageSpec spec, PackageRecord record, int nodeOrder) {
-    ReconcileContext context = node.context();
     work.put(record); // the record is stored before the Job is created
     if (new InterruptNeed(node, spec, record).needsDrain()) {
       work.disrupt();
     }
-    PackageSpec wanted = context.packages().getOrDefault(spec.name(), spec);
-    started.add(
-        StageJobBuilder.builder()
-            .key(new JobKey(context.name(), spec.ref(), record.stage(), node.name()))
-            .nodeWrightUid(context.view().uid())
-            .generation(context.view().generation())
-            .spec(spec)
-            .nodeOrder(nodeOrder)
-            .timeout(spec.stageTimeout().or(context.settings().stageTimeout()))
-            .backoffLimit(context.settings().backoffLimit())
-            .additionalTolerations(context.view().spec().additionalTolerations())
-            .configKeys(context.deliveredKeys(spec))
-            .heldConfig(
-                !spec.checksum().equals(wanted.checksum()) || context.view().rollback().automatic())
-            .ignoreMarkers(ignoresMarkers(spec, record) || node.inspections(spec).drifted())
-            .rollback(context.view().rollback().active() || spec.undo() != PackageSpec.Undo.NONE)
-            .pulledImages(node.inspections(spec).pulledImages())
-            .build());
+    started.add(StageJobInputs.of(node, spec, record, nodeOrder));
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
-  }
-
-  /// Whether the agent must rerun steps that it has marked as done on the host. An older agent (see
-  /// `agentImageOverride`) keeps those markers even after an uninstall or a version change.
-  private static boolean ignoresMarkers(PackageSpec spec, PackageRecord record) {
-    return !spec.agentImageOverride().isEmpty()
-        && record.sequence() > 0
-        && (record.stage() == Stage.APPLY || record.stage() == Stage.POST_INTERRUPT);
   }
 
   /// Records the start of an uninstall that waits only for the drain. The Job is created later.

@@ -6,19 +6,15 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Since;
-import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +23,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 
 /// A mutable draft of one node's plan: its record changes, ordered actions and wait reasons.
 public final class NodePlanBuilder {
@@ -39,7 +34,7 @@ public final class NodePlanBuilder {
   private Records records = Records.STORED;
   private boolean disrupts;
   private boolean held;
-  private UnaryOperator<HealthVerification.Reboot> reboot = UnaryOperator.identity();
+  private final RebootUpdate reboot = new RebootUpdate();
   private Instant retryAt = Instant.MAX;
   private final SortedSet<String> resultApplied = new TreeSet<>();
   private final SortedSet<String> discarded = new TreeSet<>();
@@ -139,25 +134,8 @@ public final class NodePlanBuilder {
     return disrupts;
   }
 
-  public void startReboot() {
-    reboot =
-        _ ->
-            new HealthVerification.Reboot(
-                node.node().bootId(), node.context().now().truncatedTo(ChronoUnit.SECONDS), false);
-  }
-
-  /// Records that a reboot's Job has succeeded.
-  public void completeReboot() {
-    reboot =
-        last ->
-            last.equals(HealthVerification.Reboot.NONE)
-                ? last
-                : new HealthVerification.Reboot(last.bootId(), last.started(), true);
-  }
-
-  /// Returns `stored` with any [#startReboot] or [#completeReboot] of this reconcile applied.
-  public HealthVerification.Reboot reboot(HealthVerification.Reboot stored) {
-    return reboot.apply(stored);
+  public RebootUpdate reboot() {
+    return reboot;
   }
 
   /// Requests a requeue at this time, for a wait that can end without a watch event.
@@ -283,23 +261,6 @@ public final class NodePlanBuilder {
     return !edits().isEmpty();
   }
 
-  /// Updates the node's status annotation and labels if they are out of date. If the node is being
-  /// patched anyway, also updates its annotation with the operator's version.
-  public void publish(Status status) {
-    String word = status.word();
-    if (!node.record().statusText().equals(word) || !node.record().statusLabel().equals(word)) {
-      otherEdits.add(new NodeEdit.PutStatus(status));
-      ReconcileContext context = node.context();
-      NodeLabels.summary(
-              context.snapshot(), node.node(), Map.of(context.name(), status), context.now())
-          .ifPresent(otherEdits::add);
-    }
-    String version = node.context().settings().operatorVersion();
-    if (!node.record().versionText().equals(version) && patches()) {
-      otherEdits.add(new NodeEdit.PutVersion(version));
-    }
-  }
-
   /// All actions, in order.
   public List<Action> actions() {
     List<NodeEdit> edits = edits();
@@ -309,7 +270,7 @@ public final class NodePlanBuilder {
     }
     all.addAll(afterPatch);
     all.addAll(last);
-    confirmNode(all);
+    NodeConfirmation.insert(node, all);
     return all;
   }
 
@@ -330,25 +291,5 @@ public final class NodePlanBuilder {
           .ifPresent(edits::add);
     }
     return edits;
-  }
-
-  /// Inserts a live read of the node before the first destructive action, because the cache may be
-  /// stale. No read is needed after a node patch, which fails if the annotations have changed.
-  private void confirmNode(List<Action> all) {
-    for (int i = 0; i < all.size() && !(all.get(i) instanceof Action.PatchNode); i++) {
-      if (destructive(all.get(i))) {
-        all.add(i, new Action.ConfirmNode(node.node(), node.context().name()));
-        return;
-      }
-    }
-  }
-
-  /// Whether the action stops a Job, marks its result as processed, or removes a pod.
-  private static boolean destructive(Action action) {
-    return action instanceof Action.DeleteJob
-        || action instanceof Action.EndInterruptJob
-        || action instanceof Action.EvictPod
-        || action instanceof Action.DeletePod
-        || (action instanceof Action.MarkJobProcessed mark && !mark.seen().processed());
   }
 }
