@@ -175,7 +175,7 @@ final class BatchSizeInvariant implements Invariant {
             || (context.possible(TrackedFlag.lost(name)) && !begun(state, view, node))
             || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
-            || PreflightInvariant.blocks(view, node)
+            || FailedInspectionInvariant.blocks(view, node)
             || mayAwaitMaintenance(state, view, node);
     boolean failedPermanently =
         state.entries(node, view.name()).values().stream()

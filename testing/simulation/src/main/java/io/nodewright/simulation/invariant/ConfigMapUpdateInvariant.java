@@ -78,7 +78,7 @@ final class ConfigMapUpdateInvariant implements Invariant {
                 .anyMatch(
                     node ->
                         context.state().begun().failedAfter(view.name(), node)
-                            || PreflightInvariant.blocks(view, node));
+                            || FailedInspectionInvariant.blocks(view, node));
     boolean urgent = failing || context.mayRollBack(view.name()) || view.spec().rollout().mayHalt();
     return records.stream()
         .filter(entry -> entry.inUninstallCycle() || (!urgent && entry.state().open()))

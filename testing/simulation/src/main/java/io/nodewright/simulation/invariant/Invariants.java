@@ -64,6 +64,7 @@ public final class Invariants {
             new ApprovalInvariant(),
             new RepairApprovalInvariant(),
             new PreflightInvariant(hosts, scenario.settings().reapplyOnReboot()),
+            new FailedInspectionInvariant(),
             new NeedlessCordonInvariant(),
             new InspectionOptInInvariant(),
             new UntouchedNodesInvariant(),

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -74,13 +73,6 @@ final class PreflightInvariant implements Invariant {
           .filter(job -> !job.key().inspects() && job.phase() instanceof JobPhase.Failed)
           .ifPresent(job -> failed.add(PackageOnNode.of(job.key())));
     }
-  }
-
-  /// Whether the node is reported as unable to run a package, so that batches may skip it.
-  static boolean blocks(NodeWrightView view, Node node) {
-    return ClusterState.rollout(node, view.name()).inspections().packages().values().stream()
-        .flatMap(each -> each.results().values().stream())
-        .anyMatch(result -> result.outcome() == InspectionOutcome.INVALID);
   }
 
   private boolean endsOrAddsWork(ClusterState state, Change<?> change, Cordon cordon) {

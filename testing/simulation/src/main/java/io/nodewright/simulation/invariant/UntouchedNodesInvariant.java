@@ -2,22 +2,32 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Invariant `V-rollback`: a rollback starts no stage on a node that has had the earlier revision
 /// all along.
 final class UntouchedNodesInvariant implements Invariant {
-  /// The revision that a node had when its NodeWright was last Ready, until its records change or
-  /// it needs a repair.
+  /// The revision that a node had when its NodeWright was last Ready, until its records change.
   private final Map<NodeWrightOnNode, String> unchanged = new HashMap<>();
+
+  /// The rechecks whose last answer from the host was drift.
+  private final Set<JobKey> drifted = new HashSet<>();
 
   private record NodeWrightOnNode(String nodeWright, String node) {}
 
@@ -28,12 +38,7 @@ final class UntouchedNodesInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
-    InspectionReport.of(context.state(), change)
-        .filter(report -> report.callsForRepair(context.state()))
-        .ifPresent(
-            report ->
-                unchanged.remove(
-                    new NodeWrightOnNode(report.key().nodeWright(), report.key().node())));
+    InspectionReport.of(context.state(), change).ifPresent(this::inspected);
     if (change.after() instanceof NodeWright stored) {
       NodeWrightView view = context.state().views().nodeWright(stored);
       if (CheckContext.byOperator(change)
@@ -85,7 +90,8 @@ final class UntouchedNodesInvariant implements Invariant {
       findings.checked(id());
       SortedMap<String, PackageSpec> packages = new TreeMap<>(view.spec().packages());
       packages.values().removeIf(spec -> spec.undo() != PackageSpec.Undo.NONE);
-      if (RevisionId.of(packages).equals(had)) {
+      if (RevisionId.of(packages).equals(had)
+          && !startsOnlyRepairs(context.state(), view, before, after)) {
         findings.violated(
             id(),
             context.at(),
@@ -93,5 +99,34 @@ final class UntouchedNodesInvariant implements Invariant {
                 .formatted(view.name(), change.name(), context.state().record(after, view.name())));
       }
     }
+  }
+
+  private void inspected(InspectionReport report) {
+    if (report.says("drifted")) {
+      drifted.add(report.key());
+    } else if (report.says("clean")) {
+      drifted.remove(report.key());
+    }
+  }
+
+  /// Drift excuses only the `apply` of the package that has it.
+  private boolean startsOnlyRepairs(
+      ClusterState state, NodeWrightView view, Node before, Node after) {
+    SortedMap<PackageRef, PackageRecord> old = state.entries(before, view.name());
+    SortedMap<PackageRef, PackageRecord> now = state.entries(after, view.name());
+    List<PackageRef> repairable =
+        view.spec().packages().values().stream()
+            .filter(spec -> spec.inspection().repairs())
+            .map(PackageSpec::ref)
+            .filter(
+                ref ->
+                    drifted.contains(
+                        JobKey.of(
+                            view.name(), ref, Inspection.RECHECK, after.getMetadata().getName())))
+            .toList();
+    return old.keySet().equals(now.keySet())
+        && now.values().stream()
+            .filter(entry -> !entry.equals(old.get(entry.ref())))
+            .allMatch(entry -> entry.stage() == Stage.APPLY && repairable.contains(entry.ref()));
   }
 }

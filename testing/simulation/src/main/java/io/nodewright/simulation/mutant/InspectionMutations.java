@@ -9,6 +9,7 @@ import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.NodeInspections;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -41,6 +42,9 @@ final class InspectionMutations {
     if (!safeguards.on(Safeguard.REPAIR_APPROVAL)
         && view.status().observedGeneration() == view.generation()) {
       return withRollout(seen, view, List.of(), rollout.preflight());
+    }
+    if (!safeguards.on(Safeguard.PREFLIGHT_RESULT)) {
+      return withFailedPreflights(seen);
     }
     if (!safeguards.on(Safeguard.FIRST_ANSWER)) {
       return RecordMutations.withRecords(
@@ -95,6 +99,20 @@ final class InspectionMutations {
             view.spec().toBuilder().rollout(rollout).build(),
             view.status()));
     return Mutations.with(seen, seen.nodes(), views);
+  }
+
+  private static FleetSnapshot withFailedPreflights(FleetSnapshot seen) {
+    var jobs = new TreeMap<>(seen.jobs());
+    jobs.replaceAll(
+        (_, all) -> all.stream().map(InspectionMutations::withoutPreflightPods).toList());
+    return seen.toBuilder().jobs(jobs).build();
+  }
+
+  /// A preflight fails if its Pod's result never arrives.
+  private static JobFacts withoutPreflightPods(JobFacts job) {
+    return job.key().inspection() == Inspection.PREFLIGHT
+        ? job.toBuilder().attempts(List.of()).build()
+        : job;
   }
 
   private static FleetSnapshot withOwnJobs(FleetSnapshot seen, String subject) {

@@ -99,6 +99,8 @@ public enum Safeguard {
   PREFLIGHT("preflight"),
   /// Without that field, no preflight runs.
   PREFLIGHT_OPT_IN("preflight-opt-in"),
+  /// A preflight that has passed is not reported as failed.
+  PREFLIGHT_RESULT("preflight-result"),
   /// Stages run the images that the preflight has pulled.
   PINNED_IMAGES("pinned-images"),
   /// A host that answers `live` is not drained.

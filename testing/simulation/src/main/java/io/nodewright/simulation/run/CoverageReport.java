@@ -24,6 +24,7 @@ public final class CoverageReport {
           "V-rollback",
           "V-preflight",
           "V-registry",
+          "V-invalid",
           "V-needless",
           "V-opt-in",
           "V-drift",

@@ -72,6 +72,7 @@ class MutantsTest {
       HEALTH_CHECKS,             V-health,       LAST_NODE_FAILS_ITS_CHECK,
       CORDON_UNTIL_HEALTHY,      V-health,       CORDONED_NODE_FAILS_ITS_CHECK,
       PREFLIGHT,                 V-preflight,    WRONG_TAG_THEN_REGISTRY_OUTAGE,
+      PREFLIGHT_RESULT,          V-invalid,      WRONG_TAG_THEN_REGISTRY_OUTAGE,
       PINNED_IMAGES,             V-registry,     WRONG_TAG_THEN_REGISTRY_OUTAGE,
       PREFLIGHT_OPT_IN,          V-opt-in,       ONE_NODE_AT_A_TIME,
       FIRST_ANSWER,              V-needless,     HOSTS_NEED_DIFFERENT_DISRUPTIONS,
