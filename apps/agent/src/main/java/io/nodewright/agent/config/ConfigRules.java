@@ -74,7 +74,8 @@ final class ConfigRules {
     }
     for (Step step : config.steps(mode)) {
       String wanted = checkPath(step.path());
-      if (config.steps(check.get()).stream().noneMatch(s -> s.path().equals(wanted))) {
+      if (config.steps(check.get()).stream()
+          .noneMatch(s -> s.path().equals(wanted) || s.path().equals(step.path()))) {
         findings.warn(
             FindingCode.MISSING_CHECK,
             "",
