@@ -6,11 +6,13 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.PackageInspectionsBuilder;
 import io.nodewright.engine.inspection.Repairs;
+import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.status.Texts;
 import java.time.Instant;
 
 /// Stores an inspection's result on the Node, and emits an event if the outcome has changed.
@@ -26,10 +28,9 @@ final class InspectionRecorder {
       PendingInspection inspection, InspectionEvidence evidence, NodePlanBuilder work) {
     NodeContext node = inspection.node();
     PackageSpec spec = inspection.spec();
+    int room = Math.min(MAX_MESSAGES_PER_NODE, NodeAnnotationSizeLimit.roomForMessages(node));
     String message =
-        abridged(
-            evidence.message(),
-            Math.min(MAX_MESSAGE, MAX_MESSAGES_PER_NODE / node.packages().size()));
+        Texts.abridged(evidence.message(), Math.min(MAX_MESSAGE, room / node.packages().size()));
     InspectionResult result =
         inspection
             .last()
@@ -46,18 +47,24 @@ final class InspectionRecorder {
     if (inspection.requested()) {
       next.answered(stored.requested()).requested(0);
     }
-    Instant stable =
-        stored
-            .repairs()
-            .last()
-            .plus(spec.inspection().recheckEvery().multipliedBy(Repairs.STABLE_INTERVALS));
-    if (result.outcome() == InspectionOutcome.CLEAN && !result.at().isBefore(stable)) {
-      next.repairs(stored.repairs().cleared());
-    }
+    next.repairs(repairsAfter(evidence, stored.repairs(), spec, result.at()));
     work.put(spec.ref(), next.build());
     if (result.outcome() != inspection.last().outcome()) {
       emit(inspection, result, work);
     }
+  }
+
+  /// Recurring drift counts against the last repair only if that never left the host clean.
+  private static Repairs repairsAfter(
+      InspectionEvidence evidence, Repairs repairs, PackageSpec spec, Instant at) {
+    if (evidence.outcome() == InspectionOutcome.CLEAN) {
+      Instant stable =
+          repairs
+              .last()
+              .plus(spec.inspection().recheckEvery().multipliedBy(Repairs.STABLE_INTERVALS));
+      return at.isBefore(stable) ? repairs.asVerified() : repairs.cleared();
+    }
+    return evidence.recurring() && repairs.verified() ? repairs.cleared() : repairs;
   }
 
   private static void emit(
@@ -85,12 +92,5 @@ final class InspectionRecorder {
       }
       case NONE, VALID, LIVE, DRAIN, CLEAN -> {}
     }
-  }
-
-  private static String abridged(String text, int limit) {
-    String line = text.replaceAll("\\p{Cc}+", " ").strip();
-    return line.codePointCount(0, line.length()) > limit
-        ? line.substring(0, line.offsetByCodePoints(0, limit)) + " [truncated]"
-        : line;
   }
 }
