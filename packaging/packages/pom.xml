@@ -14,6 +14,7 @@
     <dependency>
       <groupId>io.nodewright</groupId>
       <artifactId>nodewright-library</artifactId>
+      <scope>test</scope>
     </dependency>
     <!-- Validates config.json, and runs as a process for `package run`. -->
     <dependency>

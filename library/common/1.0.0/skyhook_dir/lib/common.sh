@@ -17,7 +17,7 @@ shopt -s inherit_errexit nullglob
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
 # A step is only chrooted. It would otherwise see its pod's mounts and IPC sysctls.
-host_namespaces=(nsenter --target 1 --mount --uts --ipc --net)
+host_namespaces=(nsenter --target 1 --mount --uts --ipc --net --root --wd)
 if [[ ! -v NODEWRIGHT_IN_HOST_NAMESPACES && /proc/1/root -ef / ]] && "${host_namespaces[@]}" true 2>/dev/null; then
   NODEWRIGHT_IN_HOST_NAMESPACES=true exec "${host_namespaces[@]}" "$0" "$@"
 fi

@@ -35,7 +35,8 @@ cp -r root/usr/lib/grub/i386-pc root/boot/grub/
 printf '%s\n' GRUB_TIMEOUT=0 GRUB_TERMINAL=console "GRUB_CMDLINE_LINUX='$arguments'" 'GRUB_CMDLINE_LINUX_DEFAULT=iommu=soft' >root/etc/default/grub
 # The first boot replaces this with the output of update-grub. The cloud kernel needs no initrd.
 printf '%s\n' "linux /boot/vmlinuz-$kernel root=/dev/nvme0n1 $arguments iommu=soft" boot >root/boot/grub/grub.cfg
-in_guest grub-mkimage --format i386-pc --prefix '(hd1)/boot/grub' biosdisk ext2 | cat root/usr/lib/grub/i386-pc/boot.img - >loader
+in_guest grub-mkimage --format i386-pc --prefix '(hd1)/boot/grub' --output /boot/grub/core.img biosdisk ext2
+cat root/boot/grub/{i386-pc/boot.img,core.img} >loader
 truncate -s 8M loader
 
 export LD_LIBRARY_PATH=$PWD/tools/usr/lib/x86_64-linux-gnu

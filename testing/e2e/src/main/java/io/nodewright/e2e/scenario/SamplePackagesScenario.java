@@ -20,9 +20,26 @@ public record SamplePackagesScenario(RealCluster cluster, Path samples) {
     for (RealNode node : cluster.nodes()) {
       has(node, "etc/motd.d/50-nodewright-motd", "This host is kept by NodeWright");
       has(node, "etc/modules-load.d/50-nodewright-modules.conf", "br_netfilter");
-      has(node, "etc/sysctl.d", "");
-    }
-  }
+      has(node, "etc/sysctl.d", ""); }
+rollOutLibrary(all); }
+
+/// The nodes share this machine's kernel, so only a sysctl of their own network namespace is set.
+private void rollOutLibrary(NodeWrightClient all) throws IOException {
+all.apply("""
+apiVersion: nodewright.nvidia.com/v1alpha1
+kind: NodeWright
+metadata: {name: library}
+spec:
+  rollout: {preflight: true}
+  packages:
+    tuning:
+      image: nodewright.internal/host
+      version: 1.0.0
+      configMap: {sysctl.conf: net.ipv4.tcp_fin_timeout=45}
+""");
+all.awaitComplete("library");
+for (RealNode node : cluster.nodes()) { has(node, "etc/sysctl.d/zz-nodewright-library_tuning.conf", "tcp_fin_timeout = 45"); }
+}
 
   static void has(RealNode node, String path, String text) throws IOException {
     Path file = node.written(path);
