@@ -92,7 +92,8 @@ class ModulesTest {
               resideInAnyPackage(
                       "java..",
                       "io.nodewright.api..",
-                      "io.nodewright.library..", "io.nodewright.engine..",
+                      "io.nodewright.library..",
+                      "io.nodewright.engine..",
                       "io.fabric8.kubernetes.api..",
                       "io.fabric8.kubernetes.model.annotation..",
                       "io.fabric8.generator.annotation..",
@@ -106,9 +107,10 @@ class ModulesTest {
                               type.getName()
                                   .equals("io.fabric8.kubernetes.client.CustomResource"))));
 
-  @ArchTest static final ArchRule LIBRARY = independent("library", "engine", "api", "agent", "io.fabric8");
+  @ArchTest
+  static final ArchRule LIBRARY = independent("library", "engine", "api", "agent", "io.fabric8");
 
-@ArchTest
+  @ArchTest
   static final ArchRule OPERATOR = independent("operator", "cli", "sandbox", "agent", "simulation");
 
   @ArchTest

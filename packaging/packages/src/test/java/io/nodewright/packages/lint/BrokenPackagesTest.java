@@ -286,12 +286,12 @@ class BrokenPackagesTest {
                         && issue.fix().contains("\"uninstall-check\"")));
   }
 
-
-@Test void aScriptThatIsBothAStepAndItsCheckGetsNoWarning() throws IOException {
-Path config = folder.resolve("config.json");
-Files.writeString(config, Files.readString(config).replace("apply_check.sh", "apply.sh"));
-Files.delete(folder.resolve("skyhook_dir/apply_check.sh"));
-script("apply.sh", "#!/bin/sh\ncp -r \"$STEP_ROOT/files\" /etc/demo\necho done\n").in(folder);
-assertEquals(List.of(), Lint.of(folder));
-}
+  @Test
+  void aScriptThatIsBothAStepAndItsCheckGetsNoWarning() throws IOException {
+    Path config = folder.resolve("config.json");
+    Files.writeString(config, Files.readString(config).replace("apply_check.sh", "apply.sh"));
+    Files.delete(folder.resolve("skyhook_dir/apply_check.sh"));
+    script("apply.sh", "#!/bin/sh\ncp -r \"$STEP_ROOT/files\" /etc/demo\necho done\n").in(folder);
+    assertEquals(List.of(), Lint.of(folder));
+  }
 }

@@ -1,38 +1,62 @@
 package io.nodewright.packages.trial;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.io.IOException;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /// The library's `script` package.
-@Tag("sandbox") class ScriptPackageTest {
+@Tag("sandbox")
+class ScriptPackageTest {
 
-@Test void applyRunsAgainOnlyWhenItIsEditedOrRepaired() throws IOException {
-try (LibraryHost host = new LibraryHost("script")) {
-host.with(Map.of("apply.sh", "#!/bin/bash -e\necho broken >&2\nfalse\ntrue")).stage("apply").assertRejected("broken");
-host.with(Map.of("apply.sh", "\uFEFF#!/bin/sh\r\n[[ a ]] && echo a >>/etc/log\r\n")).stage("config");
-LibraryHost.Copy edited = host.with(Map.of("apply.sh", "#!/bin/sh\n[[ a ]] && echo a >>/etc/log\n", "config.sh", "echo c >>/etc/log", "uninstall.sh", "echo u >>/etc/log"));
-edited.stage("config").stage("apply").stage("config").stage("uninstall");
-assertEquals("a\nc\na\nc\nu", host.read("/etc/log"));
-}}
+  @Test
+  void applyRunsAgainOnlyWhenItIsEditedOrRepaired() throws IOException {
+    try (LibraryHost host = new LibraryHost("script")) {
+      host.with(Map.of("apply.sh", "#!/bin/bash -e\necho broken >&2\nfalse\ntrue"))
+          .stage("apply")
+          .assertRejected("broken");
+      host.with(Map.of("apply.sh", "\uFEFF#!/bin/sh\r\n[[ a ]] && echo a >>/etc/log\r\n"))
+          .stage("config");
+      LibraryHost.Copy edited =
+          host.with(
+              Map.of(
+                  "apply.sh",
+                  "#!/bin/sh\n[[ a ]] && echo a >>/etc/log\n",
+                  "config.sh",
+                  "echo c >>/etc/log",
+                  "uninstall.sh",
+                  "echo u >>/etc/log"));
+      edited.stage("config").stage("apply").stage("config").stage("uninstall");
+      assertEquals("a\nc\na\nc\nu", host.read("/etc/log"));
+    }
+  }
 
-@Test void aSyntaxErrorInAnyScriptStopsTheFirstOne() throws IOException {
-try (LibraryHost host = new LibraryHost("script")) {
-host.with(Map.of("apply.sh", "touch /etc/ran", "uninstall.sh", "true\nfi")).assertRejected("uninstall.sh: line 2: syntax error");
-assertTrue(Files.notExists(host.file("/etc/ran")));
-}}
+  @Test
+  void aSyntaxErrorInAnyScriptStopsTheFirstOne() throws IOException {
+    try (LibraryHost host = new LibraryHost("script")) {
+      host.with(Map.of("apply.sh", "touch /etc/ran", "uninstall.sh", "true\nfi"))
+          .assertRejected("uninstall.sh: line 2: syntax error");
+      assertTrue(Files.notExists(host.file("/etc/ran")));
+    }
+  }
 
-@Test void withoutAScriptAnInspectionAssumesTheWorst() throws IOException {
-try (LibraryHost host = new LibraryHost("script")) {
-assertTrue(host.with(Map.of()).inspect("recheck").startsWith("unknown there is nothing to check"));
-assertTrue(host.with(Map.of()).inspect("needs-interrupt").startsWith("interrupt"));
-LibraryHost.Copy copy = host.with(Map.of("apply_check.sh", "test -e /etc/flag", "needs_interrupt.sh", "echo live"));
-assertEquals("live", copy.inspect("needs-interrupt"));
-assertEquals("drifted apply_check.sh failed", copy.inspect("recheck"));
-Files.createFile(host.file("/etc/flag"));
-assertEquals("clean", copy.inspect("recheck"));
-}}
+  @Test
+  void withoutAScriptAnInspectionAssumesTheWorst() throws IOException {
+    try (LibraryHost host = new LibraryHost("script")) {
+      assertTrue(
+          host.with(Map.of()).inspect("recheck").startsWith("unknown there is nothing to check"));
+      assertTrue(host.with(Map.of()).inspect("needs-interrupt").startsWith("interrupt"));
+      LibraryHost.Copy copy =
+          host.with(
+              Map.of("apply_check.sh", "test -e /etc/flag", "needs_interrupt.sh", "echo live"));
+      assertEquals("live", copy.inspect("needs-interrupt"));
+      assertEquals("drifted apply_check.sh failed", copy.inspect("recheck"));
+      Files.createFile(host.file("/etc/flag"));
+      assertEquals("clean", copy.inspect("recheck"));
+    }
+  }
 }

@@ -20,12 +20,15 @@ public record SamplePackagesScenario(RealCluster cluster, Path samples) {
     for (RealNode node : cluster.nodes()) {
       has(node, "etc/motd.d/50-nodewright-motd", "This host is kept by NodeWright");
       has(node, "etc/modules-load.d/50-nodewright-modules.conf", "br_netfilter");
-      has(node, "etc/sysctl.d", ""); }
-rollOutLibrary(all); }
+      has(node, "etc/sysctl.d", "");
+    }
+    rollOutLibrary(all);
+  }
 
-/// The nodes share this machine's kernel, so only a sysctl of their own network namespace is set.
-private void rollOutLibrary(NodeWrightClient all) throws IOException {
-all.apply("""
+  /// The nodes share this machine's kernel, so only a sysctl of their own network namespace is set.
+  private void rollOutLibrary(NodeWrightClient all) throws IOException {
+    all.apply(
+"""
 apiVersion: nodewright.nvidia.com/v1alpha1
 kind: NodeWright
 metadata: {name: library}
@@ -37,9 +40,11 @@ spec:
       version: 1.0.0
       configMap: {sysctl.conf: net.ipv4.tcp_fin_timeout=45}
 """);
-all.awaitComplete("library");
-for (RealNode node : cluster.nodes()) { has(node, "etc/sysctl.d/zz-nodewright-library_tuning.conf", "tcp_fin_timeout = 45"); }
-}
+    all.awaitComplete("library");
+    for (RealNode node : cluster.nodes()) {
+      has(node, "etc/sysctl.d/zz-nodewright-library_tuning.conf", "tcp_fin_timeout = 45");
+    }
+  }
 
   static void has(RealNode node, String path, String text) throws IOException {
     Path file = node.written(path);

@@ -1,54 +1,73 @@
 package io.nodewright.systemtest.rollout;
 
-import io.nodewright.sandbox.SandboxNode;
-import java.util.Collections;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import io.nodewright.engine.status.Status;
-import io.nodewright.engine.status.PublishedStatus;
-import io.nodewright.sandbox.OperatorProcess;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import java.io.IOException;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-@Tag("sandbox") class StandardLibraryTest {
-private static final String NEWER_AGENT = "nodewright.local/agent:9.0.0";
-private static final String GRUB = "grub.conf: iommu=pt, ";
 
-@Test void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
-try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_BACKOFF_LIMIT", "0"))) {
-rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
-assertEquals("1 reboots, ro iommu=pt, 11", host(cluster));
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Status;
+import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.SandboxNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-apply(cluster, GRUB + "sysctl.conf: vm.swapiness=12");
-cluster.until("the typo is rolled back", () -> cluster.status("nw").trueCondition("RolledBack").isPresent() && cluster.status("nw").completeNodes().equals("1/1"));
-assertTrue(cluster.condition("nw", "RolledBack").orElseThrow().message().contains("sysctl.conf, line 1"));
-rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=12");
-assertEquals("1 reboots, ro iommu=pt, 12", host(cluster));
+@Tag("sandbox")
+class StandardLibraryTest {
+  private static final String NEWER_AGENT = "nodewright.local/agent:9.0.0";
+  private static final String GRUB = "grub.conf: iommu=pt, ";
 
-rollOut(cluster, "sysctl.conf: vm.swappiness=12");
-assertEquals("2 reboots, ro, 12", host(cluster));
+  @Test
+  void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
+    try (RolloutCluster cluster =
+        new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_BACKOFF_LIMIT", "0"))) {
+      rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
+      assertEquals("1 reboots, ro iommu=pt, 11", host(cluster));
 
-cluster.operator().close();
-cluster.sandbox().images().addAgent(NEWER_AGENT);
-Path started = cluster.sandbox().node("node-0").file("/var/lib/skyhook/nw/flags/START");
-Files.delete(started);
-try (OperatorProcess _ = OperatorProcess.start(cluster.sandbox(), NEWER_AGENT, Map.of())) {
-// A later NodeWright completes only after any work of the first.
-cluster.apply("""
+      apply(cluster, GRUB + "sysctl.conf: vm.swapiness=12");
+      cluster.until(
+          "the typo is rolled back",
+          () ->
+              cluster.status("nw").trueCondition("RolledBack").isPresent()
+                  && cluster.status("nw").completeNodes().equals("1/1"));
+      assertTrue(
+          cluster
+              .condition("nw", "RolledBack")
+              .orElseThrow()
+              .message()
+              .contains("sysctl.conf, line 1"));
+      rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=12");
+      assertEquals("1 reboots, ro iommu=pt, 12", host(cluster));
+
+      rollOut(cluster, "sysctl.conf: vm.swappiness=12");
+      assertEquals("2 reboots, ro, 12", host(cluster));
+
+      cluster.operator().close();
+      cluster.sandbox().images().addAgent(NEWER_AGENT);
+      Path started = cluster.sandbox().node("node-0").file("/var/lib/skyhook/nw/flags/START");
+      Files.delete(started);
+      try (OperatorProcess _ = OperatorProcess.start(cluster.sandbox(), NEWER_AGENT, Map.of())) {
+        // A later NodeWright completes only after any work of the first.
+        cluster
+            .apply(
+"""
 apiVersion: nodewright.nvidia.com/v1alpha1
 kind: NodeWright
 metadata: {name: z}
 spec: {packages: {s: {image: nodewright.internal/script, version: 1.0.0}}}
-""").await("z", Status.COMPLETE);
-}
-assertTrue(Files.notExists(started));
-}}
+""")
+            .await("z", Status.COMPLETE);
+      }
+      assertTrue(Files.notExists(started));
+    }
+  }
 
-private static void apply(RolloutCluster cluster, String config) {
-cluster.apply("""
+  private static void apply(RolloutCluster cluster, String config) {
+    cluster.apply(
+"""
 apiVersion: nodewright.nvidia.com/v1alpha1
 kind: NodeWright
 metadata: {name: nw}
@@ -60,18 +79,29 @@ spec:
       version: 1.0.0
       interrupt: {type: reboot, when: Required}
       configMap: {%s}
-""".formatted(config));
-}
+"""
+            .formatted(config));
+  }
 
-private static void rollOut(RolloutCluster cluster, String config) {
-String before = cluster.status("nw").rollout().revisionId();
-apply(cluster, config);
-cluster.until(config + " is complete", () -> { PublishedStatus status = cluster.status("nw"); return !status.rollout().revisionId().equals(before) && status.status() == Status.COMPLETE; });
-}
+  private static void rollOut(RolloutCluster cluster, String config) {
+    String before = cluster.status("nw").rollout().revisionId();
+    apply(cluster, config);
+    cluster.until(
+        config + " is complete",
+        () -> {
+          PublishedStatus status = cluster.status("nw");
+          return !status.rollout().revisionId().equals(before)
+              && status.status() == Status.COMPLETE;
+        });
+  }
 
-private static String host(RolloutCluster cluster) throws IOException {
-SandboxNode node = cluster.sandbox().node("node-0");
-Path proc = node.liveRoot().orElseThrow().resolve("proc");
-return "%d reboots, %s, %s".formatted(Collections.frequency(node.systemctlCalls(), "reboot"), Files.readString(proc.resolve("cmdline")).strip().replaceAll(" +", " "), Files.readString(proc.resolve("sys/vm/swappiness")).strip());
-}
+  private static String host(RolloutCluster cluster) throws IOException {
+    SandboxNode node = cluster.sandbox().node("node-0");
+    Path proc = node.liveRoot().orElseThrow().resolve("proc");
+    return "%d reboots, %s, %s"
+        .formatted(
+            Collections.frequency(node.systemctlCalls(), "reboot"),
+            Files.readString(proc.resolve("cmdline")).strip().replaceAll(" +", " "),
+            Files.readString(proc.resolve("sys/vm/swappiness")).strip());
+  }
 }
