@@ -96,7 +96,8 @@ configure() {
   cat "$WORK/errors" >&2
   ((failure == 0)) || exit 1
   already_applied || save_config
-  awaiting_interrupt | sed 's/^/not yet in effect: /'
+  awaiting_interrupt | write_state "$BOOT/$OWNER/awaiting"
+  sed 's/^/not yet in effect: /' "$BOOT/$OWNER/awaiting"
 }
 
 # The symlink is replaced atomically, so that a crash leaves a whole config.
@@ -152,7 +153,8 @@ case $1 in
   needs-interrupt)
     attempt needs_interrupt
     ((STATUS)) || exit 0
-    # `config` will reject this config too, so a drain would be wasted. If not, the step is asked again.
-    ! already_applied && say live ;;
+    # `config` will reject this config too, so a drain would be wasted, unless it has run and awaits one.
+    if already_applied && [[ -s $BOOT/$OWNER/awaiting ]]; then exit 1; fi
+    say live ;;
   *) die "unknown mode: $1" ;;
 esac

@@ -19,7 +19,7 @@ has_other_interpreter() { head -n 1 "$1" | grep '^#!' | grep -qvE '\b(ba)?sh\b';
 # A broken check would otherwise show only after its stage had changed the host.
 check_syntax() {
   local name error
-  for name; do
+  for name in {apply,config,post_interrupt,uninstall}{,_check} needs_interrupt; do
     if [[ -f $scripts/$name.sh ]] && ! has_other_interpreter "$scripts/$name.sh"; then
       error=$(cd "$scripts" && bash -O extglob -n "$name.sh" 2>&1) || { echo "${error%%$'\n'*}" >&2; exit 1; }
     fi
@@ -73,10 +73,14 @@ apply_if_changed() {
 case $1 in
   apply) exec rm -f "$applied" ;;
   apply_check) exec test ! -e "$applied" ;;
-  config) check_syntax {apply,config,post_interrupt,uninstall}{,_check} needs_interrupt; apply_if_changed ;;
+  config) check_syntax; apply_if_changed ;;
+  needs_interrupt) (check_syntax) || exec echo live ;; # config will fail too, and needs no drain for that
   uninstall) rm -f "$applied" ;;
   recheck) recheck; exit ;;
 esac
-[[ ! -f $scripts/$1.sh ]] || execute "$1"
+if [[ -f $scripts/$1.sh ]]; then
+  [[ $1 == needs_interrupt ]] || echo "running $1.sh"
+  execute "$1"
+fi
 echo "the configMap has no $1.sh"
 [[ $1 != needs_interrupt ]] || echo interrupt

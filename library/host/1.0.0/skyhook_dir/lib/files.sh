@@ -30,8 +30,13 @@ want_lines() { (($# == 2)) || WHERE=$1 want_file "$2" <<<"$(printf '%s\n' "$HEAD
 plan_files() { each_line files.conf plan_file; }
 plan_file() {
   local path key mode owner reader='' user group
-  read -r path key mode owner <<<"$1"
+  read -r path key mode owner <<<"${1% restart=*}"
   [[ $path != /etc/containerd/config.toml ]] || reader=unit:containerd.service
+  if [[ $1 == *' restart='* ]]; then
+    reader=unit:$(unit_name "${1##* restart=}")
+    require_unit "${reader#*:}"
+    ! is_own_unit "${reader#*:}" || reader=own-$reader
+  fi
   [[ -f $CONFIG/$key ]] || die "$WHERE: the configMap has no key $key; add it, or correct the name"
   if [[ $owner ]]; then
     user=$(numeric_id passwd user "${owner%:*}")
@@ -57,6 +62,10 @@ plan_limits() {
 plan_limit() {
   [[ $1 =~ ^(.+\ (soft|hard|-)\ )?([a-z]+)[\ :=]+(.+)$ ]]
   local scope=${BASH_REMATCH[1]} limit="${BASH_REMATCH[3]} ${BASH_REMATCH[4]}"
+  local maximum=${WANTED[sysctl fs.nr_open]:-$(</proc/sys/fs/nr_open)}
+  if [[ $limit == 'nofile '[0-9]* ]] && ! printf '%s\n' "${limit#* }" "$maximum" | sort -gC; then
+    die "$WHERE: nofile exceeds fs.nr_open ($maximum), so logins would fail; lower it, or raise that sysctl"
+  fi
   # On Debian, the wildcard does not cover root.
   if [[ $scope ]]; then limits+=("$scope$limit"); else limits+=("* - $limit" "root - $limit"); fi
 }
@@ -74,7 +83,6 @@ file_attributes() {
 file_save() {
   [[ ! -e $1 && ! -L $1 ]] || cp -aT "$1" "$CLAIM/original"
   ! is_regular "$1" || sync "$CLAIM/original"
-  [[ -z ${READER[$1]} ]] || write_state "$CLAIM/reader" <<<"${READER[$1]}"
 }
 
 file_diff() {
@@ -115,7 +123,11 @@ file_restore() {
   fi
 }
 
-record_reader() { [[ ! -e $CLAIM/reader ]] || record_loaded "$1" "$(<"$CLAIM/reader")"; }
+# The claim keeps the reader for when the file has left the config.
+record_reader() {
+  [[ -z ${READER[$1]:-} ]] || write_state "$CLAIM/reader" <<<"${READER[$1]}"
+  [[ ! -e $CLAIM/reader ]] || record_loaded "$1" "$(<"$CLAIM/reader")"
+}
 
 before_change() {
   record_reader "$1"

@@ -17,9 +17,9 @@ reader_instance() {
   fi
 }
 
-# An edit of comments or indentation needs no restart.
+# An edit of comments or blank lines needs no restart.
 content_digest() {
-  { [[ ! -f $1 ]] || sed -E 's/^\s+|\s+$//g; /^([#;]|$)/d; s/^([[:alnum:]_]+)\s*=\s*/\1=/' "$1"; } | sha256sum | cut -c -64
+  { [[ ! -f $1 ]] || sed -E 's/\s+$//; /^\s*([#;]|$)/d; s/^([[:alnum:]_]+)\s*=\s*/\1=/' "$1"; } | sha256sum | cut -c -64
 }
 
 # loaded_digest PATH INSTANCE

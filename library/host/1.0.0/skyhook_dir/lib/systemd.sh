@@ -67,7 +67,7 @@ plan_unit_state() {
   local unit state=${1#* }
   unit=$(unit_name "${1% *}")
   [[ -d /run/systemd/system ]] || die "$WHERE: this host ($(distribution)) does not run systemd; remove the key"
-  [[ $state == masked ]] || require_unit "$unit"
+  require_unit "$unit"
   require_writable "$UNITS" "$WHERE"
   want unit "$unit" "$state"
 }

@@ -114,6 +114,10 @@ a_service_restart_satisfies_a_drop_in() {
   interrupt host '{"type":"service_restart","services":["demo"]}'
   stage post-interrupt host
   environment_of demo | grep -q TUNED=yes
+  configure host service_demo.conf $'[Service]\nEnvironment=TUNED=yes' files.conf '/etc/demo.conf file_a restart=demo' file_a a
+  agent config host
+  answers needs-interrupt host interrupt
+  grep -q 'demo.service needs a restart for /etc/demo.conf' /agent.out
 }
 
 AT_BOOT=(

@@ -25,7 +25,8 @@ sysctl.cfg | a.b = 1 | sysctl.cfg: unknown key; use sysctl.conf, grub.conf
 sysctl.conf | a.b = 1~~vm.swappiness 10 | sysctl.conf, line 3: "vm.swappiness 10" is not valid; expected NAME = VALUE
 sysctl.conf | vm.swappiness = # later | sysctl.conf, line 1:
 sysctl.conf | vm/../../etc/x = 1 | sysctl.conf, line 1:
-grub.conf | a=$(reboot) | grub.conf, line 1:
+grub.conf | acpi_osi=~acpi_osi= quiet | grub.conf, line 2:
+          grub.conf | a=$(reboot) | grub.conf, line 1:
 grub.conf | quiet~a="b" | grub.conf, line 2:
 grub.conf | quiet root=/dev/sda | grub.conf, line 1: the boot loader sets
 units.conf | kubelet.service masked | units.conf, line 1: stopping the kubelet

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the packages that use the standard library.
@@ -32,6 +33,14 @@ final class LibraryRules {
                       problem ->
                           found.add(
                               new Violation("V29", path + problem.field(), problem.message())));
+              for (String key : neverRequired(each)) {
+                found.add(
+                    new Violation(
+                        "V29",
+                        path + "configInterrupts",
+                        "the interrupt for %s would never be required; add restart=UNIT to its line in files.conf, or remove when: Required"
+                            .formatted(key)));
+              }
               if (replacesImageInPlace(write.storedPackages().get(name), each)
                   && !write.context().recorded().nodesWith(name).isEmpty()) {
                 found.add(
@@ -103,6 +112,32 @@ final class LibraryRules {
             key ->
                 "%s is not run, and no script names it; see: kubectl nodewright package show %s"
                     .formatted(key, stored.image()))
+        .toList();
+  }
+
+  /// The files with an optional interrupt of their own. `host` can judge those only if it knows
+  /// their reader.
+  private static List<String> neverRequired(PackageDefinition stored) {
+    if (LibrarySpecs.find(stored).filter(found -> found.name().equals("host")).isEmpty()) {
+      return List.of();
+    }
+    List<String> withReader =
+        NullDefaults.text(NullDefaults.map(stored.configMap()).get("files.conf"))
+            .lines()
+            .filter(line -> line.contains("restart="))
+            .flatMap(line -> Stream.of(line.split("\\h+", -1)))
+            .toList();
+    return NullDefaults.map(stored.configInterrupts()).entrySet().stream()
+        .filter(
+            each ->
+                each.getKey().startsWith("file_")
+                    && each.getValue() != null
+                    && "Required".equals(each.getValue().when()))
+        .map(Map.Entry::getKey)
+        .filter(
+            pattern ->
+                withReader.stream().noneMatch(word -> ConfigKeyPattern.matches(pattern, word)))
+        .sorted()
         .toList();
   }
 

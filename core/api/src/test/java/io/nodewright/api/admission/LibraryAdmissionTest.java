@@ -100,4 +100,18 @@ class LibraryAdmissionTest {
     assertTrue(
         implied.stream().noneMatch(pattern -> ConfigKeyPattern.matches(pattern, "service_a.conf")));
   }
+
+  @Test
+  void anOptionalInterruptForAFileNeedsItsReader() {
+    String fields =
+        HOST
+            + "configInterrupts: {file_a: {type: reboot, when: Required}}, configMap: {file_a: a, files.conf: /etc/a file_a";
+    assertTrue(
+        NodeWrightRules.onCreate(with(fields + "}"), Surroundings.NONE)
+            .refusal()
+            .contains("add restart=UNIT"));
+    assertEquals(
+        "",
+        NodeWrightRules.onCreate(with(fields + " restart=kubelet}"), Surroundings.NONE).refusal());
+  }
 }

@@ -124,6 +124,14 @@ class HostPackageTest {
       host.with(Map.of("files.conf", "/etc/a file_a 0644 nosuch:root", "file_a", ""))
           .assertRejected("has no user nosuch");
       host.with(TUNED).assertRejected("kernel arguments are not supported on this host");
+      host.with(Map.of("ulimit.conf", "nofile: 99999999999"))
+          .assertRejected("nofile exceeds fs.nr_open");
+      LibraryHost.Copy applied =
+          host.with(Map.of("files.conf", "/etc/a file_a", "file_a", "")).stage("config");
+      Files.delete(host.file("/etc/a"));
+      Files.createDirectory(host.file("/etc/a"));
+      assertTrue(applied.inspect("needs-interrupt").startsWith("live"));
+      Files.delete(host.file("/etc/a"));
       typo.stage("uninstall");
       assertEquals(List.of(), host.changesSince(before));
     }

@@ -41,6 +41,10 @@ class ScriptPackageTest {
       host.with(Map.of("apply.sh", "touch /etc/ran", "uninstall.sh", "true\nfi"))
           .assertRejected("uninstall.sh: line 2: syntax error");
       assertTrue(Files.notExists(host.file("/etc/ran")));
+      assertTrue(
+          host.with(Map.of("needs_interrupt.sh", "fi"))
+              .inspect("needs-interrupt")
+              .startsWith("live"));
     }
   }
 

@@ -3,6 +3,8 @@ package io.nodewright.systemtest.rollout;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.OperatorProcess;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,5 +106,45 @@ spec:
             Collections.frequency(node.systemctlCalls(), "reboot"),
             Files.readString(proc.resolve("cmdline")).strip().replaceAll(" +", " "),
             Files.readString(proc.resolve("sys/vm/swappiness")).strip());
+  }
+
+  @Test
+  void aBrokenUninstallScriptCanBeFixedDuringTheDeletion() throws IOException {
+    String manifest =
+        """
+    apiVersion: nodewright.nvidia.com/v1alpha1
+    kind: NodeWright
+    metadata: {name: nw}
+    spec:
+      interruptionBudget: {count: 1}
+      packages:
+        s:
+          image: nodewright.internal/script
+          version: 1.0.0
+          uninstall: {enabled: true}
+          configMap: {config.sh: echo config >>/etc/log, uninstall.sh: mv /etc/typo /etc/removed}
+    """;
+    try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(2), Map.of())) {
+      cluster.apply(manifest).await("nw", Status.COMPLETE);
+      Resource<NodeWright> resource = cluster.client().resources(NodeWright.class).withName("nw");
+      resource.delete();
+      cluster.until(
+          "the uninstall fails",
+          () ->
+              !cluster
+                  .client()
+                  .pods()
+                  .inAnyNamespace()
+                  .withField("status.phase", "Failed")
+                  .list()
+                  .getItems()
+                  .isEmpty());
+      cluster.apply(manifest.replace("typo", "log"));
+      cluster.until("the NodeWright is gone", () -> resource.get() == null);
+      for (String node : List.of("node-0", "node-1")) {
+        assertEquals(
+            "config\n", Files.readString(cluster.sandbox().node(node).file("/etc/removed")));
+      }
+    }
   }
 }

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
 /// ConfigMap. No other write is needed: each node then finds that its stored digest is outdated.
 public final class ConfigDelivery {
 
+  /// The keys that hold the uninstall itself, in the `script` package and in upstream's
+  /// `shellscript`.
+  private static final Set<String> UNINSTALL_SCRIPTS = Set.of("uninstall.sh", "uninstall_check.sh");
+
   private final ReconcileContext context;
 
   /// The next step for each package whose ConfigMap has to change, by package name.
@@ -40,13 +44,27 @@ public final class ConfigDelivery {
             hold(spec)
                 .orElseGet(
                     () ->
-                        ConfigStep.of(delivered, scope.representatives(), marked || immediate())));
+                        fixesUninstall(spec)
+                            ? new ConfigStep.Deliver()
+                            : ConfigStep.of(
+                                delivered, scope.representatives(), marked || immediate())));
       }
     }
   }
 
+  /// An uninstall needs the config that was installed, but a broken script has no other way to be
+  /// fixed.
+  private boolean fixesUninstall(PackageSpec spec) {
+    return context.uninstalls(spec)
+        && context
+            .configMap(spec.ref())
+            .map(stored -> ConfigDifference.keys(stored.data(), spec.configMap()))
+            .filter(keys -> !keys.isEmpty() && UNINSTALL_SCRIPTS.containsAll(keys))
+            .isPresent();
+  }
+
   private Optional<ConfigStep> hold(PackageSpec spec) {
-    if (context.view().deleting()) {
+    if (context.view().deleting() && !fixesUninstall(spec)) {
       return Optional.of(new ConfigStep.Held("the NodeWright is being deleted", ""));
     }
     if (context.view().paused()) {
