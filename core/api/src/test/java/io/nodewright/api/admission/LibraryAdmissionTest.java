@@ -22,7 +22,7 @@ class LibraryAdmissionTest {
 
   private static NodeWright with(String fields) {
     return Yaml.read(
-        NodeWright.class, "{metadata: {name: nw}, spec: {packages: {p: {%s}}}}".formatted(fields));
+        NodeWright.class, "{metadata: {name: nw}, spec: {packages: {pk: {%s}}}}".formatted(fields));
   }
 
   private static List<String> warnings(String fields) {
@@ -32,7 +32,7 @@ class LibraryAdmissionTest {
   }
 
   private static PackageSpec spec(String fields) {
-    return Objects.requireNonNull(NodeWrightViews.of(with(fields)).spec().packages().get("p"));
+    return Objects.requireNonNull(NodeWrightViews.of(with(fields)).spec().packages().get("pk"));
   }
 
   @ParameterizedTest
@@ -57,7 +57,7 @@ class LibraryAdmissionTest {
             new TreeMap<>(
                 Map.of(
                     "n",
-                    new RecordedPackages.OnNode.Packages(new TreeMap<>(Map.of("p|1.0.0", true))))));
+                    new RecordedPackages.OnNode.Packages(new TreeMap<>(Map.of("pk|1.0.0", true))))));
     assertTrue(
         NodeWrightRules.onUpdate(
                 with("image: example/tuning, version: 1.0.0"),
@@ -72,7 +72,7 @@ class LibraryAdmissionTest {
     String grub = HOST + "configMap: {grub.conf: nosmt}, ";
     assertEquals(
         List.of(
-            "package \"p\": grub.conf may take effect only after a reboot; set interrupt: {type: reboot, when: Required}"),
+            "package \"pk\": grub.conf may take effect only after a reboot; set interrupt: {type: reboot, when: Required}"),
         warnings(grub));
     assertEquals(List.of(), warnings(grub + "interrupt: {type: reboot}"));
     assertEquals(
