@@ -60,7 +60,7 @@ class StandardLibraryTest {
 apiVersion: nodewright.nvidia.com/v1alpha1
 kind: NodeWright
 metadata: {name: z}
-spec: {packages: {s: {image: nodewright.internal/script, version: 1.0.0}}}
+spec: {packages: {script: {image: nodewright.internal/script, version: 1.0.0}}}
 """)
             .await("z", Status.COMPLETE);
       }
@@ -118,7 +118,7 @@ spec:
     spec:
       interruptionBudget: {count: 1}
       packages:
-        s:
+        script:
           image: nodewright.internal/script
           version: 1.0.0
           uninstall: {enabled: true}
