@@ -13,6 +13,8 @@ cp root/usr/share/base-passwd/passwd.master root/etc/passwd
 cp root/usr/share/base-passwd/group.master root/etc/group
 tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id
 ln -sf mawk root/usr/bin/awk
+[ -L root/var/run ] || rmdir root/var/run
+ln -sfT /run root/var/run
 in_guest /sbin/depmod "$kernel"
 in_guest /sbin/ldconfig
 

@@ -40,7 +40,7 @@ roll_out() {
 boots() { wc -l </boots; }
 stays_up() { test ! -e /run/reboot-next; }
 will_reboot() { test -e /run/reboot-next && boots >/boots-before; }
-rebooted_once() { test "$(boots)" = "$(($(</boots-before) + 1))"; }
+rebooted_once() { test "$(boots)" = "$(($(</boots-before) + 1))" && rm /boots-before; }
 
 etc() { find /etc -printf '%p %y %m %U:%G %l\n' -type f -exec sha256sum {} + | sort; }
 
