@@ -149,7 +149,7 @@ class TrialRunTest {
     append("needs_interrupt.sh", "echo maybe\n");
 
     assertFalse(run(List.of(), NONE));
-    assertTrue(outcomes.getLast().message().contains("not \"maybe\""), outcomes::toString);
+    assertTrue(outcomes.getLast().message().contains("maybe\nstep "), outcomes::toString);
   }
 
   @Test
