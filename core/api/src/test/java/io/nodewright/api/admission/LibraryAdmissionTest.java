@@ -57,7 +57,8 @@ class LibraryAdmissionTest {
             new TreeMap<>(
                 Map.of(
                     "n",
-                    new RecordedPackages.OnNode.Packages(new TreeMap<>(Map.of("pk|1.0.0", true))))));
+                    new RecordedPackages.OnNode.Packages(
+                        new TreeMap<>(Map.of("pk|1.0.0", true))))));
     assertTrue(
         NodeWrightRules.onUpdate(
                 with("image: example/tuning, version: 1.0.0"),
