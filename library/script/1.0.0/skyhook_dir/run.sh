@@ -1,5 +1,5 @@
 #!/bin/bash
-# Usage: run.sh NAME
+# Usage: run.sh NAME, for one of the scripts that the file "schema" describes
 #
 # Runs the configMap's NAME.sh. The shared code of the other packages is not used, because it would
 # change the script's environment.
