@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -111,23 +110,13 @@ class DriftCommandsTest {
   private void assertDashboardShowsDrift() throws IOException {
     try (RunningDashboard dashboard = RunningDashboard.start(cluster.sandbox())) {
       for (String query : List.of("reason=DriftDetected", "node=node-1")) {
-        URI page = URI.create(dashboard.url() + "overview?" + query);
-        Await.until(
-            "the dashboard has read the cluster",
-            Duration.ofMinutes(1),
-            () -> read(page).contains("1 drifted"));
-        String html = read(page);
-        assertContains(html, "&lt;b&gt;edited", "set recheck.onDrift to Repair");
-        assertFalse(html.contains(EDIT) || html.contains("top-secret"), html);
+        try (InputStream in =
+            URI.create(dashboard.url() + "overview?" + query).toURL().openStream()) {
+          String html = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+          assertContains(html, "1 drifted", "&lt;b&gt;edited", "set recheck.onDrift to Repair");
+          assertFalse(html.contains(EDIT) || html.contains("top-secret"), html);
+        }
       }
-    }
-  }
-
-  private static String read(URI page) {
-    try (InputStream in = page.toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -62,6 +62,7 @@ class ManifestsTest {
       samples.stream()
           .map(sample -> sample.getMetadata().getName())
           .filter(name -> !name.equals("every-sample")) // EverySampleTest rolls this one out
+          .filter(name -> !name.equals("gpu-tuning")) // selects another pool
           .forEach(name -> awaitRollout(sandbox, name));
 
       for (Page page : Page.all()) {

@@ -63,6 +63,19 @@ kernel() {
   mount -t sysfs -o ro sysfs "$1/sys" 2>/dev/null || true
 }
 
+# An update-grub or grub.cfg from a seed takes precedence over the stub's.
+boot_loader() {
+  local seeded
+  : >"$work/cmdline"
+  mount --bind "$work/cmdline" "$host/proc/cmdline"
+  chroot "$host" grep -q '^# Stub for' /usr/local/sbin/update-grub || return 0
+  for seeded in "$work"/usr/upper/{bin,sbin,local/bin}/update-grub; do
+    if [ -e "$seeded" ]; then chroot "$host" rm /usr/local/sbin/update-grub; return; fi
+  done
+  chroot "$host" sh -c 'mkdir -p /boot/grub; [ -e /boot/grub/grub.cfg ] || /usr/local/sbin/update-grub; cat /boot/grub/grub.cfg; true' |
+    sed -n "s/'//g; s/^linux [^ ]* //p" >"$work/cmdline"
+}
+
 mkdir -p "$work/usr/upper" "$work/usr/work" "$host/usr" "$container/runs" "$container/root"
 mount --bind "$host" "$host"
 cd "$work" # mount options cannot contain commas or colons, so their paths are relative
@@ -82,9 +95,7 @@ mount -t overlay overlay host/usr -o lowerdir=/usr,upperdir=usr/upper,workdir=us
 cd - >/dev/null
 devices "$host"
 kernel "$host"
-chroot "$host" sh -ec 'mkdir -p /boot/grub; /usr/local/sbin/update-grub; cat /boot/grub/grub.cfg' |
-  sed -n "s/'//g; s/^linux [^ ]* //p" >"$work/cmdline"
-mount --bind "$work/cmdline" "$host/proc/cmdline"
+boot_loader
 mount --bind "$container" "$container"
 show /usr "$container/usr"
 devices "$container"
