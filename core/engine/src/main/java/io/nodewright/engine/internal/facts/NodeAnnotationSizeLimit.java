@@ -5,7 +5,6 @@ import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +94,7 @@ public final class NodeAnnotationSizeLimit {
             each ->
                 each.stateText().length()
                     + each.managed().text().length()
-                    + each.rollout().text().getBytes(StandardCharsets.UTF_8).length)
+                    + utf8Length(each.rollout().text()))
         .sum();
   }
 
@@ -106,5 +105,9 @@ public final class NodeAnnotationSizeLimit {
         + record.image().length()
         + record.containerSha().length()
         + record.configDigest().length();
+  }
+
+  private static int utf8Length(String text) {
+    return text.codePoints().map(c -> c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4).sum();
   }
 }
