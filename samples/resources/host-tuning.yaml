@@ -13,7 +13,7 @@ spec:
       configMap:
         sysctl.conf: |
           vm.swappiness = 10
-          net.ipv4.tcp_max_syn_backlog = 8192
+          net.ipv4.tcp_keepalive_time = 600
         ulimit.conf: |
           memlock: unlimited
         files.conf: |
