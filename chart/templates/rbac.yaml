@@ -24,6 +24,9 @@ rules:
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [list, watch]
   # Events about nodes and NodeWrights are stored in the default namespace.
   - apiGroups: ["", events.k8s.io]
     resources: [events]

@@ -61,6 +61,15 @@ schema:
     - at: [spec.rollout.onFailure]
       add: {enum: [Continue, Stop, Rollback]}
 
+    - at: [spec.rollout.strategy]
+      add: {enum: [Batches, Rolling]}
+
+    - at: [spec.rollout.nodeOrder]
+      add: {enum: [Name, LeastDisruptive]}
+
+    - at: [spec.rollout.groupBy]
+      add: {maxLength: 317}
+
     - at: [spec.rollout.pauseAt]
       add:
         maxItems: 20

@@ -519,6 +519,16 @@ spec:
                 rollout:
                   description: "Approvals, rollback and revision history."
                   properties:
+                    groupBy:
+                      description: "A node label, such as a rack. Nodes with the same value start together, as far as the budgets allow."
+                      type: string
+                      maxLength: 317
+                    nodeOrder:
+                      description: "Which nodes go first: by name (Name, the default), or unavailable and empty nodes first and those that cannot be drained now last (LeastDisruptive)."
+                      type: string
+                      enum:
+                        - Name
+                        - LeastDisruptive
                     onFailure:
                       description: "What happens once a node has failed: the budget and policy decide (Continue, the default), no further node starts (Stop), or the nodes return to the last revision that completed (Rollback)."
                       type: string
@@ -547,6 +557,12 @@ spec:
                       maximum: 100.0
                       minimum: 1.0
                       type: integer
+                    strategy:
+                      description: "When the next nodes start: once the whole batch has ended (Batches, the default), or as soon as the budget has room (Rolling). Rolling cannot be combined with a deploymentPolicy."
+                      type: string
+                      enum:
+                        - Batches
+                        - Rolling
                   type: object
                 runtimeRequired:
                   default: false

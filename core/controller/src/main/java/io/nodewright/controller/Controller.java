@@ -12,6 +12,7 @@ import io.nodewright.controller.cache.LiveReadQueue;
 import io.nodewright.controller.cache.MaintenancePolicyCache;
 import io.nodewright.controller.cache.PodCaches;
 import io.nodewright.controller.cache.SnapshotReader;
+import io.nodewright.controller.cache.WorkloadCache;
 import io.nodewright.controller.labels.NodeLabelLoop;
 import io.nodewright.controller.maintenance.HealthMonitor;
 import io.nodewright.controller.maintenance.MaintenanceLoop;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -51,6 +53,7 @@ public final class Controller {
   private final Caches caches;
   private final InitialSync initialSync;
   private final WatchedPods pods;
+  private final WorkloadCache workloads;
   private final EventWriter events;
   private final ActionRunner runner;
   private final Reconciler reconciler;
@@ -80,6 +83,8 @@ public final class Controller {
     initialSync =
         new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
     pods = new WatchedPods(new PodCaches(api, namespace), queue, scheduler);
+    workloads = new WorkloadCache(api, namespace, scheduler, queue::enqueueAll);
+    queue.onRound(() -> workloads.retain(caches.nodeWrights().views().keySet()));
     events = new EventWriter(api, scheduler, settings.instance());
     RejectedCreates refusals =
         new RejectedCreates(scheduler, new RejectedCreateEvents(events, caches));
@@ -89,7 +94,8 @@ public final class Controller {
             api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
     runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
     policies = new MaintenancePolicyCache(api, scheduler, namespace, fence::term, this::enqueueAll);
-    SnapshotReader reader = new SnapshotReader(settings.engine(), caches, pods, policies);
+    SnapshotReader reader =
+        new SnapshotReader(settings.engine(), caches, pods, workloads, policies);
     Supplier<Optional<FleetSnapshot>> snapshots =
         () -> active() ? Optional.of(reader.withoutPods(runner.busyNodes())) : Optional.empty();
     maintenance =
@@ -118,7 +124,6 @@ public final class Controller {
             reader,
             runner,
             refusals,
-            pods,
             events,
             statuses,
             hooks,
@@ -196,5 +201,6 @@ public final class Controller {
     stopping = true;
     runner.stop(timeout);
     pods.close();
+    workloads.retain(Set.of());
   }
 }

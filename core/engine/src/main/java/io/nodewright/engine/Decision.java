@@ -34,6 +34,7 @@ import java.util.TreeSet;
 ///   repeats the events.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 /// @param drift one entry for each node and package that has `recheck` or has been verified
+/// @param workloadsWanted whether the next snapshots must include the workloads of all nodes
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record Decision(
@@ -47,7 +48,8 @@ public record Decision(
     SortedSet<String> podsWanted,
     SortedMap<String, String> emittedEvents,
     List<String> slotsWanted,
-    List<DriftFinding> drift) {
+    List<DriftFinding> drift,
+    boolean workloadsWanted) {
 
   /// A decision without drift findings.
   public Decision(
@@ -72,7 +74,8 @@ public record Decision(
         podsWanted,
         emittedEvents,
         slotsWanted,
-        List.of());
+        List.of(),
+        false);
   }
 
   /// A decision that requests no MaintenancePolicy slots.

@@ -113,7 +113,8 @@ public final class Engine {
             result.podsWanted(),
             result.emitted(),
             result.slotsWanted(),
-            result.drift());
+            result.drift(),
+            result.workloadsWanted());
     cache.put(decision, result.validity().of(snapshot));
     return decision;
   }

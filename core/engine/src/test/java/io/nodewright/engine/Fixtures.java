@@ -14,6 +14,7 @@ import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.ResetOnCompletion;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
 import io.nodewright.engine.snapshot.EngineSettings;
@@ -342,6 +343,18 @@ public final class Fixtures {
       rollout =
           new RolloutSettings(
               rollout.pauseAt(), action, rollout.historyLimit(), rollout.preflight());
+      return this;
+    }
+
+    /// Call it after the other methods that set `spec.rollout`.
+    public NodeWrightBuilder scheduling(Scheduling wanted) {
+      rollout =
+          new RolloutSettings(
+              rollout.pauseAt(),
+              rollout.onFailure(),
+              rollout.historyLimit(),
+              rollout.preflight(),
+              wanted);
       return this;
     }
 

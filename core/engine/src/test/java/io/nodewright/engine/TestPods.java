@@ -4,6 +4,7 @@ import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
+import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
@@ -140,6 +141,22 @@ public final class TestPods {
         refusals.computeIfAbsent(pod.node(), _ -> new ArrayList<>()).add(each);
       }
     }
-    return new PodsSeen(onNodes, guarded, refusals);
+    return new PodsSeen(
+        onNodes, guarded, refusals, unseen.isEmpty() ? workloads() : Workloads.UNKNOWN);
+  }
+
+  private Workloads workloads() {
+    SortedMap<String, List<Workloads.Member>> onNodes = new TreeMap<>();
+    SortedMap<String, List<LabelSelector>> exhausted = new TreeMap<>();
+    for (PodView pod : pods.values()) {
+      Workloads.Member.of(pod)
+          .ifPresent(onNodes.computeIfAbsent(pod.node(), _ -> new ArrayList<>())::add);
+      if (guarded(pod.ref())) {
+        exhausted
+            .computeIfAbsent(pod.ref().namespace(), _ -> new ArrayList<>())
+            .add(new LabelSelector(pod.labels(), List.of()));
+      }
+    }
+    return new Workloads(true, onNodes, exhausted);
   }
 }

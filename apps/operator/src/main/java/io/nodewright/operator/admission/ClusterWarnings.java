@@ -1,6 +1,7 @@
 package io.nodewright.operator.admission;
 
 import io.nodewright.api.admission.ControlPlaneWarning;
+import io.nodewright.api.admission.GroupWarning;
 import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -25,7 +26,9 @@ record ClusterWarnings(
             lookUps::maintenancePolicies,
             lookUps::deploymentPolicy);
     Callable<Optional<String>> warning = () -> rule.of(NodeWrightViews.of(nodeWright));
-    return bestEffort.results(List.of(warning)).stream().flatMap(Optional::stream).toList();
+    Callable<Optional<String>> groups =
+        () -> GroupWarning.of(NodeWrightViews.of(nodeWright), rule.nodes());
+    return bestEffort.results(List.of(warning, groups)).stream().flatMap(Optional::stream).toList();
   }
 
   List<String> ofPolicy(Guardrails spec) {

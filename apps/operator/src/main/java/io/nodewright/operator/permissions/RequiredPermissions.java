@@ -59,6 +59,12 @@ public final class RequiredPermissions {
     cluster(CORE, "nodes/status", "node conditions are not updated", "patch");
     cluster(CORE, "pods", "nodes are not drained", "get", "list", "watch", "delete");
     cluster(CORE, "pods/eviction", "nodes are not drained", "create");
+    cluster(
+        "policy",
+        "poddisruptionbudgets",
+        "nodeOrder ignores PodDisruptionBudgets",
+        "list",
+        "watch");
     for (String group : List.of(CORE, "events.k8s.io")) {
       cluster(group, "events", "events are lost", "create");
     }

@@ -1,6 +1,6 @@
 package io.nodewright.api.admission;
 
-import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.resource.RolloutSpecs;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.ResourceOverrides;
@@ -8,7 +8,6 @@ import io.nodewright.api.v1alpha1.RolloutOptions;
 import io.nodewright.api.value.Durations;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Quantities;
-import io.nodewright.engine.revision.PauseStep;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,23 +27,18 @@ final class DecodingRule implements NodeWrightRule {
     }
     write.packages().forEach((name, each) -> ofPackage("spec.packages." + name, each, found));
     RolloutOptions rollout = write.spec().rollout();
-    if (rollout != null) {
-      pauseAt(NullDefaults.list(rollout.pauseAt()), found);
+    String groupBy = rollout == null ? "" : NullDefaults.text(rollout.groupBy());
+    if (!groupBy.isEmpty() && !SelectorProblem.isKey(groupBy)) {
+      found.add(
+          violation(
+              "spec.rollout.groupBy",
+              groupBy,
+              "is not a label key; use e.g. nvidia.com/gpu.clique"));
+    }
+    for (String problem : RolloutSpecs.problems(write.spec())) {
+      found.add(new Violation("V26", problem.substring(0, problem.indexOf(':')), problem));
     }
     return found;
-  }
-
-  private static void pauseAt(List<IntOrString> steps, List<Violation> found) {
-    for (int i = 0; i < steps.size(); i++) {
-      String text = steps.get(i) == null ? "" : String.valueOf(steps.get(i).getValue());
-      if (PauseStep.parse(text).isEmpty()) {
-        found.add(
-            violation(
-                "spec.rollout.pauseAt[" + i + "]",
-                text,
-                "is not valid; use a number of nodes from 1, or a percentage from 1% to 99%"));
-      }
-    }
   }
 
   private static void ofPackage(String path, PackageDefinition stored, List<Violation> found) {

@@ -99,7 +99,7 @@ public final class NodeWrightViews {
         NullDefaults.flag(stored.autoTaintNewNodes(), false),
         NullDefaults.flag(stored.runtimeRequiredCordonAfter(), false),
         new PackageSpecs(problems).read(NullDefaults.map(stored.packages())),
-        RolloutSpecs.read(stored.rollout(), problems));
+        RolloutSpecs.read(stored, problems));
   }
 
   private static Budget budget(@Nullable InterruptionBudget stored, SpecProblems problems) {

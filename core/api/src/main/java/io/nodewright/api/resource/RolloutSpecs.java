@@ -1,20 +1,30 @@
 package io.nodewright.api.resource;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.RolloutOptions;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
+import io.nodewright.engine.rollout.Scheduling;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Parses a NodeWright's `spec.rollout`.
-final class RolloutSpecs {
+public final class RolloutSpecs {
   private RolloutSpecs() {}
 
-  static RolloutSettings read(@Nullable RolloutOptions stored, SpecProblems problems) {
+  /// What is wrong with `spec.rollout`, each as `field: problem`.
+  public static List<String> problems(NodeWrightSpec spec) {
+    SpecProblems problems = new SpecProblems();
+    read(spec, problems);
+    return problems.found();
+  }
+
+  static RolloutSettings read(NodeWrightSpec spec, SpecProblems problems) {
+    RolloutOptions stored = spec.rollout();
     if (stored == null) {
       return RolloutSettings.DEFAULTS;
     }
@@ -27,7 +37,33 @@ final class RolloutSpecs {
         pauseAt(NullDefaults.list(stored.pauseAt()), problems),
         onFailure(stored.onFailure(), problems),
         limit,
-        NullDefaults.flag(stored.preflight(), false));
+        NullDefaults.flag(stored.preflight(), false),
+        scheduling(stored, NullDefaults.text(spec.deploymentPolicy()), problems));
+  }
+
+  private static Scheduling scheduling(
+      RolloutOptions stored, String policy, SpecProblems problems) {
+    boolean rolling = chooses("strategy", stored.strategy(), "Batches", "Rolling", problems);
+    if (rolling && !policy.isEmpty()) {
+      problems.add(
+          "spec.rollout.strategy",
+          "Rolling has no batches, so it cannot follow a deploymentPolicy; use interruptionBudget, or remove the strategy");
+    }
+    return new Scheduling(
+        rolling,
+        chooses("nodeOrder", stored.nodeOrder(), "Name", "LeastDisruptive", problems),
+        NullDefaults.text(stored.groupBy()));
+  }
+
+  /// Whether a field with two values has the one that is not its default.
+  private static boolean chooses(
+      String field, @Nullable String word, String byDefault, String other, SpecProblems problems) {
+    if (word != null && !word.equals(byDefault) && !word.equals(other)) {
+      problems.add(
+          "spec.rollout." + field,
+          "\"%s\" is not valid; use %s or %s".formatted(word, byDefault, other));
+    }
+    return other.equals(word);
   }
 
   private static List<PauseStep> pauseAt(List<IntOrString> stored, SpecProblems problems) {

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A NodeWright's `spec.rollout`.
 @LenientJson
+@RecordBuilder
+@RecordBuilder.Options(enableWither = false)
 public record RolloutOptions(
     @JsonPropertyDescription(
             "Numbers of nodes after which a change to packages waits for approval, such as 1 or \"25%\". A percentage of the selected nodes is rounded down, but is at least one node.")
@@ -23,13 +26,22 @@ public record RolloutOptions(
         @Nullable Integer revisionHistoryLimit,
     @JsonPropertyDescription(
             "Pulls and validates the packages on each node before it is cordoned. Their stages then run the pulled digests, without a registry.")
-        @Nullable Boolean preflight) {
+        @Nullable Boolean preflight,
+    @JsonPropertyDescription(
+            "When the next nodes start: once the whole batch has ended (Batches, the default), or as soon as the budget has room (Rolling). Rolling cannot be combined with a deploymentPolicy.")
+        @Nullable String strategy,
+    @JsonPropertyDescription(
+            "Which nodes go first: by name (Name, the default), or unavailable and empty nodes first and those that cannot be drained now last (LeastDisruptive).")
+        @Nullable String nodeOrder,
+    @JsonPropertyDescription(
+            "A node label, such as a rack. Nodes with the same value start together, as far as the budgets allow.")
+        @Nullable String groupBy) {
 
-  /// Options without `preflight`.
+  /// Options for batches in name order, without `preflight`.
   public RolloutOptions(
       @Nullable List<IntOrString> pauseAt,
       @Nullable String onFailure,
       @Nullable Integer revisionHistoryLimit) {
-    this(pauseAt, onFailure, revisionHistoryLimit, null);
+    this(pauseAt, onFailure, revisionHistoryLimit, null, null, null, null);
   }
 }

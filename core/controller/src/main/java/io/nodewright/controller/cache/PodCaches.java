@@ -9,17 +9,16 @@ import io.nodewright.controller.port.Query;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.rollout.LabelSelector;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Watches workload pods on demand, with a cache for each watch.
 public final class PodCaches implements PodWatches {
   private final KubeApi api;
-  private final PodMapper mapper;
+  private final ViewMapper<Pod, PodView> mapper;
 
   public PodCaches(KubeApi api, String namespace) {
     this.api = api;
-    this.mapper = new PodMapper(new PodViews(namespace));
+    this.mapper = new UidMapper<>(Pod::new, new PodViews(namespace)::of);
   }
 
   @Override
@@ -59,28 +58,5 @@ public final class PodCaches implements PodWatches {
         watch.stop().run();
       }
     };
-  }
-
-  private record PodMapper(PodViews views) implements ViewMapper<Pod, PodView> {
-    @Override
-    public Pod empty() {
-      return new Pod();
-    }
-
-    /// Keys pods by UID, because names are not unique across namespaces.
-    @Override
-    public String key(Pod pod) {
-      return pod.getMetadata().getUid();
-    }
-
-    @Override
-    public Optional<PodView> view(Pod pod) {
-      return views.of(pod);
-    }
-
-    @Override
-    public Difference difference(PodView before, PodView now) {
-      return Caches.compareViews(before, now);
-    }
   }
 }

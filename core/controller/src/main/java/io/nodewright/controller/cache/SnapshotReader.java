@@ -1,6 +1,7 @@
 package io.nodewright.controller.cache;
 
 import io.nodewright.api.seen.WatchedPods;
+import io.nodewright.engine.Decision;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -16,14 +17,26 @@ public final class SnapshotReader {
   private final EngineSettings settings;
   private final Caches caches;
   private final WatchedPods pods;
+  private final WorkloadCache workloads;
   private final MaintenancePolicyCache policies;
 
   public SnapshotReader(
-      EngineSettings settings, Caches caches, WatchedPods pods, MaintenancePolicyCache policies) {
+      EngineSettings settings,
+      Caches caches,
+      WatchedPods pods,
+      WorkloadCache workloads,
+      MaintenancePolicyCache policies) {
+    this.workloads = workloads;
     this.policies = policies;
     this.pods = pods;
     this.settings = settings;
     this.caches = caches;
+  }
+
+  /// Watches the pods that the decision asks for in later snapshots.
+  public void watchPods(Decision decision) {
+    pods.want(decision.nodeWright(), decision.podsWanted());
+    workloads.want(decision.nodeWright(), decision.workloadsWanted());
   }
 
   /// Takes a snapshot.
@@ -36,7 +49,7 @@ public final class SnapshotReader {
       Map<JobKey, Refusal> refusals,
       Map<String, SortedMap<String, String>> emittedEvents) {
     pods.guard(caches.nodeWrights().views().values());
-    return snapshot(busyNodes, refusals, pods.seen(), emittedEvents);
+    return snapshot(busyNodes, refusals, pods.seen().with(workloads.snapshot()), emittedEvents);
   }
 
   /// A snapshot without workload pods, for the background loops. Safe to call during a reconcile.

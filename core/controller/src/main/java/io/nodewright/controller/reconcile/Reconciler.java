@@ -1,6 +1,5 @@
 package io.nodewright.controller.reconcile;
 
-import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.controller.action.ActionRunner;
 import io.nodewright.controller.action.RejectedCreates;
 import io.nodewright.controller.cache.Caches;
@@ -42,7 +41,7 @@ public final class Reconciler {
   private final SnapshotReader reader;
   private final ActionRunner runner;
   private final RejectedCreates refusals;
-  private final WatchedPods pods;
+
   private final EventWriter events;
   private final OrphanedCordonEvents orphans;
   private final StatusWriter statuses;
@@ -67,7 +66,6 @@ public final class Reconciler {
       SnapshotReader reader,
       ActionRunner runner,
       RejectedCreates refusals,
-      WatchedPods pods,
       EventWriter events,
       StatusWriter statuses,
       ReconcileHooks hooks,
@@ -82,7 +80,7 @@ public final class Reconciler {
     this.reader = reader;
     this.runner = runner;
     this.refusals = refusals;
-    this.pods = pods;
+
     this.events = events;
     this.orphans = new OrphanedCordonEvents(events::record, clock);
     this.statuses = statuses;
@@ -139,7 +137,7 @@ public final class Reconciler {
       }
 
       emittedEvents.put(nodeWright, decision.emittedEvents());
-      pods.want(nodeWright, decision.podsWanted());
+      reader.watchPods(decision);
       orphans.scan(snapshot);
       runner.startNodes(decision);
       // Actions on the NodeWright would conflict with the status write in flight, so skip them. The

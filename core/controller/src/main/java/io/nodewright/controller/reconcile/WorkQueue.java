@@ -2,10 +2,12 @@ package io.nodewright.controller.reconcile;
 
 import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.port.Scheduler;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -23,7 +25,7 @@ public final class WorkQueue implements Enqueuer {
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private volatile Target target = new Target(Set::of, _ -> {}, Runnable::run);
 
-  private volatile Runnable afterRound = () -> {};
+  private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
 
   private record Target(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
 
@@ -50,7 +52,7 @@ public final class WorkQueue implements Enqueuer {
 
   /// Runs `listener` in every round, even one without NodeWrights.
   public void onRound(Runnable listener) {
-    afterRound = listener;
+    afterRound.add(listener);
   }
 
   /// How many NodeWrights wait for the next round.
@@ -92,7 +94,7 @@ public final class WorkQueue implements Enqueuer {
       due.addAll(target.names().get());
     }
     due.forEach(target.enqueue());
-    afterRound.run();
+    afterRound.forEach(Runnable::run);
     // Report progress even if this round has no reconciles, as when its NodeWrights were deleted.
     target.executor().execute(watchdog::queueAdvanced);
   }

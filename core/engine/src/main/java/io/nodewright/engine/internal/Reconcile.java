@@ -6,6 +6,7 @@ import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Checks;
+import io.nodewright.engine.internal.admission.NodeQueue;
 import io.nodewright.engine.internal.admission.NodeStartThrottle;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.DecisionValidity;
@@ -70,6 +71,7 @@ public final class Reconcile {
       SortedMap<String, String> emitted,
       List<String> slotsWanted,
       List<DriftFinding> drift,
+      boolean workloadsWanted,
       DecisionValidity validity) {}
 
   public Reconcile(ReconcileContext context, PlanCache cache, int maxStarts) {
@@ -184,6 +186,7 @@ public final class Reconcile {
         emitted,
         slotsWanted,
         drift.findings(),
+        NodeQueue.needsWorkloads(scope),
         // Don't cache the decision if it polls or was throttled, because its expiry is unknown.
         poll || startLimit.reached()
             ? new DecisionValidity(context.snapshot(), now, now)

@@ -1,12 +1,23 @@
 package io.nodewright.engine.revision;
 
+import io.nodewright.engine.rollout.Scheduling;
 import java.util.List;
 
 /// The decoded `spec.rollout` of a NodeWright, with its defaults applied.
 ///
 /// @param historyLimit how many revisions to keep, not counting any beyond it that are still in use
 public record RolloutSettings(
-    List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit, boolean preflight) {
+    List<PauseStep> pauseAt,
+    OnFailure onFailure,
+    int historyLimit,
+    boolean preflight,
+    Scheduling scheduling) {
+
+  /// Settings for batches in name order.
+  public RolloutSettings(
+      List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit, boolean preflight) {
+    this(pauseAt, onFailure, historyLimit, preflight, Scheduling.DEFAULTS);
+  }
 
   /// Settings without a preflight.
   public RolloutSettings(List<PauseStep> pauseAt, OnFailure onFailure, int historyLimit) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Runs the batch algorithm for one compartment: resumes the members (nodes that have joined the
 /// rollout), scores a finished batch and starts the next. Nodes are indexes into `scope`.
@@ -20,11 +20,11 @@ final class CompartmentBatcher {
   private final MutableMembership members;
   private final CompartmentBudget slots;
   private final Tally tally;
-  private final boolean safetyLimitAtStart;
+  private final Rollout.Controls controls;
   private final SortedSet<String> running = new TreeSet<>();
   private final SortedSet<String> picked = new TreeSet<>();
   private final List<BatchNews> events = new ArrayList<>();
-  private boolean progressing;
+  private final List<Integer> progressing = new ArrayList<>();
   private boolean waiting;
 
   /// @param running members that may run stages
@@ -43,8 +43,8 @@ final class CompartmentBatcher {
       BitSet population,
       MutableMembership members,
       CompartmentBudget slots,
-      boolean safetyLimitAtStart) {
-    this.safetyLimitAtStart = safetyLimitAtStart;
+      Rollout.Controls controls) {
+    this.controls = controls;
     this.spec = spec;
     this.scope = scope;
     this.population = population;
@@ -54,8 +54,7 @@ final class CompartmentBatcher {
   }
 
   /// @param allAtOnce whether nodes may join without waiting for the running batch to end
-  /// @param admits tests whether more nodes may join the rollout
-  Result run(BatchState stored, boolean allAtOnce, Predicate<BatchState> admits, int maxJoining) {
+  Result run(BatchState stored, boolean allAtOnce, int maxJoining) {
     BitSet current = currentBatch(stored);
     boolean unchanged =
         members.adopted().isEmpty() && current.cardinality() == stored.currentBatchNodes().size();
@@ -65,10 +64,10 @@ final class CompartmentBatcher {
     if (ended) {
       state = evaluate(current, state);
     }
-    if ((ended || allAtOnce) && admits.test(state)) {
+    if ((ended || allAtOnce || controls.rolling()) && controls.admits().test(spec.name(), state)) {
       state = admit(state, maxJoining);
     }
-    boolean held = waiting && !progressing && picked.isEmpty();
+    boolean held = waiting && progressing.isEmpty() && picked.isEmpty();
     return new Result(
         state, running, picked, events, held ? slots.hold(size(state)) : Optional.empty());
   }
@@ -105,14 +104,14 @@ final class CompartmentBatcher {
   private void resume(BitSet current, int size) {
     // If the batch size has shrunk, the running batch still finishes, but new cordons must fit the
     // new size.
-    int limit = Math.max(size, members.countIn(current));
+    int limit = Math.max(size, controls.rolling() ? slots.taken() : members.countIn(current));
     List<Integer> eligible =
         population.stream()
             .filter(node -> members.contains(node) && scope.value(node).eligible())
             .boxed()
             .sorted(resumeOrder(current))
             .toList();
-    int resumed = 0;
+
     for (int node : eligible) {
       boolean cordons = disruption(node).wantsCordon();
       if (outcome(node) == RolloutNode.Outcome.ERRORING) {
@@ -121,10 +120,9 @@ final class CompartmentBatcher {
           running.add(scope.name(node));
         }
       } else if (scope.value(node).runs()) {
-        if (resumed < Math.max(1, limit) && slots.claim(node, cordons ? size : limit)) {
+        if (progressing.size() < Math.max(1, limit) && slots.claim(node, cordons ? size : limit)) {
           running.add(scope.name(node));
-          resumed++;
-          progressing = true;
+          progressing.add(node);
         } else {
           waiting = true;
         }
@@ -160,23 +158,19 @@ final class CompartmentBatcher {
                 batch.blocked(),
                 tally.nodes(),
                 tally.erroring(),
-                safetyLimitAtStart ? tally.progressWithout(batch) : tally.progress()));
+                controls.safetyLimitAtStart() ? tally.progressWithout(batch) : tally.progress()));
     events.addAll(evaluation.events());
     return evaluation.state();
   }
 
-  /// Fills the free slots with waiting nodes, the urgent ones first and otherwise in name order.
-  /// Members that cannot proceed and hold no slot leave the batch.
+  /// Fills the free slots with waiting nodes. Members that cannot proceed and hold no slot leave
+  /// the batch.
   private BatchState admit(BatchState state, int maxJoining) {
     waiting |= population.stream().anyMatch(this::candidate);
-    IntStream.concat(
-            population.stream().filter(node -> scope.value(node).urgent()),
-            population.stream().filter(node -> !scope.value(node).urgent()))
-        .filter(this::candidate)
-        .limit(Math.min(maxJoining, slots.free(size(state))))
+    next(Math.min(maxJoining, slots.free(size(state) - strayPods()))).stream()
         .takeWhile(members::reserve)
         .forEach(node -> picked.add(scope.name(node)));
-    if (picked.isEmpty()) {
+    if (picked.isEmpty() || controls.rolling()) {
       return state;
     }
     events.add(new BatchNews.Started(spec.name(), state.currentBatch(), List.copyOf(picked)));
@@ -187,6 +181,32 @@ final class CompartmentBatcher {
       }
     }
     return state.withMembers(inBatch);
+  }
+
+  /// The nodes to start: the urgent ones, then those that the picker chooses.
+  private List<Integer> next(int free) {
+    List<Integer> next = new ArrayList<>();
+    candidates(true).limit(free).forEach(next::add);
+    if (next.size() < free) {
+      List<Integer> started = Stream.concat(progressing.stream(), next.stream()).toList();
+      next.addAll(controls.picker().pick(candidates(false), started, free - next.size()));
+    }
+    return next;
+  }
+
+  private IntStream candidates(boolean urgent) {
+    return population.stream()
+        .filter(node -> candidate(node) && scope.value(node).urgent() == urgent);
+  }
+
+  /// With no batch to keep open, a node with a stray pod takes a slot instead.
+  private int strayPods() {
+    return controls.rolling()
+        ? (int)
+            population.stream()
+                .filter(node -> !members.contains(node) && keepsBatchOpen(node))
+                .count()
+        : 0;
   }
 
   private boolean candidate(int node) {

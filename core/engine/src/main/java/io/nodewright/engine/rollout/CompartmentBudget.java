@@ -64,6 +64,10 @@ final class CompartmentBudget {
     return true;
   }
 
+  int taken() {
+    return taken;
+  }
+
   int free(int size) {
     return Math.max(0, size - taken);
   }

@@ -46,6 +46,14 @@ public final class Compartments {
         size >= population);
   }
 
+  /// The single compartment of `strategy: Rolling`, which has no batches.
+  public static Compartments rolling(Budget budget) {
+    return new Compartments(
+        new CompartmentSpec(
+            CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, budget, new Strategy.None()),
+        List.of());
+  }
+
   /// Whether all nodes may run at once, so that a new node need not wait for the running batch.
   /// True if there is no policy and the budget covers every node.
   public boolean allAtOnce() {

@@ -23,6 +23,7 @@ final class MutableMembership {
   private final ByName<RolloutNode> scope;
   private final Instant now;
   private final long maxBytes;
+  private final boolean rolling;
   private boolean nearlyFull;
   private final BitSet contained;
   private final @Nullable Instant[] pickedByNode;
@@ -32,7 +33,9 @@ final class MutableMembership {
   private long bytes;
   private final SortedSet<String> adopted = new TreeSet<>();
 
-  MutableMembership(Membership stored, ByName<RolloutNode> scope, long maxBytes, Instant now) {
+  MutableMembership(
+      Membership stored, ByName<RolloutNode> scope, long maxBytes, boolean rolling, Instant now) {
+    this.rolling = rolling;
     this.maxBytes = maxBytes;
     this.scope = scope;
     this.now = now;
@@ -96,7 +99,7 @@ final class MutableMembership {
   }
 
   /// Adds members with consecutive order numbers. They share one join time, which is later than
-  /// that of any existing member.
+  /// that of any earlier batch.
   void add(SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       return;
@@ -104,7 +107,8 @@ final class MutableMembership {
     Instant time = now.truncatedTo(ChronoUnit.SECONDS);
     Instant latest = pickedAt.values().stream().max(Comparator.naturalOrder()).orElse(Instant.MIN);
     if (!time.isAfter(latest)) {
-      time = latest.plusSeconds(1);
+      // Without batches, nodes join several times a second, and the time would run ahead.
+      time = rolling ? latest : latest.plusSeconds(1);
     }
     SortedMap<String, Instant> picked = new TreeMap<>(pickedAt);
     SortedMap<String, Integer> numbers = new TreeMap<>(order);

@@ -49,7 +49,8 @@ public final class Rollout {
     this.scope = scope;
     this.selection = selection;
     this.ignoreStops = ignoreStops;
-    this.members = new MutableMembership(membership, scope, maxMemberBytes, now);
+    this.members =
+        new MutableMembership(membership, scope, maxMemberBytes, controls.rolling(), now);
   }
 
   /// Runs the algorithm once.
@@ -108,7 +109,12 @@ public final class Rollout {
         departed,
         maxMemberBytes,
         ignoreStops,
-        new Controls((_, batch) -> ignoreStops || !batch.shouldStop(), Integer.MAX_VALUE, false),
+        new Controls(
+            (_, batch) -> ignoreStops || !batch.shouldStop(),
+            Integer.MAX_VALUE,
+            false,
+            false,
+            NodePicker.BY_NAME),
         now);
   }
 
@@ -118,8 +124,13 @@ public final class Rollout {
   /// @param maxJoining how many nodes may join in all compartments together
   /// @param safetyLimitAtStart whether a failed batch stops its compartment if it began below the
   ///   `safetyLimit`, rather than only if it ends below it
+  /// @param rolling whether a free slot is filled at once, instead of when the batch has ended
   public record Controls(
-      BiPredicate<String, BatchState> admits, int maxJoining, boolean safetyLimitAtStart) {}
+      BiPredicate<String, BatchState> admits,
+      int maxJoining,
+      boolean safetyLimitAtStart,
+      boolean rolling,
+      NodePicker picker) {}
 
   /// Runs the algorithm once, with the caller's restrictions.
   public static RolloutStep step(
@@ -182,13 +193,9 @@ public final class Rollout {
         !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
     CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
     CompartmentBatcher.Result result =
-        new CompartmentBatcher(
-                spec, scope, population, members, slots, controls.safetyLimitAtStart())
-            .run(
-                stored,
-                compartments.allAtOnce(),
-                batch -> controls.admits().test(spec.name(), batch),
-                maxJoining);
+        new CompartmentBatcher(spec, scope, population, members, slots, controls)
+            .run(stored, compartments.allAtOnce(), maxJoining);
+
     running.addAll(result.running());
     admitted.addAll(result.picked());
     events.addAll(result.events());

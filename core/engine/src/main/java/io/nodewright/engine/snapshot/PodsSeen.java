@@ -2,6 +2,7 @@ package io.nodewright.engine.snapshot;
 
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.Refused;
+import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.rollout.LabelSelector;
 import java.util.Collections;
 import java.util.List;
@@ -15,10 +16,20 @@ import java.util.TreeMap;
 /// @param guarded the pods that match `podNonInterruptLabels`, by NodeWright
 /// @param refused unsuccessful evictions by node, each kept until a later attempt has another
 ///   result
+/// @param workloads needed only while a decision has `workloadsWanted`
 public record PodsSeen(
     SortedMap<String, List<PodView>> onNodes,
     SortedMap<String, Guarded> guarded,
-    SortedMap<String, List<Refused>> refused) {
+    SortedMap<String, List<Refused>> refused,
+    Workloads workloads) {
+
+  /// Pods without the workloads by which nodes are ordered.
+  public PodsSeen(
+      SortedMap<String, List<PodView>> onNodes,
+      SortedMap<String, Guarded> guarded,
+      SortedMap<String, List<Refused>> refused) {
+    this(onNodes, guarded, refused, Workloads.NONE);
+  }
 
   /// No pod is being watched.
   public static final PodsSeen NONE =
@@ -39,5 +50,9 @@ public record PodsSeen(
     public Guarded {
       onNodes = Collections.unmodifiableSortedMap(onNodes);
     }
+  }
+
+  public PodsSeen with(Workloads all) {
+    return new PodsSeen(onNodes, guarded, refused, all);
   }
 }

@@ -113,7 +113,11 @@ final class BatchSizeInvariant implements Invariant {
       running.removeIf(name -> !inProgress(context, view, node(state, name)));
     }
     int size = compartments.size(compartment, population, unprocessed);
-    boolean early = !running.isEmpty() && !compartments.allAtOnce(population);
+
+    boolean early =
+        view.spec().rollout().scheduling().rolling()
+            ? running.size() + admitted.size() > size
+            : !running.isEmpty() && !compartments.allAtOnce(population);
     if (early || admitted.size() > size) {
       findings.violated(
           id(),

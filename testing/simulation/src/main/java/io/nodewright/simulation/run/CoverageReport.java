@@ -125,6 +125,7 @@ public final class CoverageReport {
           "action SetRuntimeRequired",
           "action SetPriorityAndSequencing",
           "action SetPolicy",
+          "action SetScheduling",
           "action DeleteNameClashingJobs",
           "action Ignore",
           "action KillOperator",

@@ -36,7 +36,8 @@ public final class SimulateMain {
         --only KIND   scenario kind: interrupts, rollouts (policies, ordering, taints), both,
                       budgets, maintenance, changes (edits, downgrades, resets, lost statuses),
                       rollbacks (approvals, onFailure, undo)
-                      or inspections (preflight, when: Required, recheck)
+                      inspections (preflight, when: Required, recheck)
+                      or scheduling (Rolling, LeastDisruptive, groupBy)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;
 

@@ -9,10 +9,11 @@ import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.v1alpha1.RolloutOptions;
+import io.nodewright.api.v1alpha1.RolloutOptionsBuilder;
+import io.nodewright.api.value.NullDefaults;
+import io.nodewright.engine.rollout.Scheduling;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +54,8 @@ public final class NodeWrightSpecs {
   }
 
   public static NodeWrightSpec withPreflight(NodeWrightSpec from) {
-    RolloutOptions old =
-        Objects.requireNonNullElse(from.rollout(), new RolloutOptions(null, null, null));
-    return from.toBuilder()
-        .rollout(
-            new RolloutOptions(old.pauseAt(), old.onFailure(), old.revisionHistoryLimit(), true))
-        .build();
+
+    return from.toBuilder().rollout(rollout(from).preflight(true).build()).build();
   }
 
   public static NodeWrightSpec withOrder(NodeWrightSpec from, int priority, String sequencing) {
@@ -111,5 +108,23 @@ public final class NodeWrightSpecs {
         budget > 0 ? new InterruptionBudget(null, budget) : new InterruptionBudget(-budget, null);
     return withRollout(
         spec, budget == 0 ? null : limit, policy, new DeploymentPolicyOptions(resets));
+  }
+
+  public static NodeWrightSpec withScheduling(NodeWrightSpec from, Scheduling scheduling) {
+    boolean rolling = scheduling.rolling() && NullDefaults.text(from.deploymentPolicy()).isEmpty();
+    return from.toBuilder()
+        .rollout(
+            rollout(from)
+                .strategy(rolling ? "Rolling" : "Batches")
+                .nodeOrder(scheduling.leastDisruptive() ? "LeastDisruptive" : "Name")
+                .groupBy(scheduling.groupBy())
+                .build())
+        .build();
+  }
+
+  private static RolloutOptionsBuilder rollout(NodeWrightSpec of) {
+    return of.rollout() == null
+        ? RolloutOptionsBuilder.builder()
+        : RolloutOptionsBuilder.builder(of.rollout());
   }
 }

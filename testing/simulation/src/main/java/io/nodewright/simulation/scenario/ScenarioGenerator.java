@@ -35,6 +35,9 @@ public final class ScenarioGenerator {
   /// One in this many of the remaining small scenarios is of the kind [ScenarioKind#INSPECTIONS].
   private static final int INSPECTIONS = 16;
 
+  /// The same for [ScenarioKind#SCHEDULING].
+  private static final int SCHEDULING = 16;
+
   /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
 
@@ -59,6 +62,9 @@ public final class ScenarioGenerator {
     }
     if (size == ScenarioSize.SMALL && changes.roll(INSPECTIONS, "inspections") == 0) {
       return InspectionGenerator.of(seed, size);
+    }
+    if (size == ScenarioSize.SMALL && changes.roll(SCHEDULING, "scheduling") == 0) {
+      return SchedulingGenerator.of(seed, size);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0

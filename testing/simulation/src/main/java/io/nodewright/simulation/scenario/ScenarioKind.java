@@ -22,6 +22,8 @@ public enum ScenarioKind {
   ROLLBACKS("rollbacks"),
   /// Preflights, optional interrupts and rechecks, added to a small scenario of another kind.
   INSPECTIONS("inspections"),
+  /// `Rolling`, `LeastDisruptive` and `groupBy`, added to a small scenario of another kind.
+  SCHEDULING("scheduling"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -65,6 +67,7 @@ public enum ScenarioKind {
       case CHANGES -> ChangeScenarioGenerator.of(seed, size(seed));
       case ROLLBACKS -> RollbackGenerator.of(seed, size(seed));
       case INSPECTIONS -> InspectionGenerator.of(seed, size(seed));
+      case SCHEDULING -> SchedulingGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -72,7 +75,7 @@ public enum ScenarioKind {
   /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
   public ScenarioSize size(long seed) {
     ScenarioSize size = ScenarioSize.of(new SeededRandom(seed));
-    if ((this == CHANGES || this == ROLLBACKS || this == INSPECTIONS)
+    if ((this == CHANGES || this == ROLLBACKS || this == INSPECTIONS || this == SCHEDULING)
         && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }

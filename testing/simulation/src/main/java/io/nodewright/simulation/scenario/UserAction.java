@@ -1,6 +1,7 @@
 package io.nodewright.simulation.scenario;
 
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.simulation.fault.Activation;
 import java.time.Duration;
 
@@ -75,6 +76,10 @@ public sealed interface UserAction {
   /// @param policy empty to use `budget`
   /// @param budget the number of nodes at once; 0 for all
   record SwitchPolicyOrBudget(String nodeWright, String policy, int budget) implements UserAction {}
+
+  /// Sets `strategy`, `nodeOrder` and `groupBy`. A NodeWright with a DeploymentPolicy keeps its
+  /// batches.
+  record SetScheduling(String nodeWright, Scheduling scheduling) implements UserAction {}
 
   /// Sets a NodeWright's priority and sequencing.
   record SetPriorityAndSequencing(String nodeWright, int priority, String sequencing)

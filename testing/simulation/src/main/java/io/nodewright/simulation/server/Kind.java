@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -166,6 +167,18 @@ public final class Kind<T extends HasMetadata> {
           (into, _) -> into,
           GenerationTracking.NONE);
 
+  /// Can be watched, but none is stored: `DisruptionBudgetController` keeps its budgets to itself.
+  public static final Kind<PodDisruptionBudget> POD_DISRUPTION_BUDGET =
+      new Kind<>(
+          "PodDisruptionBudget",
+          "poddisruptionbudgets.policy",
+          PodDisruptionBudget.class,
+          (meta, old) -> old.edit().withMetadata(meta).build(),
+          PodDisruptionBudget::getSpec,
+          _ -> null,
+          (into, _) -> into,
+          GenerationTracking.NONE);
+
   public static final List<Kind<?>> ALL =
       List.of(
           NODE,
@@ -176,7 +189,8 @@ public final class Kind<T extends HasMetadata> {
           POD,
           CONFIG_MAP,
           CONTROLLER_REVISION,
-          LEASE);
+          LEASE,
+          POD_DISRUPTION_BUDGET);
 
   private final String name;
   private final String plural;

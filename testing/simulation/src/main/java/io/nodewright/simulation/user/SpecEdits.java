@@ -210,6 +210,10 @@ final class SpecEdits {
                 from.deploymentPolicyOptions()));
   }
 
+  void setScheduling(UserAction.SetScheduling edit) {
+    spec(edit.nodeWright(), from -> NodeWrightSpecs.withScheduling(from, edit.scheduling()));
+  }
+
   void setOrder(UserAction.SetPriorityAndSequencing edit) {
     spec(
         edit.nodeWright(),

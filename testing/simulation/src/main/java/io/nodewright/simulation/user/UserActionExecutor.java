@@ -119,6 +119,7 @@ public final class UserActionExecutor {
       case UserAction.Disable(String name, boolean on) -> commands.disable(name, on);
       case UserAction.DeletePolicy(String name) -> specs.deletePolicy(name);
       case UserAction.CreatePolicy(String name) -> specs.createPolicy(name);
+      case UserAction.SetScheduling edit -> specs.setScheduling(edit);
       case UserAction.SetPolicy edit -> specs.setPolicy(edit);
       case UserAction.SwitchPolicyOrBudget edit -> specs.followPolicy(edit);
       case UserAction.SetPriorityAndSequencing edit -> specs.setOrder(edit);

@@ -69,6 +69,11 @@ class SeedsTest {
   }
 
   @Test
+  void schedulingSlice() {
+    assertEquals(List.of(), failing(ScenarioKind.SCHEDULING, FIRST, 5));
+  }
+
+  @Test
   void inspectionsSlice() {
     assertEquals(List.of(), failing(ScenarioKind.INSPECTIONS, FIRST, 5));
   }

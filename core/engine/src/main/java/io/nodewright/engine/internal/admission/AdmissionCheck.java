@@ -18,6 +18,12 @@ public interface AdmissionCheck {
     return Integer.MAX_VALUE;
   }
 
+  /// Whether the `joining` nodes could all be disrupted at once, together with the `running` ones.
+  /// Both are indexes into the scope.
+  default boolean hasRoom(List<Integer> running, List<Integer> joining) {
+    return true;
+  }
+
   /// Requests the slots or pod watches that this check waits for. Called once, after the batches
   /// have been decided.
   default void request(Batches batches, SlotAndPodWatchRequests requests) {}

@@ -1,6 +1,5 @@
 package io.nodewright.engine.internal.admission;
 
-import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -15,12 +14,11 @@ import io.nodewright.engine.rollout.Membership;
 import io.nodewright.engine.rollout.Rollout;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.RolloutStep;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.StatusLimit;
-import io.nodewright.engine.status.Verdict.Reason;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -31,16 +29,14 @@ import java.util.stream.IntStream;
 
 /// Decides which nodes may start work, by running the [Checks] and the batch algorithm.
 public final class Batches {
-  private static final Held QUEUED =
-      new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "waiting for its batch", "");
-  private static final Held ADMITTED =
-      new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, "admitted to the current batch", "");
-  private static final NodeAdmission IDLE = new NodeAdmission(false, false, Holds.NONE.and(QUEUED));
-
   private final ReconcileContext context;
 
   private final Compartments compartments;
   private final RolloutStep step;
+  private final NodeQueue queue;
+  private final Scheduling scheduling;
+  private final Held queued;
+  private final NodeAdmission idle;
   private final BitSet running;
   private final BitSet admitted;
   private final List<Holds> checked = new ArrayList<>();
@@ -58,6 +54,10 @@ public final class Batches {
     }
     ByName<RolloutNode> nodes = restricted.build();
     this.context = scope.context();
+    this.scheduling = context.view().spec().rollout().scheduling();
+    this.queue = new NodeQueue(scope, nodes, checks.nodes());
+    this.queued = BudgetMessages.queued(scheduling);
+    this.idle = new NodeAdmission(false, false, Holds.NONE.and(queued));
 
     List<String> departed = RolloutNodes.departed(context, scope.outside());
     this.compartments = compartments(context, scope.representatives().size() + departed.size());
@@ -66,10 +66,9 @@ public final class Batches {
         context.heldByPolicy()
             ? RolloutStep.unchanged(storedMembership())
             : Rollout.step(
-                withoutDisplaced(
-                    BatchStateRecovery.restore(storedMembership(), scope, compartments, nodes),
-                    scope,
-                    nodes),
+                new DisplacedMembers(scope, nodes, checked, compartments, queue)
+                    .removeFrom(
+                        BatchStateRecovery.restore(storedMembership(), scope, compartments, nodes)),
                 compartments,
                 nodes,
                 scope.selection(),
@@ -99,7 +98,9 @@ public final class Batches {
             .mapToInt(AdmissionCheck::maxJoining)
             .min()
             .orElse(Integer.MAX_VALUE),
-        OnFailureCheck.applies(context));
+        OnFailureCheck.applies(context),
+        rolling(context),
+        queue);
   }
 
   private Holds check(String compartment, BatchState batch) {
@@ -108,31 +109,6 @@ public final class Batches {
       holds = holds.and(each.check(compartment, batch));
     }
     return holds;
-  }
-
-  /// Removes a queued node from the batch membership if its batch continued without it. The node
-  /// must join a later batch, or its result would never count towards a failure threshold.
-  private Membership withoutDisplaced(Membership stored, Scope scope, ByName<RolloutNode> nodes) {
-    if (stored.batches().isEmpty() || checked.stream().noneMatch(Holds::skippedInQueue)) {
-      return stored;
-    }
-    ByName<String> compartmentOf = compartments.assign(nodes, scope.selection(), new TreeMap<>());
-    SortedMap<String, Instant> kept = new TreeMap<>(stored.pickedAt());
-    for (String name : stored.pickedAt().keySet()) {
-      int i = scope.nodes().place(name);
-      if (i >= 0
-          && stored.batches().containsKey(compartmentOf.value(i))
-          && stored.batches().values().stream()
-              .noneMatch(batch -> batch.currentBatchNodes().contains(name))
-          && checked.get(i).skippedInQueue()
-          && RolloutNodes.idle(scope.nodes().value(i))) {
-        kept.remove(name);
-      }
-    }
-    int dropped = stored.pickedAt().size() - kept.size();
-    return dropped == 0
-        ? stored
-        : new Membership(kept, stored.orderOffset() + dropped, stored.order(), stored.batches());
   }
 
   /// The holds that the admission checks put on the node at this index in the scope.
@@ -154,25 +130,29 @@ public final class Batches {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
       // Treat a queued member as not running, so that it can share a plan with identical nodes.
-      boolean queued = holds.has(Admission.HoldOption.QUEUE) && !node.unfinishedJob();
-      return new NodeAdmission(!queued, false, holds);
+      boolean waits = holds.has(Admission.HoldOption.QUEUE) && !node.unfinishedJob();
+      return new NodeAdmission(!waits, false, holds);
     }
     if (admitted.get(position)) {
-      return new NodeAdmission(false, true, holds.and(ADMITTED));
+      return new NodeAdmission(false, true, holds.and(BudgetMessages.admitted(scheduling)));
     }
     if (compartmentHolds.isEmpty() && budgetHolds.isEmpty()) {
-      return holds == Holds.NONE ? IDLE : new NodeAdmission(false, false, holds.and(QUEUED));
+      return holds == Holds.NONE ? idle : new NodeAdmission(false, false, holds.and(queued));
     }
     String compartment = step.compartmentOf().value(position);
     Holds ofBatch = compartmentHolds.getOrDefault(compartment, Holds.NONE);
     return new NodeAdmission(
         false,
         false,
-        holds.withBatchHolds(ofBatch).and(budgetHolds.getOrDefault(compartment, QUEUED)));
+        holds.withBatchHolds(ofBatch).and(budgetHolds.getOrDefault(compartment, queued)));
   }
 
   public Compartments compartments() {
     return compartments;
+  }
+
+  public NodeQueue queue() {
+    return queue;
   }
 
   public RolloutStep step() {
@@ -198,7 +178,10 @@ public final class Batches {
 
   static Compartments compartments(ReconcileContext context, int population) {
     if (context.view().spec().deploymentPolicy().isEmpty()) {
-      return Compartments.flat(context.view().spec().budget(), population);
+      Budget budget = context.view().spec().budget();
+      return rolling(context)
+          ? Compartments.rolling(budget)
+          : Compartments.flat(budget, population);
     }
     return context
         .policy()
@@ -255,5 +238,10 @@ public final class Batches {
   public Membership membership(boolean everyNodeSettled) {
     boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
     return over && resets(context) ? step.membership().withBatchesReset() : step.membership();
+  }
+
+  static boolean rolling(ReconcileContext context) {
+    return context.view().spec().rollout().scheduling().rolling()
+        && context.view().spec().deploymentPolicy().isEmpty();
   }
 }

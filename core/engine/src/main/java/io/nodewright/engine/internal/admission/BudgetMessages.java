@@ -4,6 +4,7 @@ import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.rollout.BudgetHold;
 import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.status.Conditions;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict.Reason;
@@ -71,5 +72,25 @@ public final class BudgetMessages {
 
   static Held held(BudgetHold hold) {
     return new Held(Effect.DELAY, Reason.BUDGET_EXHAUSTED, cause(hold), remedy(hold));
+  }
+
+  /// The hold of a node that waits for its turn.
+  static Held queued(Scheduling scheduling) {
+    String cause =
+        scheduling.rolling() ? "waiting for room in the budget" : "waiting for its batch";
+    String group =
+        scheduling.groupBy().isEmpty()
+            ? ""
+            : "; nodes with the same " + scheduling.groupBy() + " start together";
+    return new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, cause + group, "");
+  }
+
+  /// The hold of a new member, until the status lists it.
+  static Held admitted(Scheduling scheduling) {
+    return new Held(
+        Effect.DELAY,
+        Reason.WAITS_FOR_BATCH,
+        scheduling.rolling() ? "about to start" : "admitted to the current batch",
+        "");
   }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Decides which nodes may start a preflight or a recheck. Neither takes a slot in a budget.
 public final class InspectionSchedule {
@@ -89,12 +90,11 @@ public final class InspectionSchedule {
         .running()
         .filter(i -> RolloutNodes.of(scope.nodes().value(i)).outcome() == RolloutNode.Outcome.NONE)
         .forEach(i -> ahead.merge(compartmentOf.value(i), 1, Integer::sum));
-    for (int i = 0; i < scope.nodes().size(); i++) {
+    IntStream unsettled =
+        IntStream.range(0, scope.nodes().size()).filter(i -> !scope.nodes().value(i).settled());
+    for (int i : batches.queue().sorted(unsettled).toArray()) {
       NodeContext node = scope.nodes().value(i);
       Holds holds = batches.holds(i);
-      if (node.settled()) {
-        continue;
-      }
       boolean free = heldOnlyBy(holds, NO_OBSTACLE_TO_PREFLIGHT);
       boolean next =
           free

@@ -8,6 +8,7 @@ import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.ApprovalCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.admission.FailureThresholdCheck;
+import io.nodewright.engine.internal.admission.NodeQueue;
 import io.nodewright.engine.internal.admission.OnFailureCheck;
 import io.nodewright.engine.internal.admission.PreflightChecks;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
@@ -31,7 +32,8 @@ public final class AdmissionChecks {
 
   /// The checks that a compartment must pass before its next batch starts.
   public static List<BatchCheck> batchChecks(Scope scope) {
-    return List.of(new FailureThresholdCheck(scope.context()));
+    Admission listed = NodeQueue.workloadsListed(scope);
+    return List.of(new FailureThresholdCheck(scope.context()), (_, _) -> listed);
   }
 
   /// The checks that every node must pass before work starts on it, in order of precedence.

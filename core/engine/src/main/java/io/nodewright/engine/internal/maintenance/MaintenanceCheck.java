@@ -7,9 +7,11 @@ import io.nodewright.engine.internal.admission.Admission.HoldOption;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.NodeQueue;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Holds a disruption until every MaintenancePolicy that selects the node has stored a slot for it.
@@ -113,11 +116,31 @@ public final class MaintenanceCheck implements AdmissionCheck {
   /// Requests slots for the batch members that are ready to be cordoned once they have a slot.
   @Override
   public void request(Batches batches, SlotAndPodWatchRequests requests) {
+    boolean ordered = NodeQueue.workloadsListed(scope) instanceof Admission.Open;
+    IntStream ready =
+        batches.running().filter(i -> wantsSlot(scope.nodes().value(i), batches.holds(i)));
     batches
-        .running()
-        .filter(i -> wantsSlot(scope.nodes().value(i), batches.holds(i)))
+        .queue()
+        .sorted(ready)
         .mapToObj(scope.nodes()::name)
+        .filter(name -> ordered || ledgers.stream().anyMatch(each -> each.slot(name).isPresent()))
         .forEach(requests.slots()::add);
+  }
+
+  @Override
+  public boolean hasRoom(List<Integer> running, List<Integer> joining) {
+    List<NodeView> added = governed(joining.stream());
+    List<NodeView> all = governed(Stream.concat(running.stream(), joining.stream()));
+    return ledgers.stream()
+        .allMatch(each -> added.stream().noneMatch(each::selects) || each.hasRoom(all));
+  }
+
+  private List<NodeView> governed(Stream<Integer> positions) {
+    return positions
+        .map(scope.nodes()::value)
+        .filter(node -> DisruptiveWork.upcoming(node) && !PolicyExemption.applies(node))
+        .map(NodeContext::node)
+        .toList();
   }
 
   private Admission evaluate(NodeContext node) {

@@ -182,6 +182,17 @@ final class PolicyLedger {
         : Optional.empty();
   }
 
+  /// Whether the budget and the topology limit allow all these nodes to be disrupted at once.
+  boolean hasRoom(List<NodeView> nodes) {
+    List<NodeView> own = nodes.stream().filter(this::selects).toList();
+    long moreNodes = own.stream().filter(node -> !unavailable.contains(node.name())).count();
+    long moreDomains =
+        own.stream().map(this::domain).distinct().filter(each -> !domains.contains(each)).count();
+    return limitsIgnored()
+        || (unavailable.size() + moreNodes <= limit()
+            && domains.size() + moreDomains <= policy.spec().maxDomains());
+  }
+
   private static int sizeWith(SortedSet<String> set, String member) {
     return set.size() + (set.contains(member) ? 0 : 1);
   }
