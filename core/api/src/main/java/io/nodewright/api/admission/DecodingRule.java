@@ -33,7 +33,7 @@ final class DecodingRule implements NodeWrightRule {
           violation(
               "spec.rollout.groupBy",
               groupBy,
-              "is not a label key; use e.g. nvidia.com/gpu.clique"));
+              "is not a label key; use e.g. topology.kubernetes.io/zone"));
     }
     for (String problem : RolloutSpecs.problems(write.spec())) {
       found.add(new Violation("V26", problem.substring(0, problem.indexOf(':')), problem));
