@@ -156,6 +156,14 @@ public final class Explanation {
     return new Report(nodeWright, findings, DriftText.notable(decision.drift()));
   }
 
+  /// Estimates the rest of the rollout that `report` describes.
+  ///
+  /// @param report from [#of], for all nodes
+  public TimeLeft timeLeft(Report report, Instant now) {
+    return TimeLeft.of(
+        seen, report.nodeWright(), report.findings().stream().map(Finding::verdict).toList(), now);
+  }
+
   /// Runs the engine, assuming that no node is waiting for the API server or the Job controller.
   /// The operator starts fewer nodes when some are, but the plugin cannot see that backlog.
   private Decision decide(FleetSnapshot snapshot, String nodeWright, Instant now) {

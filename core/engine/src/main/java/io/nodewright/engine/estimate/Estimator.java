@@ -1,0 +1,108 @@
+package io.nodewright.engine.estimate;
+
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import java.time.Duration;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.util.List;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.Optional;
+import java.util.Set;
+import java.time.Instant;
+import io.nodewright.engine.status.Verdict;
+import java.util.function.DoubleSupplier;
+
+/// Estimates the time that a NodeWright's rollout still needs.
+public final class Estimator {
+  /// The share of trials that is left out at each end of the range.
+  private static final double TAIL = 0.05;
+
+  /// Large fleets get fewer trials, so that an estimate stays cheap enough for every refresh.
+  private static final int NODES_IN_ALL_TRIALS = 100_000;
+
+  private static final int MIN_TRIALS = 60;
+  private static final int MAX_TRIALS = 300;
+
+  /// Holds that end in the ordinary course of a rollout.
+  private static final Set<Reason> PREDICTABLE =
+      EnumSet.of(Reason.MAINTENANCE_WINDOW, Reason.MAINTENANCE_BUDGET, Reason.MAINTENANCE_TOPOLOGY,
+          Reason.MAINTENANCE_CONTROL_PLANE, Reason.DRAIN_POSTPONED, Reason.WAITS_FOR_VOLUMES, Reason.ROLLED_BACK);
+
+  /// Routine waits that depend on another rollout, or are followed by one.
+  private static final Set<Reason> UNPREDICTABLE =
+      EnumSet.of(Reason.WAITS_FOR_ORDER, Reason.CONFIG_CHANGE_HELD, Reason.CONFIG_CHANGE_OPENING);
+
+  private Estimator() {}
+
+  /// The estimate at `now`; [Estimate.Finished] if the snapshot lacks the NodeWright.
+  ///
+  /// @param waits the wait reasons that the engine decided for this snapshot
+  /// @param random uniform from 0 to below 1; with a fixed seed, equal input gives an equal range
+  public static Estimate estimate(
+      FleetSnapshot snapshot, String nodeWright, List<Verdict> waits, Instant now, DoubleSupplier random) {
+    NodeWrightView view = snapshot.inEffect().nodeWrights().get(nodeWright);
+    if (view == null) {
+      return new Estimate.Finished();
+    }
+    if (view.deleting()) {
+      return new Estimate.Blocked("the NodeWright is being deleted");
+    }
+    Optional<String> blocked = blocker(waits);
+    if (blocked.isPresent()) {
+      return new Estimate.Blocked(blocked.get());
+    }
+    RemainingWork work = new RemainingWork(snapshot, view, waits, now);
+    if (work.size() == 0) {
+      return new Estimate.Finished();
+    }
+    blocked = work.policies().stream().flatMap(policy -> policy.blocker().stream()).findFirst();
+    if (blocked.isPresent()) {
+      return new Estimate.Blocked(blocked.get());
+    }
+    RecordedRuns runs = work.comparableRuns();
+    return runs.seconds().isEmpty() ? new Estimate.NoHistory() : range(work, runs, random);
+  }
+
+  private static Optional<String> blocker(List<Verdict> waits) {
+    return waits.stream()
+        .filter(wait -> blocks(wait.reason()))
+        .max(Comparator.comparing(wait -> wait.reason().severity()))
+        .map(wait -> "%s is held (%s)".formatted(subject(wait), wait.reason().word()));
+  }
+
+  private static boolean blocks(Reason reason) {
+    return reason.severity().compareTo(Verdict.Severity.HELD) >= 0
+        ? !PREDICTABLE.contains(reason)
+        : UNPREDICTABLE.contains(reason);
+  }
+
+  private static String subject(Verdict wait) {
+    return wait.node().isEmpty() || wait.reason().scope() == Verdict.WaitStartScope.ROLLOUT
+        ? "the rollout"
+        : wait.node();
+  }
+
+  private static Estimate range(RemainingWork work, RecordedRuns runs, DoubleSupplier random) {
+    int trials = Math.clamp(NODES_IN_ALL_TRIALS / (work.size() + runs.seconds().size()), MIN_TRIALS, MAX_TRIALS);
+    double[] seconds = new double[trials];
+    int[] windows = new int[trials];
+    for (int i = 0; i < trials; i++) {
+      Trial trial = new Trial(work, new RunDurations(runs, work.running(), random), runs.drainShare());
+      seconds[i] = trial.run();
+      windows[i] = trial.windowsUsed();
+      if (Double.isInfinite(seconds[i])) {
+        return new Estimate.Blocked("the budgets and windows never let some nodes start");
+      }
+    }
+    Arrays.sort(seconds);
+    Arrays.sort(windows);
+    int low = (int) (TAIL * trials);
+    int high = trials - 1 - low;
+    return new Estimate.Range(
+        Duration.ofSeconds((long) seconds[low]),
+        Duration.ofSeconds((long) Math.ceil(seconds[high])),
+        windows[low], windows[high], runs.seconds().size(), runs.earlierRollouts(), work.approvalAhead());
+  }
+}

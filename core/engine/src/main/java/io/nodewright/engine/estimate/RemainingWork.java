@@ -1,0 +1,218 @@
+package io.nodewright.engine.estimate;
+
+import io.nodewright.engine.rollout.Scheduling;
+import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.status.PublishedStatus;
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.SortedMap;
+import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.snapshot.PolicyView;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.status.Status;
+import java.util.function.Predicate;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.revision.NodeRun;
+import java.util.stream.IntStream;
+import io.nodewright.engine.revision.NodeHistory;
+import io.nodewright.engine.lifecycle.Interrupt;
+import java.util.Comparator;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.TreeMap;
+import java.util.Set;
+import java.time.Instant;
+import java.util.EnumSet;
+/// The nodes that a rollout has yet to finish, grouped by the limits that apply to them.
+final class RemainingWork {
+  private static final Set<Reason> NO_WORK =
+      EnumSet.of(Reason.COMPLETE, Reason.UNSUPPORTED_OS, Reason.WAITS_FOR_OTHERS);
+
+  private final FleetSnapshot snapshot;
+  private final NodeWrightView view;
+  private final Instant now;
+  private final List<NodeView> selected;
+  private final SortedMap<String, NodeView> pending = new TreeMap<>();
+  private final List<NodeRun> completed;
+  private final boolean disruptive;
+  private final List<PolicyLimits> policies;
+  private final List<Compartment> compartments = new ArrayList<>();
+  private final List<Running> running = new ArrayList<>();
+  private final List<Waiting> waiting = new ArrayList<>();
+
+  /// @param batchLeft the members of the present batch that have not started
+  record Compartment(CompartmentSpec spec, int population, BatchState batch, int batchLeft) {}
+
+  /// A slot that a node needs. `policy` is an index into [#policies].
+  record Claim(int policy, MaintenanceSlot.Location location) {}
+
+  /// What limits a node. `compartment` is an index into [#compartments].
+  record Limits(int compartment, List<Claim> claims) {}
+
+  /// @param elapsed the seconds that the run has taken so far
+  record Running(Limits limits, double elapsed, boolean draining) {}
+
+  /// @param together how many of them start together because of `groupBy`
+record Waiting(Limits limits, int nodes, int together) {}
+
+  RemainingWork(FleetSnapshot snapshot, NodeWrightView view, List<Verdict> waits, Instant now) {
+    this.snapshot = snapshot;
+    this.view = view;
+    this.now = now;
+    selected = snapshot.nodes().values().stream()
+        .filter(node -> node.linux() && view.spec().nodeSelector().matches(node.labels())).toList();
+    for (Verdict wait : waits) {
+      NodeView node = snapshot.nodes().get(wait.node());
+      if (node != null && hasWork(node, wait.reason())) {
+        pending.put(node.name(), node);
+      }
+    }
+    String revision = RevisionId.of(view.spec().packages());
+    completed = selected.stream()
+        .filter(node -> !pending.containsKey(node.name()))
+        .map(node -> history(node).last())
+        .filter(run -> run.revisionId().equals(revision) && succeeded(run))
+        .toList();
+    disruptive = completed.stream().anyMatch(RecordedRuns::interrupted)
+        || pending.values().stream().anyMatch(this::needsDrain)
+        || waits.stream().map(wait -> wait.reason().category())
+            .anyMatch(each -> each == Verdict.Category.MAINTENANCE || each == Verdict.Category.DRAIN);
+    policies = snapshot.maintenancePolicies().values().stream()
+        .map(policy -> new PolicyLimits(policy, snapshot, view.name(), now))
+        .filter(policy -> disruptive && pending.values().stream().anyMatch(policy::selects))
+        .toList();
+    assignCompartments();
+  }
+
+  int size() { return pending.size(); }
+
+  List<PolicyLimits> policies() { return policies; }
+
+  List<Compartment> compartments() { return compartments; }
+
+  List<Running> running() { return running; }
+
+  List<Waiting> waiting() { return waiting; }
+
+  Scheduling scheduling() { return view.spec().rollout().scheduling(); }
+
+  boolean approvalAhead() {
+    int started = selected.size() - pending.size() + running.size();
+    return !view.rollback().active() && view.spec().rollout().pauseAt().stream()
+        .mapToInt(step -> step.nodes(selected.size()))
+        .anyMatch(nodes -> nodes >= started && nodes < selected.size());
+  }
+
+  /// The completed runs of this rollout. Until there are any, each node's latest run that had an
+  /// interrupt if this rollout has one, and otherwise had none.
+  RecordedRuns comparableRuns() {
+    Predicate<NodeRun> comparable = run -> succeeded(run) && RecordedRuns.interrupted(run) == disruptive;
+    if (completed.stream().anyMatch(comparable)) {
+      return RecordedRuns.of(completed, false);
+    }
+    return RecordedRuns.of(
+        selected.stream().flatMap(node -> history(node).runs().reversed().stream().filter(comparable).limit(1)).toList(),
+        true);
+  }
+
+  private static boolean succeeded(NodeRun run) {
+    return run.result() == NodeRun.Result.COMPLETE && !run.failed();
+  }
+
+  private boolean hasWork(NodeView node, Reason reason) {
+    boolean recheck = reason == Reason.INSPECTING && hasStatus(node, Status.COMPLETE);
+    return !recheck && !NO_WORK.contains(reason);
+  }
+
+  private boolean hasStatus(NodeView node, Status status) {
+    return node.record(view.name()).statusText().equals(status.word());
+  }
+
+  private boolean needsDrain(NodeView node) {
+    NodeRecord record = node.record(view.name());
+    return record.cordons()
+        || view.spec().packages().values().stream()
+            .filter(spec -> spec.interrupt() instanceof Interrupt.Of && !spec.inspection().optionalInterrupt())
+            .anyMatch(spec -> !spec.uninstallApply() && record.entry(spec.ref()).isEmpty());
+  }
+
+  private void assignCompartments() {
+    PolicyView policy = snapshot.policies().get(view.spec().deploymentPolicy());
+    Compartments all = policy == null
+        ? Compartments.flat(view.spec().budget(), selected.size())
+        : new Compartments(policy.defaults(), policy.compartments());
+    SortedMap<String, Map<String, String>> labels = new TreeMap<>();
+    selected.forEach(node -> labels.put(node.name(), node.labels()));
+    SortedMap<String, String> assigned = all.assign(labels, new TreeMap<>());
+    all.byName().forEach((name, spec) ->
+        add(spec, selected.stream().filter(node -> name.equals(assigned.get(node.name()))).toList()));
+  }
+
+  private void add(CompartmentSpec spec, List<NodeView> nodes) {
+    
+    List<NodeView> queued = new ArrayList<>();
+int batchLeft = 0;
+    for (NodeView node : nodes.stream().filter(each -> pending.containsKey(each.name())).toList()) {
+      
+      NodeRecord record = node.record(view.name());
+      if (history(node).last().running() && (record.cordons() || hasStatus(node, Status.IN_PROGRESS))) {
+        running.add(new Running(new Limits(compartments.size(), claims(node)), elapsed(node), !record.rollout().value().disrupting() && record.cordons()));
+      } else {
+        batchLeft += view.status().nodePriority().containsKey(node.name()) ? 1 : 0;
+        queued.add(node);
+      }
+    }
+    addWaiting(queued);
+    PublishedStatus.CompartmentStatus stored = view.status().compartments().get(spec.name());
+    compartments.add(new Compartment(spec, nodes.size(), stored == null ? BatchState.FIRST : stored.batch(), batchLeft));
+  }
+
+  private void addWaiting(List<NodeView> nodes) {
+    SortedMap<String, Integer> groupSizes = new TreeMap<>();
+    nodes.forEach(node -> groupSizes.merge(group(node), 1, Integer::sum));
+    groupSizes.remove("");
+    SortedMap<String, Waiting> alike = new TreeMap<>();
+    for (NodeView node : nodes) {
+      Waiting one = new Waiting(new Limits(compartments.size(), claims(node)), 1, groupSizes.getOrDefault(group(node), 1));
+      alike.merge(one.toString(), one, (some, _) -> new Waiting(one.limits(), some.nodes() + 1, one.together()));
+    }
+    waiting.addAll(alike.values());
+  }
+
+  private String group(NodeView node) {
+    return node.labels().getOrDefault(scheduling().groupBy(), "");
+  }
+
+  private List<Claim> claims(NodeView node) {
+    return IntStream.range(0, policies.size())
+        .filter(i -> policies.get(i).selects(node))
+        .mapToObj(i -> new Claim(i, MaintenanceSlot.Location.of(policies.get(i).spec(), node.labels())))
+        .toList();
+  }
+
+  /// The recorded time plus that of the present Job or drain, which leaves out pauses.
+  private double elapsed(NodeView node) {
+    NodeRun run = history(node).last();
+    Instant since = snapshot.jobsOn(node.name()).stream()
+        .filter(job -> job.key().nodeWright().equals(view.name()) && !job.processed())
+        .map(JobFacts::activeSince)
+        .min(Comparator.naturalOrder())
+        .or(() -> DrainStart.read(node.record(view.name()).drainStartText()))
+        .map(start -> start.isAfter(run.updated()) ? start : run.updated())
+        .orElse(now);
+    return RecordedRuns.busy(run) + Math.max(0, Duration.between(since, now).toSeconds());
+  }
+
+  private NodeHistory history(NodeView node) {
+    return node.record(view.name()).rollout().value().history();
+  }
+}

@@ -1,0 +1,150 @@
+package io.nodewright.engine.estimate;
+
+import java.util.ArrayList;
+import java.util.List;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import java.util.PriorityQueue;
+import java.util.Arrays;
+import java.util.Comparator;
+import io.nodewright.engine.estimate.RemainingWork.Claim;
+import io.nodewright.engine.estimate.RemainingWork.Limits;
+
+/// One possible course of the rest of a rollout. It counts slots instead of running the engine,
+/// which would be far too slow to repeat. Times are seconds from now.
+final class Trial {
+  private static final double NEVER = Double.POSITIVE_INFINITY;
+
+  /// The operator's time between one node's end and the next one's start, which no run records.
+  private static final double HANDOVER = 0.5;
+
+  /// Ends the search for a time at which the windows of several policies overlap.
+  private static final int MAX_OPENINGS = 1_000;
+
+  private final RemainingWork work;
+  private final RunDurations durations;
+  private final double drainShare;
+  private final List<TrialBatches> batches = new ArrayList<>();
+  private final List<TrialSlots> slots;
+  private final int[] waiting;
+  private final PriorityQueue<Release> releases = new PriorityQueue<>(Comparator.comparingDouble(Release::time));
+  private double now;
+  private double end;
+
+  private record Release(double time, Runnable effect) {}
+
+  Trial(RemainingWork work, RunDurations durations, double drainShare) {
+    this.work = work;
+    this.durations = durations;
+    this.drainShare = drainShare;
+    slots = work.policies().stream().map(TrialSlots::new).toList();
+    waiting = work.waiting().stream().mapToInt(RemainingWork.Waiting::nodes).toArray();
+    int[] running = new int[work.compartments().size()];
+    work.running().forEach(node -> running[node.limits().compartment()]++);
+    for (int i = 0; i < running.length; i++) {
+      batches.add(new TrialBatches(work.compartments().get(i), running[i], work.scheduling()));
+    }
+  }
+
+  /// When the last node completes; infinite if some node can never start.
+  double run() {
+    for (TrialSlots each : slots) {
+      each.policy().soaking().forEach(slot -> hold(each, slot.location(), each.policy().seconds(slot.since())));
+    }
+    for (RemainingWork.Running node : work.running()) {
+      double total = durations.longerThan(node.elapsed());
+      double left = total - node.elapsed();
+      occupy(node.limits(), node.draining() ? afterDrain(node.limits(), Math.max(0, drainShare * total - node.elapsed()), left) : left);
+    }
+    while (now < NEVER) {
+      while (!releases.isEmpty() && releases.element().time() <= now) {
+        releases.remove().effect().run();
+      }
+      double opening = NEVER;
+      for (int group = 0; group < waiting.length; group++) {
+        opening = Math.min(opening, startNodes(group));
+      }
+      now = releases.isEmpty() ? opening : Math.min(opening, releases.element().time());
+    }
+    return Arrays.stream(waiting).sum() == 0 ? end : NEVER;
+  }
+
+  int windowsUsed() {
+    return slots.stream().mapToInt(TrialSlots::windowsUsed).max().orElse(0);
+  }
+
+  /// Starts the group's nodes that may start now. If a window holds them, returns when it opens.
+  private double startNodes(int group) {
+    Limits limits = work.waiting().get(group).limits();
+    while (waiting[group] > 0 && admits(limits, roomNeeded(group))) {
+      double opening = openFrom(limits, now);
+      if (opening > now) {
+        return opening;
+      }
+      waiting[group]--;
+      batches.get(limits.compartment()).start();
+      double total = durations.longerThan(0);
+      occupy(limits, afterDrain(limits, drainShare * total, total));
+    }
+    return NEVER;
+  }
+
+  /// Nodes that start together wait until all fit, unless no more room will come.
+private int roomNeeded(int group) {
+  RemainingWork.Waiting nodes = work.waiting().get(group);
+  boolean begun = waiting[group] % nodes.together() != 0;
+  return begun || batches.get(nodes.limits().compartment()).idle() ? 1 : nodes.together();
+}
+
+private boolean admits(Limits limits, int nodes) {
+    boolean admitted = batches.get(limits.compartment()).admits(nodes);
+    for (Claim claim : limits.claims()) {
+      admitted = admitted && slots.get(claim.policy()).admits(claim.location(), nodes, now);
+    }
+    return admitted;
+  }
+
+  /// When a run ends that needs `total` more seconds. Stages start only in an open window, so a
+  /// drain that outlasts its window continues in the next.
+  private double afterDrain(Limits limits, double drain, double total) {
+    double stagesStart = openFrom(limits, now + drain);
+    if (stagesStart < NEVER) {
+      limits.claims().forEach(claim -> slots.get(claim.policy()).useWindowAt(stagesStart));
+    }
+    return stagesStart + total - drain;
+  }
+
+  private void occupy(Limits limits, double until) {
+    double leavesBatch = until;
+    for (Claim claim : limits.claims()) {
+      TrialSlots each = slots.get(claim.policy());
+      hold(each, claim.location(), until);
+      if (each.policy().spec().healthTimeout().isPositive()) {
+        leavesBatch = Math.max(leavesBatch, each.policy().afterSoak(until));
+      }
+    }
+    releases.add(new Release(leavesBatch + HANDOVER, batches.get(limits.compartment())::finish));
+    end = Math.max(end, until);
+  }
+
+  private void hold(TrialSlots policySlots, MaintenanceSlot.Location location, double soakStart) {
+    policySlots.take(location);
+    releases.add(new Release(policySlots.policy().afterSoak(soakStart) + HANDOVER, () -> policySlots.release(location)));
+  }
+
+  /// The first time from `from` on at which all of the node's policies have an open window.
+  private double openFrom(Limits limits, double from) {
+    double time = from;
+    for (int i = 0; i < MAX_OPENINGS && time < NEVER; i++) {
+      double opening = time;
+      for (Claim claim : limits.claims()) {
+        PolicyLimits.Period period = slots.get(claim.policy()).policy().periodAt(time);
+        opening = period.open() ? opening : Math.max(opening, period.until());
+      }
+      if (opening == time) {
+        return time;
+      }
+      time = opening;
+    }
+    return NEVER;
+  }
+}
