@@ -19,6 +19,7 @@
     <module>core/engine</module>
     <module>core/library</module>
     <module>core/api</module>
+    <module>core/cel</module>
     <module>core/controller</module>
     <module>apps/operator</module>
     <module>apps/agent</module>
@@ -117,6 +118,11 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-cel</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

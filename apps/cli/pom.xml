@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-cel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.nodewright</groupId>
       <artifactId>nodewright-packages</artifactId>
     </dependency>
     <dependency>

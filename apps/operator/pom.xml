@@ -21,12 +21,8 @@
       <artifactId>nodewright-controller</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-cel</artifactId>
     </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>

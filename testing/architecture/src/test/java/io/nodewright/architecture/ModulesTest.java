@@ -110,7 +110,9 @@ class ModulesTest {
   @ArchTest
   static final ArchRule LIBRARY = independent("library", "engine", "api", "agent", "io.fabric8");
 
-  @ArchTest
+  @ArchTest static final ArchRule CEL = independent("cel", "controller", "operator", "cli");
+
+@ArchTest
   static final ArchRule OPERATOR = independent("operator", "cli", "sandbox", "agent", "simulation");
 
   @ArchTest

@@ -8,7 +8,7 @@ import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.operator.checks.NodeExpressions;
+import io.nodewright.cel.NodeExpressions;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;

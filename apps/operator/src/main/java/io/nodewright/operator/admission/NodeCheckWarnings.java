@@ -1,7 +1,7 @@
 package io.nodewright.operator.admission;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.controller.maintenance.PreflightNodes;
+import io.nodewright.api.maintenance.PreflightNodes;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.snapshot.NodeView;

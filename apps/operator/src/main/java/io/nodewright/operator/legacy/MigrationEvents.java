@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.port.NotLeaderException;
-import io.nodewright.controller.publish.Utf8;
+import io.nodewright.api.value.Utf8;
 import io.nodewright.engine.action.EventType;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;

@@ -1,5 +1,6 @@
 package io.nodewright.controller.maintenance;
 
+import io.nodewright.api.maintenance.PreflightNodes;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;

@@ -1,5 +1,6 @@
 package io.nodewright.controller.publish;
 
+import io.nodewright.api.value.Utf8;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;

@@ -1,6 +1,6 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
-import static io.nodewright.operator.checks.TestNodes.aNode;
+import static io.nodewright.cel.TestNodes.aNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;

@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import dev.cel.bundle.CelBuilder;
 import dev.cel.common.CelFunctionDecl;

@@ -1,4 +1,4 @@
-package io.nodewright.controller.maintenance;
+package io.nodewright.api.maintenance;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.maintenance.Guardrails;

@@ -1,4 +1,4 @@
-package io.nodewright.controller.publish;
+package io.nodewright.api.value;
 
 import java.nio.charset.StandardCharsets;
 
@@ -15,7 +15,7 @@ public final class Utf8 {
   }
 
   /// The longest prefix that fits in `bytes`, without splitting a character.
-  static String cut(String text, int bytes) {
+  public static String cut(String text, int bytes) {
     int end = 0;
     int used = 0;
     while (end < text.length()) {

@@ -1,8 +1,8 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import dev.cel.common.values.NullValue;
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.controller.publish.Utf8;
+import io.nodewright.api.value.Utf8;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

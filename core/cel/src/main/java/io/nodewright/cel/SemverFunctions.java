@@ -1,7 +1,7 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
-import static io.nodewright.operator.checks.FunctionRegistry.BOOL;
-import static io.nodewright.operator.checks.FunctionRegistry.STRING;
+import static io.nodewright.cel.FunctionRegistry.BOOL;
+import static io.nodewright.cel.FunctionRegistry.STRING;
 
 import dev.cel.common.types.OpaqueType;
 import dev.cel.common.types.SimpleType;

@@ -1,6 +1,6 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
-import static io.nodewright.operator.checks.FunctionRegistry.STRING;
+import static io.nodewright.cel.FunctionRegistry.STRING;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;

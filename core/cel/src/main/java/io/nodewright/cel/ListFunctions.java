@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import com.google.common.primitives.UnsignedLong;
 import dev.cel.bundle.CelBuilder;

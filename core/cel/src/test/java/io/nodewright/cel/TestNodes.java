@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;

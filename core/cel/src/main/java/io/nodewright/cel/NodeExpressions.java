@@ -1,11 +1,11 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelException;
 import dev.cel.runtime.CelRuntime;
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.controller.publish.Utf8;
+import io.nodewright.api.value.Utf8;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +15,10 @@ public final class NodeExpressions {
   /// Length limit of a CEL error, so that a failure message has room for the Node's field values.
   private static final int MAX_ERROR = 150;
 
-  private static final int MAX_CACHED = 256;
+  /// Length limit of a failure, which is stored for each node.
+private static final int MAX_FAILURE = 256;
+
+private static final int MAX_CACHED = 256;
   private static final Map<String, Compilation> COMPILED = new ConcurrentHashMap<>();
 
   private sealed interface Compilation {}
@@ -47,17 +50,16 @@ public final class NodeExpressions {
   }
 
   /// Why a stored expression cannot run; empty if it can.
-  static Optional<String> validateStored(String expression) {
+  public static Optional<String> validateStored(String expression) {
     return compilation(expression) instanceof Invalid(var problem)
         ? Optional.of(problem)
         : Optional.empty();
   }
 
   /// Why the expression fails on the node, including the values that it read; empty if it passes.
-  static Optional<String> evaluate(String expression, Node node) {
+  public static Optional<String> evaluate(String expression, Node node) {
     return switch (compilation(expression)) {
-      case Valid valid -> run(valid, node);
-      case Invalid(var problem) -> Optional.of(problem);
+      case Valid valid -> run(valid, node).map(text -> Utf8.shorten(text, MAX_FAILURE)); case Invalid(var problem) -> Optional.of(Utf8.shorten(problem, MAX_FAILURE));
     };
   }
 

@@ -1,11 +1,10 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
-import static io.nodewright.operator.checks.TestNodes.aNode;
+import static io.nodewright.cel.TestNodes.aNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.operator.settings.PrometheusSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -15,8 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// A failing check names the values that it read.
 class ReadTrackerTest {
-  private final HealthChecks checks =
-      new HealthChecks(new PrometheusSettings("", Path.of("unused"), Duration.ofSeconds(1)));
 
   @ParameterizedTest
   @CsvSource(
@@ -48,7 +45,7 @@ class ReadTrackerTest {
           1 > 2 -> the expression is false
           """)
   void theFailureNamesWhatWasRead(String expression, String failure) {
-    assertEquals(failure, checks.evaluate(expression, aNode()).orElseThrow());
+    assertEquals(failure, NodeExpressions.evaluate(expression, aNode()).orElseThrow());
   }
 
   @Test
@@ -58,7 +55,7 @@ class ReadTrackerTest {
         .forEach(i -> node.getMetadata().getLabels().put("key" + i, "line\n".repeat(100)));
     node.getMetadata().getLabels().put("last", "");
     String failure =
-        checks
+        NodeExpressions
             .evaluate("node.metadata.labels.all(k, node.metadata.labels[k] != '')", node)
             .orElseThrow();
     assertTrue(failure.startsWith("k is \"last\", node.metadata.labels['last'] is \"\""), failure);

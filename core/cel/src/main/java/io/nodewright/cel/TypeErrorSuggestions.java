@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.cel;
 
 import java.util.Comparator;
 import java.util.List;
