@@ -116,7 +116,24 @@ final class PlanCluster implements AutoCloseable {
         .waitUntilReady(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  CommandResult run(String... words) {
+    void disruptionBudget(String app, int minAvailable, int pods) {
+    sandbox.apply(
+        """
+        apiVersion: policy/v1
+        kind: PodDisruptionBudget
+        metadata: {name: %1$s, namespace: default}
+        spec: {minAvailable: %2$d, selector: {matchLabels: {app: %1$s}}}
+        """
+            .formatted(app, minAvailable));
+    var budget =
+        client().policy().v1().podDisruptionBudget().inNamespace("default").withName(app);
+    Await.until(
+        "the budget counts its pods",
+        TIMEOUT,
+        () -> budget.get().getStatus().getCurrentHealthy() == pods);
+  }
+
+CommandResult run(String... words) {
     CommandResult result =
         CommandResult.of(
             Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()),

@@ -51,8 +51,8 @@ class PlanReportTest {
     cluster.startPod("db", 1);
     cluster.startPod("training", 2);
     cluster.startPod("web", 3);
-    disruptionBudget("db", 1);
-    disruptionBudget("web", 0);
+    cluster.disruptionBudget("db", 1, 1);
+    cluster.disruptionBudget("web", 0, 1);
     cluster.patchNode(4, "{\"spec\":{\"taints\":[{\"key\":\"gpu\",\"effect\":\"NoSchedule\"}]}}");
     enforce("baseline");
     String manifests =
@@ -205,7 +205,9 @@ class PlanReportTest {
         installed.replace("matchExpressions", "matchExpression")
             + nodeWright("field", "2", PLAIN, "serail: true")
             + nodeWright("type", "2", PLAIN, "priority: high")
-            + nodeWright("rule", "2", PLAIN.replace("1.0.0", "latest")),
+            + nodeWright("rule", "2", PLAIN.replace("1.0.0", "latest")) + nodeWright("number", "2", PLAIN.replace("1.0.0", "1.10"))
++ nodeWright("boolean", "2", PLAIN.replace("}}", ", configMap: {enabled: yes}}}")) + nodeWright("quoted", "2", PLAIN, "priority: '1'")
++ "---\n{apiVersion: nodewright.nvidia.com/v1alpha1, kind: MaintenancePolicy, metadata: {name: typo}, spec: {healthChecks: [{name: gpus, node: has(node.status.alocatable)}]}}",
         "--as=viewer");
     golden.matches("plan-read-only.txt");
   }
@@ -232,20 +234,4 @@ class PlanReportTest {
                 .formatted(level));
   }
 
-  private void disruptionBudget(String app, int minAvailable) {
-    cluster.sandbox.apply(
-        """
-        apiVersion: policy/v1
-        kind: PodDisruptionBudget
-        metadata: {name: %1$s, namespace: default}
-        spec: {minAvailable: %2$d, selector: {matchLabels: {app: %1$s}}}
-        """
-            .formatted(app, minAvailable));
-    var budget =
-        cluster.client().policy().v1().podDisruptionBudget().inNamespace("default").withName(app);
-    Await.until(
-        "the budget counts its pod",
-        PlanCluster.TIMEOUT,
-        () -> budget.get().getStatus().getCurrentHealthy() == 1);
-  }
 }

@@ -1,5 +1,7 @@
 package io.nodewright.engine;
 
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.internal.maintenance.Unavailability;
 import io.nodewright.engine.internal.Reconcile;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
@@ -87,6 +89,11 @@ public final class Engine {
       Map<String, HealthFacts> health,
       Instant now) {
     return new SlotAllocator(snapshot.inEffect(), health, now).run(wanted);
+  }
+
+  /// Whether the node counts against a MaintenancePolicy's `maxUnavailable` even without a slot.
+  public static boolean unavailable(NodeView node) {
+    return Unavailability.of(node).isPresent();
   }
 
   private Decision reconcile(

@@ -41,7 +41,7 @@ final class PlanCommandBench implements Callable<Integer> {
   @Option(
       names = "--budgets",
       split = ",",
-      defaultValue = "10%,1%,10",
+      defaultValue = "10%,1%,10,2",
       description = "Budgets, as percentages or counts (default: ${DEFAULT-VALUE}).")
   private List<String> budgets = new ArrayList<>();
 
@@ -68,7 +68,7 @@ final class PlanCommandBench implements Callable<Integer> {
     Path folder = Files.createTempDirectory("nodewright-bench");
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.in(folder))) {
       sandbox.installCrds();
-      System.out.println("Target: 5 s per 1,000 nodes");
+      System.out.println("Target: 5 s for 1,000 nodes, and 20 s for 5,000");
       System.out.printf(
           "%6s %7s %12s %12s %10s%n", "nodes", "budget", "best wall", "CPU", "resident");
       int registered = 0;

@@ -59,11 +59,13 @@ public final class ManifestConverter {
   public static Result convert(ManifestFile file) {
     YamlEditor editor = new YamlEditor(file.displayName(), file.text());
     ManifestConverter converter = new ManifestConverter(editor);
-    editor.documents().forEach(converter::object);
+    editor.forEachDocument(converter::document);
     return new Result(editor.result(), converter.objects);
   }
 
-  private void object(Node object) {
+  private void document(Node root) { object(root); visited.clear(); }
+
+private void object(Node object) {
     if (!visited.add(object)) {
       return;
     }

@@ -1,5 +1,7 @@
 package io.nodewright.cli.migrate;
 
+import tools.jackson.databind.JsonNode;
+import java.util.function.BiConsumer;
 import io.nodewright.cli.console.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +65,15 @@ public record ManifestFile(String name, String text, Charset charset, boolean by
     }
   }
 
-  public String displayName() {
+  /// Passes each document to `action`, with its file and line.
+///
+/// @throws Failure if the text is not YAML
+public void forEachDocument(BiConsumer<String, JsonNode> action) {
+YamlEditor editor = new YamlEditor(displayName(), text); YamlToJson converter = new YamlToJson(editor);
+editor.forEachDocument(document -> { int line = document.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+action.accept(displayName() + ":" + line, converter.convert(document)); }); }
+
+public String displayName() {
     return name.equals(STDIN) ? "stdin" : name;
   }
 

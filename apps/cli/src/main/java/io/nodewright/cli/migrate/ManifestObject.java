@@ -16,15 +16,8 @@ public record ManifestObject(String source, ObjectNode json) {
   ///
   /// @throws Failure if a document is not a Kubernetes object
   public static List<ManifestObject> parse(ManifestFile file) {
-    YamlEditor editor = new YamlEditor(file.displayName(), file.text());
-    YamlToJson converter = new YamlToJson(editor);
-    List<ManifestObject> objects = new ArrayList<>();
-    for (var document : editor.documents()) {
-      int line = document.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
-      collect(file.displayName() + ":" + line, converter.convert(document), objects);
-    }
-    return objects;
-  }
+List<ManifestObject> objects = new ArrayList<>();
+file.forEachDocument((source, json) -> collect(source, json, objects)); return objects; }
 
   public String apiVersion() {
     return json.path("apiVersion").stringValue("");

@@ -1,5 +1,6 @@
 package io.nodewright.cli.migrate;
 
+import java.util.function.Consumer;
 import io.nodewright.cli.console.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,10 +41,10 @@ final class YamlEditor {
     this.codePoints = text.codePoints().toArray();
   }
 
-  /// Parses the text.
+  /// Parses the text one document at a time, because a tree takes many times the memory of its text.
   ///
   /// @throws Failure if it is not YAML
-  List<Node> documents() {
+  void forEachDocument(Consumer<Node> action) {
     // Aliases are never expanded here, so their number needs no limit.
     LoadSettings settings =
         LoadSettings.builder()
@@ -51,9 +52,9 @@ final class YamlEditor {
             .setMaxAliasesForCollections(Integer.MAX_VALUE)
             .setBufferSize(text.length() + 1)
             .build();
-    List<Node> documents = new ArrayList<>();
+    
     try {
-      new Compose(settings).composeAllFromString(withoutSeparatingTabs()).forEach(documents::add);
+      new Compose(settings).composeAllFromString(withoutSeparatingTabs()).forEach(action);
     } catch (MarkedYamlEngineException e) {
       int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
       String hint = text.contains("{{") ? "; a Helm template must be edited by hand" : "";
@@ -63,7 +64,7 @@ final class YamlEditor {
     } catch (StackOverflowError e) {
       throw new Failure(name + ": invalid YAML: nested too deeply");
     }
-    return documents;
+    
   }
 
   void requireUniqueKeys(MappingNode mapping) {

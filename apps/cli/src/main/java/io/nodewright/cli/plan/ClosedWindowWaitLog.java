@@ -29,7 +29,7 @@ final class ClosedWindowWaitLog {
     List<NodeView> held =
         waits.stream()
             .filter(wait -> wait.reason() == Verdict.Reason.MAINTENANCE_WINDOW)
-            .flatMap(wait -> Stream.ofNullable(cluster.nodes().all().get(wait.node())))
+            .flatMap(wait -> Stream.ofNullable(cluster.nodes().visible().get(wait.node())))
             .toList();
     for (MaintenancePolicyView policy : cluster.maintenance().all().values()) {
       if (held.stream().anyMatch(node -> policy.spec().nodeSelector().matches(node.labels()))

@@ -49,7 +49,7 @@ record ClusterModel(
   }
 
   FleetSnapshot snapshot() {
-    return snapshot(nodes.all(), nodeWrights.all(), jobs.all());
+    return snapshot(nodes.visible(), nodeWrights.all(), jobs.all());
   }
 
   FleetSnapshot snapshot(
@@ -89,7 +89,7 @@ record ClusterModel(
         case Action.SuspendJob(var job, boolean suspend) -> jobs.suspend(job, suspend);
         case Action.MarkJobProcessed mark -> jobs.markProcessed(mark.seen());
         case Action.EvictPod(var pod, var node, var owner, _) ->
-            pods.evict(pod, node.name(), owner.name(), now);
+            pods.evict(pod, node.name(), owner.name(), nodes.cordoned(), now);
         case Action.DeletePod(var pod, var node, var owner, _) ->
             pods.delete(pod, node.name(), owner.name());
         case Action.CheckEviction(var pod, var node, var owner) -> {

@@ -33,10 +33,10 @@ final class ClusterReader implements Lister {
     this.notices = notices;
   }
 
-  ClusterModel read(OperatorDiscovery operators) {
+  ClusterModel read(OperatorDiscovery operators, PodReader pods) {
     FleetSnapshot seen =
         Explanation.read(this, operators.namespace(), operator(operators)).snapshot();
-    PodReader pods = new PodReader(api, operators.namespace(), notices);
+    
     ClusterModel cluster =
         new ClusterModel(seen.settings(), nodes, new PodModel(pods::on, pods::denial));
     seen.policies().forEach(cluster.policies()::put);

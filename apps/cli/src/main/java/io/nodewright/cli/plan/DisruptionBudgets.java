@@ -16,12 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Predicts the Eviction API's response from the PodDisruptionBudgets' current status. It assumes
-/// that each evicted pod is replaced at once, so a budget above zero never runs out.
+/// that each evicted pod is replaced at once, which [ReplacementReview] then checks.
 final class DisruptionBudgets {
   private final Map<String, List<Entry>> byNamespace = new HashMap<>();
 
   /// Why an eviction fails.
   record Denial(BlockReason reason, String message) {}
+
+/// How many disruptions the budget `namespace/name` allows now.
+record Allowance(String budget, int disruptions) {}
 
   private record Entry(LabelSelector selector, PodDisruptionBudget budget) {
     String name() {
@@ -41,10 +44,7 @@ final class DisruptionBudgets {
   }
 
   Optional<Denial> denial(Pod pod) {
-    List<Entry> matching =
-        byNamespace.getOrDefault(pod.getMetadata().getNamespace(), List.of()).stream()
-            .filter(each -> each.selector().matches(pod.getMetadata().getLabels()))
-            .toList();
+List<Entry> matching = matching(pod);
     if (matching.isEmpty() || "Pending".equals(pod.getStatus().getPhase())) {
       return Optional.empty();
     }
@@ -72,4 +72,14 @@ final class DisruptionBudgets {
             "%s allows no disruption: %d healthy, %d required"
                 .formatted(only.name(), healthy, required)));
   }
+
+/// The budget that an eviction of this pod uses up until a replacement is Ready.
+Optional<Allowance> allowance(Pod pod) { return matching(pod).stream().findFirst().filter(_ -> Readiness.isPodReady(pod))
+.map(each -> new Allowance(pod.getMetadata().getNamespace() + "/" + each.name(), NullDefaults.number(each.budget().getStatus().getDisruptionsAllowed(), 0))); }
+
+private List<Entry> matching(Pod pod) {    return
+        byNamespace.getOrDefault(pod.getMetadata().getNamespace(), List.of()).stream()
+            .filter(each -> each.selector().matches(pod.getMetadata().getLabels()))
+            .toList();
+}
 }

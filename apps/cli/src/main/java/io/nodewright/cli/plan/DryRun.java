@@ -20,7 +20,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
   ///
   /// @param stored the current object, or a `MissingNode` if it is new
   /// @throws Failure if the manifest is rejected
-  ObjectNode apply(PlanInputKind kind, Class<?> type, ObjectNode manifest, JsonNode stored) {
+  ObjectNode apply(PlanInputKind kind, ObjectNode manifest, JsonNode stored) {
     ObjectNode patch = KubectlApplyMergePatch.of(manifest, stored);
     ObjectNode merged = KubectlApplyMergePatch.merge(stored, patch);
     try {
@@ -42,7 +42,7 @@ record DryRun(ApiClient api, PlanWarnings notices) {
         throw new Failure(withoutObject(e.line()));
       }
       notices.skip("CRD schema and the cluster's admission policies", e.line());
-      StrictJson.check(asSent(KubectlApplyMergePatch.merge(JsonYamlPrinter.object(), patch)), type);
+      StrictJson.check(asSent(KubectlApplyMergePatch.merge(JsonYamlPrinter.object(), patch)), kind.type());
       return asSent(merged);
     }
   }

@@ -38,18 +38,8 @@ final class Forecast {
   /// The forecast counts as looping if a stage runs this often on one node, far above normal.
   private static final int MAX_RUNS_OF_A_STAGE = 50;
 
-  /// Limits the search for a time at which the maintenance windows of several policies overlap.
-  private static final int MAX_CLOCK_JUMPS = 400;
-
-  /// Wait reasons that normally clear by themselves. They count as blockers only if they remain
-  /// when the forecast ends.
-  private static final Set<Reason> DELAYS =
-      EnumSet.of(
-          Reason.WAITS_FOR_ORDER,
-          Reason.MAINTENANCE_WINDOW,
-          Reason.MAINTENANCE_BUDGET,
-          Reason.MAINTENANCE_TOPOLOGY,
-          Reason.MAINTENANCE_CONTROL_PLANE);
+/// Wait reasons that nothing in a forecast ends.
+private static final Set<Reason> PERMANENT = EnumSet.of(Reason.PAUSED, Reason.DISABLED, Reason.IGNORED, Reason.TAINTED, Reason.TIMED_OUT, Reason.POLICY_MISSING);
 
   private final Engine engine = new Engine();
   private final DecisionCache decisionCache = new DecisionCache();
@@ -58,15 +48,11 @@ final class Forecast {
   private final Map<String, Decision> latest = new HashMap<>();
   private final Map<JobKey, Integer> runs = new HashMap<>();
   private final Set<String> idle = new HashSet<>();
-  private final Map<String, Set<Reason>> reportedWaits = new HashMap<>();
-  private final WaitReasonLog blockers = new WaitReasonLog();
-  private final WaitReasonLog waits = new WaitReasonLog();
-  private final ClosedWindowWaitLog windows;
-  private Instant now;
+private final WaitReview waits; private final ForecastClock clock; private final NodeSample sample;
   private boolean midBatch;
   private int maxNodesDown;
   private int roundsWithoutJob;
-  private int jumpsWithoutJob;
+  
 
   /// @param rollouts in priority order
   /// @param unfinished the NodeWrights that are still waiting when the forecast ends
@@ -75,13 +61,12 @@ final class Forecast {
       Set<String> unfinished,
       WaitReasonLog blockers,
       WaitReasonLog waits,
-      ClosedWindowWaitLog windows,
+      ClosedWindowWaitLog windows, Set<List<String>> neverOpen,
       int maxNodesDown) {}
 
   Forecast(ClusterModel cluster, Instant now) {
     this.cluster = cluster;
-    this.now = now;
-    this.windows = new ClosedWindowWaitLog(cluster);
+    this.clock = new ForecastClock(cluster, now); this.waits = new WaitReview(cluster); this.sample = new NodeSample(cluster);
     cluster.jobs().removeInspections();
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
@@ -99,7 +84,7 @@ final class Forecast {
   }
 
   private Result run(Runnable afterRound) {
-    while (round() || roundWithIdle() || approve() || advanceClock()) {
+    while (round() || approve() || (sample.partial() && advanceClock()) || roundWithIdle() || advanceClock()) {
       afterRound.run();
       if (++roundsWithoutJob > MAX_ROUNDS_WITHOUT_JOB) {
         throw new IllegalStateException("the forecast makes no progress");
@@ -109,11 +94,11 @@ final class Forecast {
     for (NodeWrightView view : cluster.nodeWrights().all().values()) {
       for (Verdict wait : finalWaits(view)) {
         unfinished.add(view.name());
-        blockers.add(view.name(), wait);
+        waits.blockers().add(view.name(), wait);
       }
     }
     return new Result(
-        List.copyOf(logs.values()), unfinished, blockers, waits, windows, maxNodesDown);
+        List.copyOf(logs.values()), unfinished, waits.blockers(), waits.delays(), waits.windows(), clock.neverOpen(), maxNodesDown);
   }
 
   private boolean round() {
@@ -129,18 +114,18 @@ final class Forecast {
     if (!cluster.maintenance().all().isEmpty()
         && cluster
             .maintenance()
-            .allocate(cluster.snapshot(), cluster.nodes(), latest.values(), now)) {
+            .allocate(cluster.snapshot(), cluster.nodes(), latest.values(), clock.now())) {
       changed = true;
       midBatch = false;
     }
     return completeJobs() || changed;
   }
 
-  private void fastForward() {
+  private void fastForward() { sample.update(idle);
     MidBatchFastForward shortcut = new MidBatchFastForward(cluster);
     Collection<Decision> decisions = midBatch ? latest.values() : List.of();
     while (!decisions.isEmpty()) {
-      decisions = shortcut.next(decisions, now);
+      decisions = shortcut.next(decisions, clock.now());
       boolean changed = false;
       for (Decision decision : decisions) {
         changed |= performOnNodes(decision);
@@ -153,22 +138,21 @@ final class Forecast {
   }
 
   private boolean performOnNodes(Decision decision) {
-    boolean changed = cluster.pods().watch(decision.nodeWright(), decision.podsWanted(), now);
+    boolean changed = cluster.pods().watch(decision.nodeWright(), decision.podsWanted(), clock.now());
     for (NodeActions sequence : decision.nodes()) {
-      changed |= cluster.perform(sequence.actions(), now);
+      changed |= cluster.perform(sequence.actions(), clock.now());
     }
     return changed;
   }
 
   private boolean completeJobs() {
-    List<JobFacts> completed = cluster.jobs().complete(now);
+    List<JobFacts> completed = cluster.jobs().complete(clock.now());
     completed.forEach(this::jobCompleted);
     return !completed.isEmpty();
   }
 
   private boolean roundWithIdle() {
-    idle.clear();
-    return round();
+    sample.showAll(); idle.clear(); return round() || approve();
   }
 
   /// Lists each pending approval as a wait, and assumes that it is given.
@@ -182,7 +166,7 @@ final class Forecast {
           && !pending.equals(view.annotations().approved())) {
         decision.verdicts().stream()
             .filter(wait -> wait.reason() == Reason.APPROVAL)
-            .forEach(wait -> waits.add(view.name(), wait));
+            .forEach(wait -> waits.delays().add(view.name(), wait));
         cluster.nodeWrights().approve(view, pending);
         approved = true;
       }
@@ -190,65 +174,35 @@ final class Forecast {
     return approved;
   }
 
-  private boolean advanceClock() {
-    Optional<Instant> opening = cluster.maintenance().nextOpening();
-    boolean waiting =
-        latest.values().stream().anyMatch(each -> !each.slotsWanted().isEmpty())
-            || cluster.nodes().all().values().stream()
-                .flatMap(node -> node.verifications().values().stream())
-                .anyMatch(each -> each.terms().holdBatch());
-    if (opening.isEmpty() || !waiting || ++jumpsWithoutJob > MAX_CLOCK_JUMPS) {
-      return false;
-    }
-    now = opening.get();
-    roundsWithoutJob = 0;
-    return true;
-  }
+private boolean advanceClock() { roundsWithoutJob = 0; return clock.advance(latest.values()); }
 
-  private boolean reconcile(NodeWrightView view, RolloutLog log) {
-    Decision decision = engine.decide(cluster.snapshot(), view.name(), now, decisionCache);
+/// Repeats a decision on the whole cluster if it would act or report on more than the sample.
+private Decision decide(String nodeWright) {
+Decision decision = engine.decide(cluster.snapshot(), nodeWright, clock.now(), decisionCache);
+if (sample.partial() && (!NodeSample.suffices(decision) || waits.hasNew(decision) || cluster.pods().watchesOperator())) {
+sample.showAll(); return decide(nodeWright); }
+return decision; }
+
+private boolean reconcile(NodeWrightView view, RolloutLog log) { Decision decision = decide(view.name());
     if (latest.put(view.name(), decision) == null) {
       log.driftAtStart(decision.drift());
     }
     midBatch &= MidBatchFastForward.mayFollow(view, decision);
-    boolean changed = cluster.perform(decision.own(), now);
+    boolean changed = cluster.perform(decision.own(), clock.now());
     changed |= performOnNodes(decision);
     if (decision.own().stream().anyMatch(Action.WriteStatus.class::isInstance)) {
       log.statusWritten(decision.status());
     }
-    maxNodesDown = Math.max(maxNodesDown, cluster.nodes().cordoned());
-    changed |= reviewWaits(view, decision, log);
-    if (!changed && decision.status().status() == Status.COMPLETE) {
+    maxNodesDown = Math.max(maxNodesDown, cluster.nodes().cordoned().size());
+    changed |= waits.review(view, decision, log, clock.now());
+    if (!changed && hasEnded(decision)) {
       idle.add(view.name());
     }
     return changed;
   }
 
-  /// Records the first occurrence of each of the [#DELAYS]. Also records pods that block a drain
-  /// and removes them from the model. Returns whether any pod was removed.
-  private boolean reviewWaits(NodeWrightView view, Decision decision, RolloutLog log) {
-    Set<Reason> reported =
-        reportedWaits.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class));
-    Set<Reason> found = EnumSet.noneOf(Reason.class);
-    boolean unblocked = false;
-    // Once a stage has run, skip routine waits: nearly every node has one. The only one worth
-    // reporting, the wait for an earlier NodeWright, occurs before the first stage.
-    Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE;
-    Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum);
-    windows.add(view.name(), current, now);
-    for (Verdict wait : current) {
-      if (DELAYS.contains(wait.reason()) && !reported.contains(wait.reason())) {
-        found.add(wait.reason());
-        waits.add(view.name(), wait);
-      } else if (decision.podsWanted().contains(wait.node())
-          && cluster.pods().unblock(wait.reason(), cluster.nodes().get(wait.node()), view)) {
-        blockers.add(view.name(), wait);
-        unblocked = true;
-      }
-    }
-    reported.addAll(found);
-    return unblocked;
-  }
+private static boolean hasEnded(Decision decision) { return decision.status().status() == Status.COMPLETE
+ || (!decision.status().waits().isEmpty() && Verdicts.perNode(decision.verdicts(), Severity.ROUTINE).stream().allMatch(each -> PERMANENT.contains(each.reason()))); }
 
   private void jobCompleted(JobFacts job) {
     JobKey key = job.key();
@@ -257,7 +211,7 @@ final class Forecast {
       return;
     }
     roundsWithoutJob = 0;
-    jumpsWithoutJob = 0;
+    clock.jobCompleted(); sample.resume();
     if (runs.merge(key, 1, Integer::sum) > MAX_RUNS_OF_A_STAGE) {
       throw new Failure(
           "NodeWright %s would never finish: stage %s of %s keeps repeating on node %s"

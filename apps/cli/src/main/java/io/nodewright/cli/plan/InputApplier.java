@@ -1,5 +1,8 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.cel.NodeExpressions;
+import java.util.Optional;
+import java.util.Map;
 import io.nodewright.api.admission.NodeWrightRules;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.PolicyRules;
@@ -57,7 +60,9 @@ final class InputApplier {
       if (kind == PlanInputKind.DEPLOYMENT_POLICY) {
         inputPolicies.add(object.name());
       }
-      try {
+      Optional<String> unquoted = StrictJson.unquotedString(object.json(), kind.type());
+if (unquoted.isPresent()) { errors.add(object.source() + ": " + unquoted.get()); continue; }
+try {
         Change change =
             object.apiVersion().equals(LegacyKind.API_VERSION)
                 ? migrate(kind, object)
@@ -126,7 +131,8 @@ final class InputApplier {
       throw new Failure(String.join("; also ", policy.problems()));
     }
     MaintenancePolicyView old = cluster.maintenance().all().get(policy.name());
-    cluster.maintenance().apply(policy);
+    requireValidChecks(policy, old == null ? Map.of() : old.spec().nodeChecks());
+cluster.maintenance().apply(policy);
     // Compare the raw specs, because a view's parsed schedules never compare equal.
     return old == null
         || !old.override().equals(policy.override())
@@ -134,9 +140,14 @@ final class InputApplier {
             JSON.treeToValue(before, MaintenancePolicy.class).getSpec(), after.getSpec());
   }
 
-  private <T> T afterDryRun(ManifestObject object, JsonNode before, Class<T> type) {
+  /// Like the webhook, accepts a stored expression. One that may work without types is left to [HealthCheckReview].
+private static void requireValidChecks(MaintenancePolicyView policy, Map<String, String> stored) {
+policy.spec().nodeChecks().forEach((name, expression) -> { if (!stored.containsValue(expression) && !NodeExpressions.mayWorkUntyped(expression)) {
+throw new Failure("spec.healthChecks[name=%s].node: %s".formatted(name, NodeExpressions.validate(expression).orElseThrow())); } }); }
+
+private <T> T afterDryRun(ManifestObject object, JsonNode before, Class<T> type) {
     return JSON.treeToValue(
-        dryRun.apply(PlanInputKind.of(object), type, object.json(), before), type);
+        dryRun.apply(PlanInputKind.of(object), object.json(), before), type);
   }
 
   private boolean applyNodeWright(ManifestObject object, JsonNode before) {
@@ -165,7 +176,7 @@ final class InputApplier {
     }
     ObjectNode manifest = object.json().deepCopy();
     manifest.withObjectProperty("spec").putNull(POLICY_FIELD);
-    ObjectNode after = dryRun.apply(PlanInputKind.NODEWRIGHT, NodeWright.class, manifest, before);
+    ObjectNode after = dryRun.apply(PlanInputKind.NODEWRIGHT, manifest, before);
     after.withObjectProperty("spec").put(POLICY_FIELD, policy);
     return JSON.treeToValue(after, NodeWright.class);
   }

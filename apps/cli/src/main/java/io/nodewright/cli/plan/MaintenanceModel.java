@@ -1,5 +1,9 @@
 package io.nodewright.cli.plan;
 
+import java.util.Comparator;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.api.node.NodePatches;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
@@ -47,51 +51,23 @@ final class MaintenanceModel {
     return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
-  /// When to reevaluate the policies. Empty if there is no future window opening or slot expiry to
-  /// wait for.
-  Optional<Instant> nextOpening() {
-    return Optional.of(deadline)
-        .filter(time -> time.isBefore(Instant.MAX))
-        .filter(_ -> all().values().stream().anyMatch(policy -> opensLater(policy.status())));
-  }
+/// When the next slot's phase ends by itself.
+Optional<Instant> nextSlotExpiry(Instant now) {
+return all().values().stream().flatMap(policy -> policy.status().slots().values().stream().map(slot -> expiry(policy, slot)))
+ .filter(time -> time.isAfter(now) && time.isBefore(Instant.MAX)).min(Comparator.naturalOrder()); }
 
-  /// Reports the health checks that the forecast assumes to pass, and those that currently fail.
-  void reportHealthChecks(PlanWarnings notices) {
-    for (MaintenancePolicyView policy : all().values()) {
-      if (policy.spec().nodeChecks().isEmpty() && policy.spec().prometheusChecks().isEmpty()) {
-        continue;
-      }
-      String subject = "Health checks of MaintenancePolicy " + policy.name();
-      notices.skip(subject, "assumed to pass");
-      policy
-          .status()
-          .condition(MaintenanceStatus.CHECKS_PASS)
-          .filter(each -> !each.holds())
-          .ifPresent(each -> notices.warn(subject + ": " + each.message()));
-      if (!policy.status().healthFailure().isEmpty()) {
-        notices.warn(subject + " hold disruptions now: " + policy.status().healthFailure());
-      }
-      policy
-          .status()
-          .slots()
-          .forEach(
-              (node, slot) -> {
-                if (slot.phase() == MaintenanceSlot.Phase.UNHEALTHY) {
-                  notices.warn(
-                      "%s hold the slot of %s now: %s".formatted(subject, node, slot.message()));
-                }
-              });
-    }
-  }
+/// The names of the policies that select the node.
+List<String> selecting(NodeView node) { return all().values().stream().filter(policy -> policy.spec().nodeSelector().matches(node.labels())).map(MaintenancePolicyView::name).toList(); }
 
-  private static boolean opensLater(MaintenanceStatus status) {
-    return status.nextWindow().isBefore(Instant.MAX)
-        || status.slots().values().stream()
-            .map(MaintenanceSlot::phase)
-            .anyMatch(
-                phase ->
-                    phase == MaintenanceSlot.Phase.SOAKING
-                        || phase == MaintenanceSlot.Phase.REVOKED
-                        || phase == MaintenanceSlot.Phase.MISSING);
-  }
+MaintenancePolicyView get(String name) { return policies.find(name).orElseThrow(); }
+
+/// Turns each `maxUnavailable` into a count, so that it stays the same in a [NodeSample].
+void resolveBudgets(Collection<NodeView> nodes) {
+for (MaintenancePolicyView policy : all().values()) { Guardrails spec = policy.spec();
+if (spec.maxUnavailable() instanceof Budget.Percent percent) {
+int selected = (int) nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).count();
+apply(new MaintenancePolicyView(policy.name(), policy.uid(), policy.resourceVersion(), policy.generation(), spec.toBuilder().maxUnavailable(new Budget.Count(percent.ceiling(selected))).build(), policy.problems(), policy.override(), policy.status(), policy.readError())); } } }
+
+private Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) { return switch (slot.phase()) {
+case SOAKING -> slot.since().plus(policy.spec().soak()); case REVOKED, MISSING -> deadline; case CLAIMED, WORKING, UNHEALTHY -> Instant.MAX; }; }
 }

@@ -121,7 +121,7 @@ final class MidBatchFastForward {
 
   /// Limits a status to these nodes, because the engine expects every node in the status to be in
   /// the snapshot.
-  private static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
+  static PublishedStatus restrict(PublishedStatus status, Set<String> nodes) {
     return status.toBuilder()
         .nodeStatus(restrict(status.nodeStatus(), nodes))
         .nodeState(restrict(status.nodeState(), nodes))

@@ -1,5 +1,7 @@
 package io.nodewright.cli.plan;
 
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
@@ -32,7 +34,8 @@ final class NodeModel {
   private final NodeViews reader = new NodeViews();
   private final Map<String, Node> objects = new HashMap<>();
   private final SnapshotCachingMap<NodeView> views = new SnapshotCachingMap<>();
-  private final Set<String> cordoned = new HashSet<>();
+  private final SnapshotCachingMap<NodeView> visible = new SnapshotCachingMap<>();
+private final Set<String> cordoned = new HashSet<>(); private @Nullable Set<String> cordonedCopy;
 
   void add(Node node) {
     // Drop fields to save memory: images are most of a Node's size, and managedFields matter only
@@ -52,7 +55,14 @@ final class NodeModel {
     return views.all();
   }
 
-  NodeView get(String name) {
+  /// The nodes that the engine is shown; see [NodeSample].
+SortedMap<String, NodeView> visible() { return visible.all(); }
+
+void hide(String name) { visible.remove(name); }
+
+void show(String name) { visible.put(name, get(name)); }
+
+NodeView get(String name) {
     return views.find(name).orElseThrow();
   }
 
@@ -65,9 +75,8 @@ final class NodeModel {
     return selected;
   }
 
-  int cordoned() {
-    return cordoned.size();
-  }
+  /// The nodes that are cordoned for a rollout.
+Set<String> cordoned() { if (cordonedCopy == null) { cordonedCopy = Collections.unmodifiableSet(new HashSet<>(cordoned)); } return cordonedCopy; }
 
   void patch(String name, JsonPatch patch) {
     Node node = object(name);
@@ -105,18 +114,18 @@ final class NodeModel {
     }
   }
 
-  private Node object(String name) {
+  Node object(String name) {
     return Objects.requireNonNull(objects.get(name));
   }
 
   private void refresh(Node node) {
     NodeView view = reader.of(node);
-    views.put(view.name(), view);
+    views.put(view.name(), view); visible.put(view.name(), view); int before = cordoned.size();
     if (view.records().values().stream().anyMatch(NodeRecord::cordons)) {
       cordoned.add(view.name());
     } else {
       cordoned.remove(view.name());
-    }
+    } if (cordoned.size() != before) { cordonedCopy = null; }
   }
 
   private static NodeCondition condition(String type, boolean holds, Instant since) {

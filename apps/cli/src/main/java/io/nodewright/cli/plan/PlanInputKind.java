@@ -1,5 +1,8 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.cli.console.Failure;
@@ -9,15 +12,15 @@ import java.util.stream.Stream;
 
 /// The resource kinds that `plan` accepts. Policies come first, because NodeWrights refer to them.
 enum PlanInputKind {
-  DEPLOYMENT_POLICY("DeploymentPolicy", "deploymentpolicies"),
-  MAINTENANCE_POLICY("MaintenancePolicy", "maintenancepolicies"),
-  NODEWRIGHT("NodeWright", "nodewrights");
+  DEPLOYMENT_POLICY(DeploymentPolicy.class, "deploymentpolicies"),
+  MAINTENANCE_POLICY(MaintenancePolicy.class, "maintenancepolicies"),
+  NODEWRIGHT(NodeWright.class, "nodewrights");
 
-  private final String kind;
+  private final Class<?> type;
   private final String plural;
 
-  PlanInputKind(String kind, String plural) {
-    this.kind = kind;
+  PlanInputKind(Class<?> type, String plural) {
+    this.type = type;
     this.plural = plural;
   }
 
@@ -31,7 +34,7 @@ enum PlanInputKind {
           default -> "";
         };
     for (PlanInputKind each : values()) {
-      if (each.kind.equals(target)) {
+      if (each.kind().equals(target)) {
         return each;
       }
     }
@@ -47,8 +50,9 @@ enum PlanInputKind {
   }
 
   String kind() {
-    return kind;
-  }
+    return type.getSimpleName(); }
+
+Class<?> type() { return type; }
 
   String path() {
     return "/apis/" + Keys.GROUP_VERSION + "/" + plural;

@@ -44,23 +44,12 @@ public final class PlanText {
         (int) plan.drift().stream().flatMap(each -> each.nodes().stream()).distinct().count();
     if (!sum.changes() && drifted > 0) {
       lines.add("No changes, but drift was found on %s.".formatted(count(drifted, "node")));
-    } else if (!sum.changes()) {
+    } else if (!sum.changes() && sum.nodes() > 0) { lines.add("The input changes nothing, but other NodeWrights have work left."); } else if (!sum.changes()) {
       lines.add(
           plan.blockers().isEmpty() ? "No changes." : "No changes, but existing work is blocked.");
     }
     if (sum.nodes() > 0) {
-      lines.add(
-          "Plan: %s in %d %s; %s, %s, %s; %s."
-              .formatted(
-                  count(sum.nodes(), "node"),
-                  sum.batches(),
-                  sum.batches() == 1 ? "batch" : "batches",
-                  count(sum.reboots(), "reboot"),
-                  count(sum.serviceRestarts(), "service restart"),
-                  count(sum.evictions(), "eviction"),
-                  sum.maxNodesDown() == 0
-                      ? "no new cordons"
-                      : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
+totals(plan);
     } else if (sum.changes()) {
       lines.add("Plan: no stage runs on any node.");
     }
@@ -75,7 +64,24 @@ public final class PlanText {
             each -> lines.add("  %s %s: %s".formatted(each.kind(), each.name(), each.change())));
   }
 
-  private void section(String title, List<String> rows) {
+  private void totals(Plan plan) { Plan.Summary sum = plan.summary();
+      lines.add(
+          "%s: %s in %d %s; %s, %s, %s; %s.".formatted(sum.changes() ? "Plan" : "Work of other NodeWrights",
+                  count(sum.nodes(), "node"),
+                  sum.batches(),
+                  sum.batches() == 1 ? "batch" : "batches",
+                  count(sum.reboots(), "reboot"),
+                  count(sum.serviceRestarts(), "service restart"),
+                  count(sum.evictions(), "eviction"),
+                  sum.maxNodesDown() == 0
+                      ? "no new cordons"
+                      : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
+List<String> others = plan.rollouts().stream().filter(each -> !each.groups().isEmpty() && !inInput(each, plan)).map(Plan.Rollout::nodeWright).toList();
+if (sum.changes() && !others.isEmpty()) { lines.add("These counts include NodeWrights that are not in the input: " + names(others) + "."); } }
+
+private static boolean inInput(Plan.Rollout rollout, Plan plan) { return new InputScope(plan.resources()).has(PlanInputKind.NODEWRIGHT, rollout.nodeWright()); }
+
+private void section(String title, List<String> rows) {
     if (!rows.isEmpty()) {
       lines.add("");
       lines.add(title + ":");
@@ -108,18 +114,12 @@ public final class PlanText {
   }
 
   private void rollout(Plan.Rollout rollout, Plan plan) {
-    boolean inInput =
-        plan.resources().stream()
-            .anyMatch(
-                each ->
-                    each.kind().equals(PlanInputKind.NODEWRIGHT.kind())
-                        && each.name().equals(rollout.nodeWright()));
     lines.add("");
     lines.add(
         "NodeWright %s%s: %s selected%s"
             .formatted(
                 rollout.nodeWright(),
-                inInput ? "" : " (not in the input)",
+                inInput(rollout, plan) ? "" : " (not in the input)",
                 count(rollout.selected(), "node"),
                 rollout.finishes() ? "" : "; does not finish"));
     if (!rollout.entering().isEmpty()) {

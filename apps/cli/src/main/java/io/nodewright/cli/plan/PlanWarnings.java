@@ -49,9 +49,9 @@ final class PlanWarnings {
   }
 
   /// The part of a warning used to detect duplicates. The details after the semicolon may depend on
-  /// the current time, and the server may truncate them.
+  /// the current time, and the server may truncate them. Its counts of nodes come from a sample.
   private static String finding(String warning) {
-    return warning.split(";", 2)[0];
+    return warning.split(";| on \\d+ of \\d+ ", 2)[0];
   }
 
   List<String> unchecked() {

@@ -30,8 +30,8 @@ public final class Planner {
   private final PlanWarnings notices = new PlanWarnings();
   private final StoredResources stored;
   private final ClusterModel cluster;
-  private final Map<String, NodeWrightView> before;
-  private final List<Plan.Resource> resources;
+  
+  private final InputScope scope; private final PodReader pods;
   private final Map<String, Set<String>> selected = new HashMap<>();
   private final Map<String, Set<String>> selectedBefore = new HashMap<>();
 
@@ -39,10 +39,10 @@ public final class Planner {
     this.api = api;
     this.namespace = operators.namespace();
     this.stored = new StoredResources(api, notices);
-    this.cluster = new ClusterReader(api, stored, notices).read(operators);
-    this.before = cluster.nodeWrights().all();
-    this.resources =
-        new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input);
+    this.pods = new PodReader(api, namespace, notices); this.cluster = new ClusterReader(api, stored, notices).read(operators, pods);
+    Map<String, NodeWrightView> before = cluster.nodeWrights().all();
+    this.scope = new InputScope(
+        new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input));
     notices.tryRead(
         "Approvals and rollbacks",
         () ->
@@ -50,7 +50,10 @@ public final class Planner {
                 .forSnapshot(cluster.nodeWrights().all().values())
                 .values()
                 .forEach(cluster.revisions()::add));
-    if (!input.skippedKinds().isEmpty()) {
+    before.forEach((name, view) -> selectedBefore.put(name, cluster.nodes().selectedBy(view).keySet()));
+cluster.nodeWrights().all().forEach((name, view) -> selected.put(name, cluster.nodes().selectedBy(view).keySet()));
+input.kustomizeCommands().forEach(command -> notices.skip("Kustomize's patches and other resources", "to include them, run: " + command));
+if (!input.skippedKinds().isEmpty()) {
       notices.skip("Other kinds in the input", String.join(", ", input.skippedKinds()));
     }
   }
@@ -64,21 +67,17 @@ public final class Planner {
   }
 
   private Plan plan(Instant now) {
-    reviewSpecs();
-    reviewMaintenancePolicies(now);
-    cluster.maintenance().reportHealthChecks(notices);
-    Forecast.Result forecast = new Forecast(cluster, now).run();
+InputReview review = new InputReview(cluster, scope, notices); review.beforeForecast(now);
+Forecast.Result forecast = new Forecast(cluster, now).run(); review.afterForecast(forecast); return report(forecast, now); }
+
+private Plan report(Forecast.Result forecast, Instant now) { RelatedBlockers related = new RelatedBlockers(cluster, scope, forecast);
     List<Plan.Rollout> rollouts = new ArrayList<>();
     List<Plan.WaitCause> blockers = new ArrayList<>();
     List<Plan.WaitCause> waits = new ArrayList<>();
     List<Plan.WaitCause> drift = new ArrayList<>();
-    boolean changes = resources.stream().anyMatch(each -> each.change() != Plan.Change.UNCHANGED);
-    Optional<String> level = restrictivePodSecurity();
-    for (RolloutLog log : forecast.rollouts()) {
-      NodeWrightView view = log.nodeWright();
-      boolean finishes = !forecast.unfinished().contains(view.name());
-      if (!concerns(view) && !log.ranStages() && (finishes || !hasMaintenancePolicy())) {
-        continue;
+boolean changes = !scope.changed().resources().isEmpty(); String level = restrictivePodSecurity().orElse("");
+for (RolloutLog log : forecast.rollouts()) { NodeWrightView view = log.nodeWright(); List<Plan.WaitCause> own = blockers(log, forecast, related, level);
+if (!scope.concerns(view) && !log.ranStages() && own.isEmpty()) {        continue;
       }
       if (policyUnreadable(view)) {
         notices.skip(
@@ -86,22 +85,10 @@ public final class Planner {
             "its DeploymentPolicy cannot be read; add it to the input");
         continue;
       }
-      changes |= concerns(view) && log.ranStages();
-      rollouts.add(rollout(log, finishes));
-      level.filter(_ -> log.ranStages()).ifPresent(each -> blockers.add(podSecurity(view, each)));
-      blockers.addAll(forecast.blockers().of(view.name()));
-      waits.addAll(forecast.waits().of(view.name()));
-      drift.addAll(log.drift());
-    }
-    for (Plan.WaitCause blocker : blockers) {
-      waits.removeIf(
-          wait ->
-              wait.nodeWright().equals(blocker.nodeWright())
-                  && wait.reason().equals(blocker.reason()));
-    }
+changes |= scope.concerns(view) && log.ranStages(); rollouts.add(rollout(log, !forecast.unfinished().contains(view.name()))); blockers.addAll(own);
+forecast.waits().of(view.name()).stream().filter(wait -> own.stream().noneMatch(each -> each.reason().equals(wait.reason()))).forEach(waits::add); drift.addAll(log.drift()); }
     return new Plan(
-        summary(changes, rollouts, forecast),
-        resources,
+        summary(changes, rollouts, forecast), scope.resources(),
         rollouts,
         blockers,
         waits,
@@ -111,68 +98,19 @@ public final class Planner {
         notices.unchecked());
   }
 
-  private void reviewSpecs() {
-    before.forEach(
-        (name, view) -> selectedBefore.put(name, cluster.nodes().selectedBy(view).keySet()));
-    Collection<NodeWrightView> all = cluster.nodeWrights().all().values();
-    ControlPlaneWarning controlPlane =
-        new ControlPlaneWarning(
-            cluster.settings(),
-            cluster.nodes().all().values(),
-            cluster.maintenance().all()::values,
-            cluster.policies()::find);
-    for (NodeWrightView view : all) {
-      Set<String> nodes = cluster.nodes().selectedBy(view).keySet();
-      selected.put(view.name(), nodes);
-      if (concerns(view)) {
-        RiskWarnings.of(view, nodes.size())
-            .forEach(risk -> notices.warn(view.name() + ": " + risk));
-        RiskWarnings.ofRollback(
-                view.inEffect(cluster.revisions().all().values()),
-                cluster.snapshot().revisionsOf(view))
-            .forEach(risk -> notices.warn(view.name() + ": " + risk));
-        controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
-        for (NodeWrightView other : all) {
-          RiskWarnings.barrier(view, other)
-              .or(() -> RiskWarnings.barrier(other, view))
-              .ifPresent(notices::warn);
-        }
-      }
-    }
-  }
-
-  private void reviewMaintenancePolicies(Instant now) {
-    for (MaintenancePolicyView policy : cluster.maintenance().all().values()) {
-      if (inInput(PlanInputKind.MAINTENANCE_POLICY, policy.name())) {
-        Stream.concat(
-                PolicyWarnings.ofSpec(policy.spec(), now).stream(),
-                PolicyWarnings.ofNodes(policy.spec(), cluster.nodes().all().values()).stream())
-            .forEach(warning -> notices.warn(policy.name() + ": " + warning));
-      }
-    }
-  }
-
-  private boolean concerns(NodeWrightView view) {
-    return inInput(PlanInputKind.NODEWRIGHT, view.name())
-        || inInput(PlanInputKind.DEPLOYMENT_POLICY, view.spec().deploymentPolicy());
-  }
-
-  /// Whether the input has a MaintenancePolicy, which can block any NodeWright.
-  private boolean hasMaintenancePolicy() {
-    return resources.stream()
-        .anyMatch(each -> each.kind().equals(PlanInputKind.MAINTENANCE_POLICY.kind()));
-  }
-
-  private boolean inInput(PlanInputKind kind, String name) {
-    return resources.stream()
-        .anyMatch(each -> each.kind().equals(kind.kind()) && each.name().equals(name));
-  }
+/// @param podSecurity the restrictive level that the operator's namespace enforces, or empty
+private List<Plan.WaitCause> blockers(RolloutLog log, Forecast.Result forecast, RelatedBlockers related, String podSecurity) {
+NodeWrightView view = log.nodeWright(); List<Plan.WaitCause> found = new ArrayList<>();
+if (!podSecurity.isEmpty() && log.ranStages()) { found.add(podSecurity(view, podSecurity)); }
+found.addAll(forecast.blockers().of(view.name()));
+found.addAll(ReplacementReview.of(view.name(), cluster, pods, related.awaits(view) ? notices : new PlanWarnings()));
+found.removeIf(each -> !related.includes(view, each)); return found; }
 
   private boolean policyUnreadable(NodeWrightView view) {
     String policy = view.spec().deploymentPolicy();
     return !policy.isEmpty()
         && stored.forbidden(PlanInputKind.DEPLOYMENT_POLICY)
-        && !inInput(PlanInputKind.DEPLOYMENT_POLICY, policy);
+        && !scope.has(PlanInputKind.DEPLOYMENT_POLICY, policy);
   }
 
   private Plan.Rollout rollout(RolloutLog log, boolean finishes) {

@@ -32,7 +32,12 @@ final class PodModel {
   private final SortedMap<String, List<Refused>> refused = new TreeMap<>();
   private final Map<String, List<Plan.Eviction>> evictions = new HashMap<>();
 
-  PodModel(
+  private final Map<String, List<Evicted>> permitted = new HashMap<>();
+
+/// @param down the nodes that were cordoned for a rollout at the time
+record Evicted(PodRef pod, String node, Set<String> down) {}
+
+PodModel(
       Function<String, List<PodView>> podsOfNode,
       Function<PodRef, Optional<DisruptionBudgets.Denial>> denials) {
     this.podsOfNode = podsOfNode;
@@ -65,12 +70,17 @@ final class PodModel {
     return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));
   }
 
-  List<Plan.Eviction> evictions(String nodeWright) {
+  /// Whether a drain involves a pod of the operator, for which the engine looks for another node.
+boolean watchesOperator() { return watched.values().stream().flatMap(Set::stream).anyMatch(node -> on(node).stream().anyMatch(PodView::ofOperator)); }
+
+/// The pods that were evicted with their budget's consent.
+List<Evicted> permitted(String nodeWright) { return permitted.getOrDefault(nodeWright, List.of()); }
+
+List<Plan.Eviction> evictions(String nodeWright) {
     return evictions.getOrDefault(nodeWright, List.of());
   }
 
-  void evict(PodRef pod, String node, String nodeWright, Instant now) {
-    if (checkEviction(pod, node, nodeWright, now)) {
+  void evict(PodRef pod, String node, String nodeWright, Set<String> down, Instant now) { if (checkEviction(pod, node, nodeWright, now)) { permitted.computeIfAbsent(nodeWright, _ -> new ArrayList<>()).add(new Evicted(pod, node, down));
       delete(pod, node, nodeWright);
     }
   }

@@ -28,7 +28,8 @@ final class PodReader {
   private final DisruptionBudgets budgets = new DisruptionBudgets();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<PodRef, DisruptionBudgets.Denial> denials = new HashMap<>();
-  private int requests;
+  private final Map<PodRef, Replacement> replacements = new HashMap<>(); private final Map<Replacement, Replacement> interned = new HashMap<>();
+private int requests;
   private boolean exhausted;
 
   PodReader(ApiClient api, String operatorNamespace, PlanWarnings notices) {
@@ -65,13 +66,16 @@ final class PodReader {
     return Optional.ofNullable(denials.get(pod));
   }
 
-  private void add(Pod pod) {
+  /// Empty if no budget counts the pod.
+Optional<Replacement> replacement(PodRef pod) { return Optional.ofNullable(replacements.get(pod)); }
+
+private void add(Pod pod) {
     views
         .of(pod)
         .ifPresent(
             view -> {
               byNode.computeIfAbsent(view.node(), _ -> new ArrayList<>()).add(view);
-              budgets.denial(pod).ifPresent(denial -> denials.put(view.ref(), denial));
+              budgets.denial(pod).ifPresent(denial -> denials.put(view.ref(), denial)); budgets.allowance(pod).filter(_ -> !view.ofOperator()).map(allowance -> Replacement.of(pod, view, allowance)).ifPresent(each -> replacements.put(view.ref(), interned.computeIfAbsent(each, _ -> each)));
             });
   }
 }

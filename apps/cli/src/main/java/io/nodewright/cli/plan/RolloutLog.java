@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import java.util.stream.Stream;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -98,7 +99,12 @@ final class RolloutLog {
     return assumedInterrupt && ranStages();
   }
 
-  boolean ranStages() {
+  /// The nodes that ran a stage.
+Set<String> nodes() { return work.keySet(); }
+
+Stream<String> interruptedNodes() { return work.entrySet().stream().filter(each -> !each.getValue().interrupts().isEmpty()).map(Map.Entry::getKey); }
+
+boolean ranStages() {
     return !work.isEmpty();
   }
 

@@ -1,5 +1,7 @@
 package io.nodewright.cli.plan;
 
+import java.util.function.Function;
+import io.nodewright.engine.drain.PodView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -74,7 +76,7 @@ class ForecastTest {
     return outcome;
   }
 
-  private static void change(ClusterModel cluster, String name, String spec, String step) {
+  static void change(ClusterModel cluster, String name, String spec, String step) {
     if (step.equals("delete")) {
       cluster.nodeWrights().delete(name);
     } else {
@@ -90,13 +92,15 @@ class ForecastTest {
     }
   }
 
-  static ClusterModel cluster(String maintenance) {
+  static ClusterModel cluster(String maintenance) { return cluster(maintenance, NODES, _ -> List.of()); }
+
+static ClusterModel cluster(String maintenance, int nodes, Function<String, List<PodView>> pods) {
     ClusterModel cluster =
         new ClusterModel(
             EngineSettings.standard("agent", "v0.21.0"),
             new NodeModel(),
-            new PodModel(_ -> List.of(), _ -> Optional.empty()));
-    for (int i = 0; i < NODES; i++) {
+            new PodModel(pods, _ -> Optional.empty()));
+    for (int i = 0; i < nodes; i++) {
       String node =
           """
           metadata: {name: n%d, labels: {zone: z%d}}

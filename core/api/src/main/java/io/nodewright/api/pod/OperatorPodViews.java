@@ -41,7 +41,8 @@ public final class OperatorPodViews {
         .toList();
   }
 
-  static OperatorPodPlacement placement(PodSpec spec) {
+  /// Where a pod with this spec can run, judging by node labels and taints.
+  public static OperatorPodPlacement placement(PodSpec spec) {
     List<NodeSelectorTerm> terms =
         Optional.ofNullable(spec.getAffinity())
             .map(Affinity::getNodeAffinity)

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Why a node counts against a MaintenancePolicy's `maxUnavailable` even if it has no slot.
-enum Unavailability {
+public enum Unavailability {
   NOT_READY("NotReady"),
   DEPARTING("being removed"),
   CORDONED("cordoned");
@@ -27,7 +27,7 @@ enum Unavailability {
   }
 
   /// Why the node is unavailable; empty if it is in service.
-  static Optional<Unavailability> of(NodeView node) {
+  public static Optional<Unavailability> of(NodeView node) {
     if (!node.ready()) {
       return Optional.of(NOT_READY);
     }

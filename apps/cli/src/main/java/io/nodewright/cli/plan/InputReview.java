@@ -1,0 +1,80 @@
+package io.nodewright.cli.plan;
+
+import java.util.stream.Stream;
+import io.nodewright.api.maintenance.PolicyWarnings;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Instant;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.Collection;
+import java.util.Collections;
+import io.nodewright.api.admission.ControlPlaneWarning;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+/// Warns about the input's objects, and lists what their forecast had to assume.
+final class InputReview {
+private final ClusterModel cluster; private final InputScope input; private final PlanWarnings notices;
+
+/// The policies with their real status, which a forecast overwrites.
+private final Collection<MaintenancePolicyView> policies;
+
+InputReview(ClusterModel cluster, InputScope input, PlanWarnings notices) { this.cluster = cluster; this.input = input; this.notices = notices; this.policies = cluster.maintenance().all().values(); }
+
+void beforeForecast(Instant now) { reviewSpecs(); reviewMaintenancePolicies(now); }
+
+void afterForecast(Forecast.Result forecast) {
+Set<String> affected = new HashSet<>();
+for (RolloutLog log : forecast.rollouts()) { NodeWrightView view = log.nodeWright();
+if (input.concerns(view)) { log.interruptedNodes().forEach(affected::add);
+forecast.blockers().of(view.name()).forEach(each -> affected.addAll(each.nodes()));
+if (view.spec().rollout().preflight() && log.ranStages()) { notices.skip("Preflights of " + view.name(), "assumed to pass, because only a host can run them"); } } }
+Set<String> relevant = new HashSet<>();
+for (MaintenancePolicyView policy : policies) {
+boolean inInput = input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name());
+List<String> nodes = cluster.nodes().all().values().stream().filter(node -> node.linux() && policy.spec().nodeSelector().matches(node.labels())).map(NodeView::name).filter(name -> inInput || affected.contains(name) || policy.status().slots().containsKey(name)).toList();
+new HealthCheckReview(cluster.nodes(), notices).review(policy, nodes);
+if (!nodes.isEmpty()) { relevant.add(policy.name()); } }
+forecast.neverOpen().stream().filter(names -> !Collections.disjoint(names, relevant)).forEach(names -> notices.warn(String.join(", ", names) + ": no time was found at which all of these MaintenancePolicies are open; a node that they share needs that, so make their windows overlap")); }
+
+  private void reviewSpecs() {
+    
+    Collection<NodeWrightView> all = cluster.nodeWrights().all().values();
+    ControlPlaneWarning controlPlane =
+        new ControlPlaneWarning(
+            cluster.settings(),
+            cluster.nodes().all().values(),
+            cluster.maintenance().all()::values,
+            cluster.policies()::find);
+    for (NodeWrightView view : all) {
+      Set<String> nodes = cluster.nodes().selectedBy(view).keySet();
+      
+      if (input.concerns(view)) {
+        RiskWarnings.of(view, nodes.size())
+            .forEach(risk -> notices.warn(view.name() + ": " + risk));
+        RiskWarnings.ofRollback(
+                view.inEffect(cluster.revisions().all().values()),
+                cluster.snapshot().revisionsOf(view))
+            .forEach(risk -> notices.warn(view.name() + ": " + risk));
+        controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
+        for (NodeWrightView other : all) {
+          RiskWarnings.barrier(view, other)
+              .or(() -> RiskWarnings.barrier(other, view))
+              .ifPresent(notices::warn);
+        }
+      }
+    }
+  }
+
+  private void reviewMaintenancePolicies(Instant now) {
+    for (MaintenancePolicyView policy : cluster.maintenance().all().values()) {
+      if (input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name())) {
+        Stream.concat(
+                PolicyWarnings.ofSpec(policy.spec(), now).stream(),
+                PolicyWarnings.ofNodes(policy.spec(), cluster.nodes().all().values()).stream())
+            .forEach(warning -> notices.warn(policy.name() + ": " + warning));
+      }
+    }
+  }
+
+}
