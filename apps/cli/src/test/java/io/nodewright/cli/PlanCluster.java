@@ -60,7 +60,7 @@ final class PlanCluster implements AutoCloseable {
 
   private PlanCluster prepareNodes() {
     for (int id = 0; id < NODES; id++) {
-      patchNode(id, "{\"metadata\":{\"labels\":{\"id\":\"%d\"}}}".formatted(id));
+      patchNode(id, "{\"metadata\":{\"labels\":{\"id\":\"%d\",\"nvidia.com/gpu.clique\":null}}}".formatted(id));
     }
     Await.until(
         "no node is tainted",
@@ -100,7 +100,10 @@ final class PlanCluster implements AutoCloseable {
     client().nodes().withName("hollow-" + id).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
   }
 
-  void startPod(String name, int node) {
+  /// Puts nodes whose IDs differ by three into one NVLink domain, until the next test.
+void labelCliques() { for (int id = 0; id < NODES; id++) { patchNode(id, "{\"metadata\":{\"labels\":{\"nvidia.com/gpu.clique\":\"c%d\"}}}".formatted(id % 3)); } }
+
+void startPod(String name, int node) {
     sandbox.apply(
         """
         apiVersion: v1

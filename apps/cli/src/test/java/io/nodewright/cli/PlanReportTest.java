@@ -105,7 +105,17 @@ class PlanReportTest {
     golden.matches("plan-changes.txt");
   }
 
-  @Test
+  @Test void schedulingIsSuggestedAndForecast() throws IOException {
+cluster.startPod("training", 1); cluster.startPod("db", 2); cluster.startPod("web", 3); cluster.disruptionBudget("db", 1, 1);
+String manifest = nodeWright("gpu", "1 2 3 4 5 6", "interruptionBudget: {count: 2}", REBOOT, "podNonInterruptLabels: {matchLabels: {app: training}}", "rollout: {}");
+cluster.labelCliques();
+plan("defaults", manifest, "--detailed-exitcode");
+plan("ordered", manifest.replace("{}", "{nodeOrder: LeastDisruptive}"));
+plan("all", manifest.replace("{}", "{strategy: Rolling, nodeOrder: LeastDisruptive, groupBy: nvidia.com/gpu.clique}"));
+plan("small-budget", nodeWright("small", "3 6", ONE, REBOOT) + nodeWright("typo", "4 5", ONE, PLAIN, "rollout: {strategy: Rolling, groupBy: rak}"));
+golden.matches("plan-scheduling.txt"); }
+
+@Test
   void continuesARolloutThatIsUnderWay() throws IOException {
     cluster.startPod("training", 1);
     String manifest =

@@ -52,7 +52,7 @@ Path file = Files.writeString(folder.resolve("input.yaml"), policy("""
           {name: one, node: "node.metadata.labels.id != '2'"},
           {name: none, node: "node.metadata.name != ''"},
           {name: pulled, node: "has(node.status.images) || true"},
-          {name: alerts, prometheus: ALERTS}]"""));
+          {name: alerts, prometheus: {query: ALERTS}}]"""));
 
 CommandResult result = new InstalledPlugin(folder).run("bin/kubectl-nodewright", Map.of("KUBECONFIG", cluster.sandbox.kubeconfig().toString()), "plan", "-ojson", "-f", file.toString());
 

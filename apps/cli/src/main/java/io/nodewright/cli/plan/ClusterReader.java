@@ -38,7 +38,7 @@ final class ClusterReader implements Lister {
         Explanation.read(this, operators.namespace(), operator(operators)).snapshot();
     
     ClusterModel cluster =
-        new ClusterModel(seen.settings(), nodes, new PodModel(pods::on, pods::denial));
+        new ClusterModel(seen.settings(), nodes, new PodModel(pods::on, pods::denial, pods::exhaustedBudgets));
     seen.policies().forEach(cluster.policies()::put);
     seen.maintenancePolicies().values().forEach(cluster.maintenance()::apply);
     seen.jobs().values().forEach(jobs -> jobs.forEach(cluster.jobs()::put));

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.pod.ExhaustedBudget;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /// Predicts the Eviction API's response from the PodDisruptionBudgets' current status. It assumes
 /// that each evicted pod is replaced at once, which [ReplacementReview] then checks.
 final class DisruptionBudgets {
-  private final Map<String, List<Entry>> byNamespace = new HashMap<>();
+  private final Map<String, List<Entry>> byNamespace = new HashMap<>(); private final List<ExhaustedBudget> exhausted = new ArrayList<>();
 
   /// Why an eviction fails.
   record Denial(BlockReason reason, String message) {}
@@ -32,7 +33,9 @@ record Allowance(String budget, int disruptions) {}
     }
   }
 
-  void add(PodDisruptionBudget budget) {
+  List<ExhaustedBudget> exhausted() { return exhausted; }
+
+void add(PodDisruptionBudget budget) { ExhaustedBudget.of(budget).ifPresent(exhausted::add);
     // A missing selector matches no pod, and an empty one matches all.
     Optional.ofNullable(budget.getSpec().getSelector())
         .flatMap(Selectors::parse)

@@ -139,7 +139,8 @@ private final WaitReview waits; private final ForecastClock clock; private final
 
   private boolean performOnNodes(Decision decision) {
     boolean changed = cluster.pods().watch(decision.nodeWright(), decision.podsWanted(), clock.now());
-    for (NodeActions sequence : decision.nodes()) {
+    changed |= decision.workloadsWanted() && cluster.pods().listWorkloads(cluster.nodes(), clock.now());
+for (NodeActions sequence : decision.nodes()) {
       changed |= cluster.perform(sequence.actions(), clock.now());
     }
     return changed;

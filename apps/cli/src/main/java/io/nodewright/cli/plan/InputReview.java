@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.admission.GroupWarning;
 import java.util.stream.Stream;
 import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -27,8 +28,12 @@ void afterForecast(Forecast.Result forecast) {
 Set<String> affected = new HashSet<>();
 for (RolloutLog log : forecast.rollouts()) { NodeWrightView view = log.nodeWright();
 if (input.concerns(view)) { log.interruptedNodes().forEach(affected::add);
-forecast.blockers().of(view.name()).forEach(each -> affected.addAll(each.nodes()));
-if (view.spec().rollout().preflight() && log.ranStages()) { notices.skip("Preflights of " + view.name(), "assumed to pass, because only a host can run them"); } } }
+List<Plan.WaitCause> blockers = forecast.blockers().of(view.name()); blockers.forEach(each -> affected.addAll(each.nodes()));
+if (view.spec().rollout().preflight() && log.ranStages()) { notices.skip("Preflights of " + view.name(), "assumed to pass, because only a host can run them"); }
+new SchedulingSuggestions(log, blockers, cluster.nodes()).all().forEach(each -> notices.suggest(view.name() + ": " + each)); } }
+reviewPoliciesOf(affected, forecast); }
+
+private void reviewPoliciesOf(Set<String> affected, Forecast.Result forecast) {
 Set<String> relevant = new HashSet<>();
 for (MaintenancePolicyView policy : policies) {
 boolean inInput = input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name());
@@ -56,7 +61,8 @@ forecast.neverOpen().stream().filter(names -> !Collections.disjoint(names, relev
                 view.inEffect(cluster.revisions().all().values()),
                 cluster.snapshot().revisionsOf(view))
             .forEach(risk -> notices.warn(view.name() + ": " + risk));
-        controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
+        GroupWarning.of(view, cluster.nodes().all().values()).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
+controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
           RiskWarnings.barrier(view, other)
               .or(() -> RiskWarnings.barrier(other, view))

@@ -62,7 +62,7 @@ return groups; }
 
 private boolean startsInNameOrder(NodeWrightView view, int selected) {
 RolloutSettings rollout = view.spec().rollout();
-return !rollout.preflight() && rollout.pauseAt().stream().allMatch(step -> approved(view, step, selected)); }
+return !rollout.preflight() && rollout.scheduling().byName() && rollout.pauseAt().stream().allMatch(step -> approved(view, step, selected)); }
 
 /// Whether the step counts as approved in a sample of any size.
 private boolean approved(NodeWrightView view, PauseStep step, int selected) {

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.engine.rollout.Scheduling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Map;
 /// @param drift what the latest rechecks have found, whether or not it will be repaired
 /// @param windows the MaintenancePolicies whose windows a rollout waits for
 /// @param unchecked anything that could not be read or predicted
+/// @param suggestions settings that would make a rollout faster or less disruptive
 public record Plan(
     Summary summary,
     List<Resource> resources,
@@ -20,7 +22,7 @@ public record Plan(
     List<WaitCause> drift,
     List<NextWindows> windows,
     List<String> warnings,
-    List<String> unchecked) {
+    List<String> unchecked, List<String> suggestions) {
 
   /// Totals over all rollouts.
   ///
@@ -56,7 +58,8 @@ public record Plan(
   /// The predicted rollout of one NodeWright.
   ///
   /// @param finishes whether it completes once the pods that block drains are gone
-  public record Rollout(
+  /// @param batches for a rolling strategy, only the order in which nodes start
+public record Rollout(
       String nodeWright,
       boolean finishes,
       int selected,
@@ -64,7 +67,7 @@ public record Plan(
       List<String> leaving,
       List<Group> groups,
       List<Batch> batches,
-      List<Eviction> evictions) {}
+      List<Eviction> evictions, Scheduling scheduling) {}
 
   /// Nodes that run the same stages and interrupts.
   ///

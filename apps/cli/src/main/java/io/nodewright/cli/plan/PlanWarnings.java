@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import java.util.ArrayList;
 import io.nodewright.cli.cluster.ApiFailure;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -7,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Collects a plan's warnings and what it could not check.
+/// Collects a plan's warnings, its suggestions and what it could not check.
 final class PlanWarnings {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> relayed = new LinkedHashSet<>();
-  private final Set<String> unchecked = new LinkedHashSet<>();
+  private final Set<String> unchecked = new LinkedHashSet<>(); private final List<String> suggestions = new ArrayList<>();
 
   void warn(String message) {
     warnings.add(message);
@@ -57,4 +58,8 @@ final class PlanWarnings {
   List<String> unchecked() {
     return List.copyOf(unchecked);
   }
+
+void suggest(String message) { suggestions.add(message); }
+
+List<String> suggestions() { return List.copyOf(suggestions); }
 }

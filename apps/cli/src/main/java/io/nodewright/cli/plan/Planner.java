@@ -95,7 +95,7 @@ forecast.waits().of(view.name()).stream().filter(wait -> own.stream().noneMatch(
         drift,
         forecast.windows().of(rollouts.stream().map(Plan.Rollout::nodeWright).toList(), now),
         notices.warnings(),
-        notices.unchecked());
+        notices.unchecked(), notices.suggestions());
   }
 
 /// @param podSecurity the restrictive level that the operator's namespace enforces, or empty
@@ -125,7 +125,7 @@ found.removeIf(each -> !related.includes(view, each)); return found; }
         old.stream().filter(node -> log.nodeWright().deleting() || !nodes.contains(node)).toList(),
         log.groups(),
         log.batches(),
-        cluster.pods().evictions(name));
+        cluster.pods().evictions(name), log.nodeWright().spec().rollout().scheduling());
   }
 
   private Optional<String> restrictivePodSecurity() {
@@ -157,7 +157,7 @@ found.removeIf(each -> !related.includes(view, each)); return found; }
     return new Plan.Summary(
         changes,
         (int) groups.stream().flatMap(each -> each.nodes().stream()).distinct().count(),
-        rollouts.stream().mapToInt(each -> each.batches().size()).sum(),
+        rollouts.stream().filter(each -> !each.scheduling().rolling()).mapToInt(each -> each.batches().size()).sum(),
         interrupts(groups, Interrupt.Type.REBOOT),
         interrupts(groups, Interrupt.Type.SERVICE)
             + interrupts(groups, Interrupt.Type.RESTART_ALL_SERVICES),

@@ -1,5 +1,8 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.pod.ExhaustedBudget;
+import java.util.function.Supplier;
+import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
@@ -26,40 +29,37 @@ import java.util.function.Predicate;
 /// The workload pods of a forecast. Evicted pods disappear at once and are not rescheduled.
 final class PodModel {
   private final Function<String, List<PodView>> podsOfNode;
-  private final Function<PodRef, Optional<DisruptionBudgets.Denial>> denials;
+  private final Function<PodRef, Optional<DisruptionBudgets.Denial>> denials; private final Supplier<List<ExhaustedBudget>> exhaustedBudgets; private final SnapshotCachingMap<List<Workloads.Member>> workloads = new SnapshotCachingMap<>();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<String, Set<String>> watched = new HashMap<>();
   private final SortedMap<String, List<Refused>> refused = new TreeMap<>();
   private final Map<String, List<Plan.Eviction>> evictions = new HashMap<>();
 
-  private final Map<String, List<Evicted>> permitted = new HashMap<>();
+  private final Map<String, List<Evicted>> permitted = new HashMap<>(); private boolean workloadsListed;
 
 /// @param down the nodes that were cordoned for a rollout at the time
 record Evicted(PodRef pod, String node, Set<String> down) {}
 
 PodModel(
       Function<String, List<PodView>> podsOfNode,
-      Function<PodRef, Optional<DisruptionBudgets.Denial>> denials) {
+      Function<PodRef, Optional<DisruptionBudgets.Denial>> denials, Supplier<List<ExhaustedBudget>> exhaustedBudgets) { this.exhaustedBudgets = exhaustedBudgets;
     this.podsOfNode = podsOfNode;
     this.denials = denials;
   }
 
   /// Includes the pods of these nodes in later snapshots. Returns whether any node was newly added.
   boolean watch(String nodeWright, Set<String> nodes, Instant now) {
-    for (String node : nodes) {
-      byNode.computeIfAbsent(
-          node,
-          _ ->
-              podsOfNode.apply(node).stream()
-                  .filter(pod -> !pod.terminating() || pod.termination().stuckAt().isBefore(now))
-                  .toList());
-    }
+read(nodes, now);
     boolean added = !watched.getOrDefault(nodeWright, Set.of()).containsAll(nodes);
     watched.put(nodeWright, nodes);
     return added;
   }
 
-  PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
+  /// Includes the workloads of all nodes in later snapshots. Returns false if they already were.
+boolean listWorkloads(NodeModel nodes, Instant now) { if (workloadsListed) { return false; }
+workloadsListed = true; read(nodes.all().keySet(), now); byNode.keySet().forEach(this::updateWorkloads); return true; }
+
+PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, List<PodView>> onNodes = new TreeMap<>();
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
@@ -67,7 +67,7 @@ PodModel(
       // Pass no protected pods (`podNonInterruptLabels`): the engine also finds them in `onNodes`.
       guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
     }
-    return new PodsSeen(onNodes, guarded, ByName.copyOf(refused));
+    return new PodsSeen(onNodes, guarded, ByName.copyOf(refused), workloadsListed ? new Workloads(true, workloads.all(), ExhaustedBudget.byNamespace(exhaustedBudgets.get())) : Workloads.UNKNOWN);
   }
 
   /// Whether a drain involves a pod of the operator, for which the engine looks for another node.
@@ -145,7 +145,19 @@ List<Plan.Eviction> evictions(String nodeWright) {
   private boolean remove(String node, Predicate<PodView> gone) {
     List<PodView> left = new ArrayList<>(on(node));
     boolean changed = left.removeIf(gone);
-    byNode.replace(node, left);
+    byNode.replace(node, left); if (workloadsListed) { updateWorkloads(node); }
     return changed;
   }
+
+private void read(Set<String> nodes, Instant now) {    for (String node : nodes) {
+      byNode.computeIfAbsent(
+          node,
+          _ ->
+              podsOfNode.apply(node).stream()
+                  .filter(pod -> !pod.terminating() || pod.termination().stuckAt().isBefore(now))
+                  .toList());
+    }
+}
+
+private void updateWorkloads(String node) { workloads.put(node, on(node).stream().flatMap(pod -> Workloads.Member.of(pod).stream()).toList()); }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.pod.ExhaustedBudget;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetList;
@@ -68,6 +69,9 @@ private int requests;
 
   /// Empty if no budget counts the pod.
 Optional<Replacement> replacement(PodRef pod) { return Optional.ofNullable(replacements.get(pod)); }
+
+/// Empty until [#on] has been called.
+List<ExhaustedBudget> exhaustedBudgets() { return budgets.exhausted(); }
 
 private void add(Pod pod) {
     views

@@ -99,7 +99,7 @@ static ClusterModel cluster(String maintenance, int nodes, Function<String, List
         new ClusterModel(
             EngineSettings.standard("agent", "v0.21.0"),
             new NodeModel(),
-            new PodModel(pods, _ -> Optional.empty()));
+            new PodModel(pods, _ -> Optional.empty(), List::of));
     for (int i = 0; i < nodes; i++) {
       String node =
           """

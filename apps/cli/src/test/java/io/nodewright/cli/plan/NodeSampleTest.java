@@ -28,6 +28,8 @@ private static final String POLICY = """
 @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
           interruptionBudget: {count: 2} | interruptionBudget: {count: 1} | ''
           interruptionBudget: {count: 1} | interruptionBudget: {count: 3} | maxUnavailable: 20%, soak: 1h
+          interruptionBudget: {count: 3}, rollout: {strategy: Rolling} | interruptionBudget: {count: 2}, rollout: {strategy: Rolling} | maxUnavailable: 4
+          interruptionBudget: {count: 4}, rollout: {strategy: Rolling, groupBy: zone} | interruptionBudget: {count: 2}, rollout: {nodeOrder: LeastDisruptive} | ''
           interruptionBudget: {count: 2} | deploymentPolicy: fixed        | topology: {key: zone}
           interruptionBudget: {count: 2}, rollout: {pauseAt: [1, 30%]} | deploymentPolicy: fixed | ''
           interruptionBudget: {count: 2} | interruptionBudget: {percent: 30}, nodeSelectors: {matchLabels: {zone: z1}} | ''
@@ -37,7 +39,8 @@ private static final String POLICY = """
 void theResultIsThatOfTheWholeCluster(String first, String second, String maintenance) {
 ClusterModel sampled = mixedCluster(maintenance); ClusterModel whole = mixedCluster(maintenance); Instant now = NOW;
 for (String step : List.of("install", "change", "delete")) {
-for (ClusterModel cluster : List.of(sampled, whole)) { change(cluster, "first", first, step); change(cluster, "second", second, step); }
+for (ClusterModel cluster : List.of(sampled, whole)) { if (step.equals("change")) { putNewNodes(cluster, "PreferNoSchedule"); // an edit waits for every node
+ } change(cluster, "first", first, step); change(cluster, "second", second, step); }
 now = now.plus(Duration.ofDays(70));
 assertEquals(outcome(new Forecast(whole, now).runWithoutFastForward()), outcome(new Forecast(sampled, now).run()), step); } }
 
@@ -56,13 +59,14 @@ assertTrue(visibleAtDrain.stream().filter(size -> size < 20).count() > 90, visib
 private static ClusterModel mixedCluster(String maintenance) {
 ClusterModel cluster = ForecastTest.cluster(maintenance, 18, _ -> List.of());
 cluster.policies().put("fixed", PolicyViews.of(parse(POLICY, DeploymentPolicy.class)));
-for (int i = 0; i < 7; i++) { String node = """
+putNewNodes(cluster, "NoSchedule"); return cluster; }
+
+private static void putNewNodes(ClusterModel cluster, String taintEffect) { for (int i = 0; i < 7; i++) { String node = """
           metadata: {name: n1-%d, labels: {zone: z1}}
-          spec: {taints: [{key: %s, effect: NoSchedule}]}
+          spec: {taints: [{key: %s, effect: %s}]}
           status: {conditions: [{type: Ready, status: "True"}]}
-          """.formatted(i, i < 2 ? "karpenter.sh/disrupted" : "gpu");
-cluster.nodes().add(parse(node, Node.class)); }
-return cluster; }
+          """.formatted(i, i < 2 ? "karpenter.sh/disrupted" : "gpu", taintEffect);
+cluster.nodes().add(parse(node, Node.class)); } }
 
 private static List<Object> outcome(Forecast.Result result) {
 List<Object> outcome = new ArrayList<>(List.of(result.maxNodesDown(), result.unfinished()));
