@@ -1,7 +1,5 @@
 package io.nodewright.engine;
 
-import io.nodewright.engine.snapshot.NodeView;
-import io.nodewright.engine.internal.maintenance.Unavailability;
 import io.nodewright.engine.internal.Reconcile;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
@@ -10,9 +8,11 @@ import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.maintenance.SlotAllocator;
+import io.nodewright.engine.internal.maintenance.Unavailability;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
