@@ -30,7 +30,7 @@ final class InstalledPlugin {
   private static final Pattern SHIPPED =
       Pattern.compile(
           ".*/((cli|api|cel|engine|library|agent|oci|packages)/target/classes|dev/cel/.*\\.jar|(guava|failureaccess|protobuf|antlr|threeten|"
- + "kubernetes|jackson|snakeyaml|bc|picocli|re2j|slf4j-api|"
+              + "kubernetes|jackson|snakeyaml|bc|picocli|re2j|slf4j-api|"
               + "jmustache|okhttp|okio|kotlin|commons-|generator-annotations|nodewright-(api|cel|engine|library|agent|oci|packages))[^/]*\\.jar)/?");
 
   private static final long TIMEOUT_SECONDS = 120;

@@ -1,6 +1,5 @@
 package io.nodewright.cli;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,18 +103,31 @@ class MigrateFilesTest {
     assertEquals(HEADER, Files.readString(valid));
   }
 
-  @ParameterizedTest @CsvSource({"'', '--- '", "'kind: List\nitems:\n', '- '"}) @Tag("slow")
-void aFileAtTheSizeLimitFitsInTheLaunchersHeap(String header, String separator) throws IOException {
-String object = separator + "{apiVersion: skyhook.nvidia.com/v1alpha1, kind: Skyhook, metadata: {name: a}, spec: {packages: {aa: {version: 1.0.0, image: aa, configMap: {a: b, c: d}}}}}\n";
-int count = ((8 << 20) - header.length()) / object.length();
-Path file = Files.writeString(folder.resolve("large.yaml"), header + object.repeat(count));
+  @ParameterizedTest
+  @CsvSource({"'', '--- '", "'kind: List\nitems:\n', '- '"})
+  @Tag("slow")
+  void aFileAtTheSizeLimitFitsInTheLaunchersHeap(String header, String separator)
+      throws IOException {
+    String object =
+        separator
+            + "{apiVersion: skyhook.nvidia.com/v1alpha1, kind: Skyhook, metadata: {name: a}, spec: {packages: {aa: {version: 1.0.0, image: aa, configMap: {a: b, c: d}}}}}\n";
+    int count = ((8 << 20) - header.length()) / object.length();
+    Path file = Files.writeString(folder.resolve("large.yaml"), header + object.repeat(count));
 
-CommandResult result = new InstalledPlugin(folder).run("bin/kubectl-nodewright", Map.of(), "migrate", "--in-place", "-f", file.toString());
+    CommandResult result =
+        new InstalledPlugin(folder)
+            .run(
+                "bin/kubectl-nodewright", Map.of(), "migrate", "--in-place", "-f", file.toString());
 
-assertEquals(0, result.code(), result.err());
-assertEquals(count, Files.readAllLines(file).stream().filter(line -> line.contains("kind: NodeWright")).count()); }
+    assertEquals(0, result.code(), result.err());
+    assertEquals(
+        count,
+        Files.readAllLines(file).stream()
+            .filter(line -> line.contains("kind: NodeWright"))
+            .count());
+  }
 
-@Test
+  @Test
   void rejectsUnreadableFiles() throws IOException {
     Path file = folder.resolve("a.yaml");
     assertTrue(migrate(file).err().contains("no such file"));

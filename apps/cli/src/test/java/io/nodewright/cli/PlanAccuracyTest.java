@@ -75,13 +75,26 @@ class PlanAccuracyTest {
         plan.rollouts().getFirst().batches().stream().map(each -> each.nodes().size()).toList());
   }
 
-  @Test void groupsInTheLeastDisruptiveOrder() throws IOException { cluster.labelCliques(); cluster.startPod("last", 1);
+  @Test
+  void groupsInTheLeastDisruptiveOrder() throws IOException {
+    cluster.labelCliques();
+    cluster.startPod("last", 1);
 
-Plan plan = applyAsPlanned(nodeWright("grouped", "1 2 4 5", "interruptionBudget: {count: 3}", "rollout: {nodeOrder: LeastDisruptive, groupBy: nvidia.com/gpu.clique}", "packages: {grub: {version: 1.0.0, image: example/grub, interrupt: {type: reboot}}}"));
+    Plan plan =
+        applyAsPlanned(
+            nodeWright(
+                "grouped",
+                "1 2 4 5",
+                "interruptionBudget: {count: 3}",
+                "rollout: {nodeOrder: LeastDisruptive, groupBy: nvidia.com/gpu.clique}",
+                "packages: {grub: {version: 1.0.0, image: example/grub, interrupt: {type: reboot}}}"));
 
-assertEquals(List.of(List.of("hollow-2", "hollow-5"), List.of("hollow-1", "hollow-4")), plan.rollouts().getFirst().batches().stream().map(Plan.Batch::nodes).toList()); }
+    assertEquals(
+        List.of(List.of("hollow-2", "hollow-5"), List.of("hollow-1", "hollow-4")),
+        plan.rollouts().getFirst().batches().stream().map(Plan.Batch::nodes).toList());
+  }
 
-private static String tune(String version, String config, boolean uninstall) {
+  private static String tune(String version, String config, boolean uninstall) {
     return nodeWright(
         "tune",
         "1 2 3",

@@ -60,7 +60,10 @@ final class PlanCluster implements AutoCloseable {
 
   private PlanCluster prepareNodes() {
     for (int id = 0; id < NODES; id++) {
-      patchNode(id, "{\"metadata\":{\"labels\":{\"id\":\"%d\",\"nvidia.com/gpu.clique\":null}}}".formatted(id));
+      patchNode(
+          id,
+          "{\"metadata\":{\"labels\":{\"id\":\"%d\",\"nvidia.com/gpu.clique\":null}}}"
+              .formatted(id));
     }
     Await.until(
         "no node is tainted",
@@ -101,9 +104,14 @@ final class PlanCluster implements AutoCloseable {
   }
 
   /// Puts nodes whose IDs differ by three into one NVLink domain, until the next test.
-void labelCliques() { for (int id = 0; id < NODES; id++) { patchNode(id, "{\"metadata\":{\"labels\":{\"nvidia.com/gpu.clique\":\"c%d\"}}}".formatted(id % 3)); } }
+  void labelCliques() {
+    for (int id = 0; id < NODES; id++) {
+      patchNode(
+          id, "{\"metadata\":{\"labels\":{\"nvidia.com/gpu.clique\":\"c%d\"}}}".formatted(id % 3));
+    }
+  }
 
-void startPod(String name, int node) {
+  void startPod(String name, int node) {
     sandbox.apply(
         """
         apiVersion: v1
@@ -119,7 +127,7 @@ void startPod(String name, int node) {
         .waitUntilReady(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-    void disruptionBudget(String app, int minAvailable, int pods) {
+  void disruptionBudget(String app, int minAvailable, int pods) {
     sandbox.apply(
         """
         apiVersion: policy/v1
@@ -128,15 +136,14 @@ void startPod(String name, int node) {
         spec: {minAvailable: %2$d, selector: {matchLabels: {app: %1$s}}}
         """
             .formatted(app, minAvailable));
-    var budget =
-        client().policy().v1().podDisruptionBudget().inNamespace("default").withName(app);
+    var budget = client().policy().v1().podDisruptionBudget().inNamespace("default").withName(app);
     Await.until(
         "the budget counts its pods",
         TIMEOUT,
         () -> budget.get().getStatus().getCurrentHealthy() == pods);
   }
 
-CommandResult run(String... words) {
+  CommandResult run(String... words) {
     CommandResult result =
         CommandResult.of(
             Map.of("KUBECONFIG", sandbox.kubeconfig().toString(), "HOME", folder.toString()),

@@ -105,17 +105,36 @@ class PlanReportTest {
     golden.matches("plan-changes.txt");
   }
 
-  @Test void schedulingIsSuggestedAndForecast() throws IOException {
-cluster.startPod("training", 1); cluster.startPod("db", 2); cluster.startPod("web", 3); cluster.disruptionBudget("db", 1, 1);
-String manifest = nodeWright("gpu", "1 2 3 4 5 6", "interruptionBudget: {count: 2}", REBOOT, "podNonInterruptLabels: {matchLabels: {app: training}}", "rollout: {}");
-cluster.labelCliques();
-plan("defaults", manifest, "--detailed-exitcode");
-plan("ordered", manifest.replace("{}", "{nodeOrder: LeastDisruptive}"));
-plan("all", manifest.replace("{}", "{strategy: Rolling, nodeOrder: LeastDisruptive, groupBy: nvidia.com/gpu.clique}"));
-plan("small-budget", nodeWright("small", "3 6", ONE, REBOOT) + nodeWright("typo", "4 5", ONE, PLAIN, "rollout: {strategy: Rolling, groupBy: rak}"));
-golden.matches("plan-scheduling.txt"); }
+  @Test
+  void schedulingIsSuggestedAndForecast() throws IOException {
+    cluster.startPod("training", 1);
+    cluster.startPod("db", 2);
+    cluster.startPod("web", 3);
+    cluster.disruptionBudget("db", 1, 1);
+    String manifest =
+        nodeWright(
+            "gpu",
+            "1 2 3 4 5 6",
+            "interruptionBudget: {count: 2}",
+            REBOOT,
+            "podNonInterruptLabels: {matchLabels: {app: training}}",
+            "rollout: {}");
+    cluster.labelCliques();
+    plan("defaults", manifest, "--detailed-exitcode");
+    plan("ordered", manifest.replace("{}", "{nodeOrder: LeastDisruptive}"));
+    plan(
+        "all",
+        manifest.replace(
+            "{}",
+            "{strategy: Rolling, nodeOrder: LeastDisruptive, groupBy: nvidia.com/gpu.clique}"));
+    plan(
+        "small-budget",
+        nodeWright("small", "3 6", ONE, REBOOT)
+            + nodeWright("typo", "4 5", ONE, PLAIN, "rollout: {strategy: Rolling, groupBy: rak}"));
+    golden.matches("plan-scheduling.txt");
+  }
 
-@Test
+  @Test
   void continuesARolloutThatIsUnderWay() throws IOException {
     cluster.startPod("training", 1);
     String manifest =
@@ -215,9 +234,11 @@ golden.matches("plan-scheduling.txt"); }
         installed.replace("matchExpressions", "matchExpression")
             + nodeWright("field", "2", PLAIN, "serail: true")
             + nodeWright("type", "2", PLAIN, "priority: high")
-            + nodeWright("rule", "2", PLAIN.replace("1.0.0", "latest")) + nodeWright("number", "2", PLAIN.replace("1.0.0", "1.10"))
-+ nodeWright("boolean", "2", PLAIN.replace("}}", ", configMap: {enabled: yes}}}")) + nodeWright("quoted", "2", PLAIN, "priority: '1'")
-+ "---\n{apiVersion: nodewright.nvidia.com/v1alpha1, kind: MaintenancePolicy, metadata: {name: typo}, spec: {healthChecks: [{name: gpus, node: has(node.status.alocatable)}]}}",
+            + nodeWright("rule", "2", PLAIN.replace("1.0.0", "latest"))
+            + nodeWright("number", "2", PLAIN.replace("1.0.0", "1.10"))
+            + nodeWright("boolean", "2", PLAIN.replace("}}", ", configMap: {enabled: yes}}}"))
+            + nodeWright("quoted", "2", PLAIN, "priority: '1'")
+            + "---\n{apiVersion: nodewright.nvidia.com/v1alpha1, kind: MaintenancePolicy, metadata: {name: typo}, spec: {healthChecks: [{name: gpus, node: has(node.status.alocatable)}]}}",
         "--as=viewer");
     golden.matches("plan-read-only.txt");
   }
@@ -243,5 +264,4 @@ golden.matches("plan-scheduling.txt"); }
             "{\"metadata\":{\"labels\":{\"pod-security.kubernetes.io/enforce\":\"%s\"}}}"
                 .formatted(level));
   }
-
 }

@@ -1,52 +1,81 @@
 package io.nodewright.cli;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.AfterEach;
-import java.util.List;
-import java.nio.file.Path;
-import io.nodewright.cli.plan.Plan;
-import io.nodewright.sandbox.process.Await;
-import java.util.Map;
-import java.io.IOException;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static io.nodewright.cli.PlanCluster.nodeWright;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.nodewright.cli.plan.Plan;
+import io.nodewright.sandbox.process.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
 /// `plan` names what would stall the input's rollouts, and nothing that stalls only others.
-@Tag("sandbox") @ExtendWith(PlanCluster.Shared.class) class PlanStallsTest {
-private static final String REBOOT = "packages: {grub: {version: 1.0.0, image: example/grub, interrupt: {type: reboot}}}";
-private static final String ONE = "interruptionBudget: {count: 1}";
-private static final String TWO = "interruptionBudget: {count: 2}";
-private static final String CONTROLLER = "{apiVersion: example.com/v1, kind: Search, name: search, uid: search, controller: true}";
-private final PlanCluster cluster;
+@Tag("sandbox")
+@ExtendWith(PlanCluster.Shared.class)
+class PlanStallsTest {
+  private static final String REBOOT =
+      "packages: {grub: {version: 1.0.0, image: example/grub, interrupt: {type: reboot}}}";
+  private static final String ONE = "interruptionBudget: {count: 1}";
+  private static final String TWO = "interruptionBudget: {count: 2}";
+  private static final String CONTROLLER =
+      "{apiVersion: example.com/v1, kind: Search, name: search, uid: search, controller: true}";
+  private final PlanCluster cluster;
 
-PlanStallsTest(PlanCluster cluster) { this.cluster = cluster; }
+  PlanStallsTest(PlanCluster cluster) {
+    this.cluster = cluster;
+  }
 
-@AfterEach void cleanUp() { cluster.deleteNodeWrights();
-cluster.client().pods().inNamespace("default").withGracePeriod(0).delete();
-cluster.client().policy().v1().podDisruptionBudget().inNamespace("default").delete(); }
+  @AfterEach
+  void cleanUp() {
+    cluster.deleteNodeWrights();
+    cluster.client().pods().inNamespace("default").withGracePeriod(0).delete();
+    cluster.client().policy().v1().podDisruptionBudget().inNamespace("default").delete();
+  }
 
-@Test void aBudgetWhoseReplacementsHaveNowhereToGo() throws IOException {
-startGuardedPods("search", CONTROLLER, 1, 1, 2, 2); startGuardedPods("uneven", CONTROLLER, 3, 4, 4);
-startGuardedPods("spread", CONTROLLER, 1, 2); startGuardedPods("bare", "", 5, 6);
+  @Test
+  void aBudgetWhoseReplacementsHaveNowhereToGo() throws IOException {
+    startGuardedPods("search", CONTROLLER, 1, 1, 2, 2);
+    startGuardedPods("uneven", CONTROLLER, 3, 4, 4);
+    startGuardedPods("spread", CONTROLLER, 1, 2);
+    startGuardedPods("bare", "", 5, 6);
 
-Plan together = plan(nodeWright("drain", "1 2 3 4 5 6", TWO, REBOOT));
-assertLinesMatch(List.of(".hollow-1, hollow-2. .*default/search .*every node that could run a replacement.*", ".hollow-6. .*default/bare .*no controller.*"),
- together.blockers().stream().map(each -> each.nodes() + " " + each.message()).toList());
-assertLinesMatch(List.of("drain: the drains of hollow-3, hollow-4 can deadlock.*default/uneven.*"), together.warnings());
-assertEquals(List.of(), together.unchecked());
+    Plan together = plan(nodeWright("drain", "1 2 3 4 5 6", TWO, REBOOT));
+    assertLinesMatch(
+        List.of(
+            ".hollow-1, hollow-2. .*default/search .*every node that could run a replacement.*",
+            ".hollow-6. .*default/bare .*no controller.*"),
+        together.blockers().stream().map(each -> each.nodes() + " " + each.message()).toList());
+    assertLinesMatch(
+        List.of("drain: the drains of hollow-3, hollow-4 can deadlock.*default/uneven.*"),
+        together.warnings());
+    assertEquals(List.of(), together.unchecked());
 
-Plan serial = plan(nodeWright("drain", "1 2", ONE, REBOOT));
-assertEquals(List.of(), serial.blockers());
-assertLinesMatch(List.of("Replacement pods under PodDisruptionBudget default/search: .*"), serial.unchecked());
-assertEquals(List.of(), plan(nodeWright("drain", "1 2", TWO, REBOOT, "drainConfig: {disableEviction: true}")).blockers()); }
+    Plan serial = plan(nodeWright("drain", "1 2", ONE, REBOOT));
+    assertEquals(List.of(), serial.blockers());
+    assertLinesMatch(
+        List.of("Replacement pods under PodDisruptionBudget default/search: .*"),
+        serial.unchecked());
+    assertEquals(
+        List.of(),
+        plan(nodeWright("drain", "1 2", TWO, REBOOT, "drainConfig: {disableEviction: true}"))
+            .blockers());
+  }
 
-@Test void healthChecksAreEvaluatedOrListedAsUnchecked(@TempDir Path folder) throws IOException {
-Path file = Files.writeString(folder.resolve("input.yaml"), policy("""
+  @Test
+  void healthChecksAreEvaluatedOrListedAsUnchecked(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("input.yaml"),
+            policy(
+                """
         healthChecks: [
           {name: all, node: "node.status.allocatable['nvidia.com/gpu'] == '8'"},
           {name: one, node: "node.metadata.labels.id != '2'"},
@@ -54,39 +83,90 @@ Path file = Files.writeString(folder.resolve("input.yaml"), policy("""
           {name: pulled, node: "has(node.status.images) || true"},
           {name: alerts, prometheus: {query: ALERTS}}]"""));
 
-CommandResult result = new InstalledPlugin(folder).run("bin/kubectl-nodewright", Map.of("KUBECONFIG", cluster.sandbox.kubeconfig().toString()), "plan", "-ojson", "-f", file.toString());
+    CommandResult result =
+        new InstalledPlugin(folder)
+            .run(
+                "bin/kubectl-nodewright",
+                Map.of("KUBECONFIG", cluster.sandbox.kubeconfig().toString()),
+                "plan",
+                "-ojson",
+                "-f",
+                file.toString());
 
-assertEquals("", result.err()); Plan plan = PlanCluster.parse(result);
-assertLinesMatch(List.of(".*name=all.* 7 of 7 nodes today .hollow-0: .* is missing.*", ".*name=one.* 1 of 7 nodes today .hollow-2: .*"), plan.warnings().stream().filter(each -> each.contains(".node:")).toList());
-assertLinesMatch(List.of(".*: pulled is assumed to pass.*", ".*: alerts is assumed to pass.*"), plan.unchecked()); }
+    assertEquals("", result.err());
+    Plan plan = PlanCluster.parse(result);
+    assertLinesMatch(
+        List.of(
+            ".*name=all.* 7 of 7 nodes today .hollow-0: .* is missing.*",
+            ".*name=one.* 1 of 7 nodes today .hollow-2: .*"),
+        plan.warnings().stream().filter(each -> each.contains(".node:")).toList());
+    assertLinesMatch(
+        List.of(".*: pulled is assumed to pass.*", ".*: alerts is assumed to pass.*"),
+        plan.unchecked());
+  }
 
-@Test void anotherNodeWrightsBlockerCountsOnlyIfItIsRelated() throws IOException {
-String done = nodeWright("done", "9", ONE, REBOOT); cluster.rollOut("done", done);
-cluster.startPod("training", 1);
-cluster.sandbox.apply(nodeWright("theirs", "1 2", ONE, REBOOT, "priority: 5", "podNonInterruptLabels: {matchLabels: {app: training}}"));
-Await.until("their first node is cordoned", PlanCluster.TIMEOUT, () -> Boolean.TRUE.equals(cluster.client().nodes().withName("hollow-1").get().getSpec().getUnschedulable()));
-String elsewhere = nodeWright("mine", "3", REBOOT);
-List<String> protectedPod = List.of("theirs NonInterruptPodsRunning");
+  @Test
+  void anotherNodeWrightsBlockerCountsOnlyIfItIsRelated() throws IOException {
+    String done = nodeWright("done", "9", ONE, REBOOT);
+    cluster.rollOut("done", done);
+    cluster.startPod("training", 1);
+    cluster.sandbox.apply(
+        nodeWright(
+            "theirs",
+            "1 2",
+            ONE,
+            REBOOT,
+            "priority: 5",
+            "podNonInterruptLabels: {matchLabels: {app: training}}"));
+    Await.until(
+        "their first node is cordoned",
+        PlanCluster.TIMEOUT,
+        () ->
+            Boolean.TRUE.equals(
+                cluster.client().nodes().withName("hollow-1").get().getSpec().getUnschedulable()));
+    String elsewhere = nodeWright("mine", "3", REBOOT);
+    List<String> protectedPod = List.of("theirs NonInterruptPodsRunning");
 
-assertEquals(List.of(), blockers(elsewhere));
-assertEquals(List.of(), blockers(elsewhere + policy("maxUnavailable: 5")));
-assertEquals(protectedPod, blockers(elsewhere + policy("maxUnavailable: 1")));
-assertEquals(protectedPod, blockers(nodeWright("mine", "2", REBOOT)));
-assertEquals(List.of("theirs MaintenanceBudget"), blockers(policy("maxUnavailable: 0")));
-assertEquals(List.of("mine BudgetExhausted", "theirs EarlierNodeWright"), blockers(nodeWright("mine", "2", REBOOT, "priority: 1", "interruptionBudget: {count: 0}")));
+    assertEquals(List.of(), blockers(elsewhere));
+    assertEquals(List.of(), blockers(elsewhere + policy("maxUnavailable: 5")));
+    assertEquals(protectedPod, blockers(elsewhere + policy("maxUnavailable: 1")));
+    assertEquals(protectedPod, blockers(nodeWright("mine", "2", REBOOT)));
+    assertEquals(List.of("theirs MaintenanceBudget"), blockers(policy("maxUnavailable: 0")));
+    assertEquals(
+        List.of("mine BudgetExhausted", "theirs EarlierNodeWright"),
+        blockers(nodeWright("mine", "2", REBOOT, "priority: 1", "interruptionBudget: {count: 0}")));
 
-CommandResult unchanged = cluster.plan(done, "--detailed-exitcode"); assertEquals(0, unchanged.code());
-assertLinesMatch(List.of("The input changes nothing, but other NodeWrights have work left.", "Work of other NodeWrights: 2 nodes in 2 batches; 2 reboots, .*", ">> the rest >>"), unchanged.out().lines().toList()); }
+    CommandResult unchanged = cluster.plan(done, "--detailed-exitcode");
+    assertEquals(0, unchanged.code());
+    assertLinesMatch(
+        List.of(
+            "The input changes nothing, but other NodeWrights have work left.",
+            "Work of other NodeWrights: 2 nodes in 2 batches; 2 reboots, .*",
+            ">> the rest >>"),
+        unchanged.out().lines().toList());
+  }
 
-private Plan plan(String manifests) throws IOException { return PlanCluster.parse(cluster.plan(manifests, "-ojson")); }
+  private Plan plan(String manifests) throws IOException {
+    return PlanCluster.parse(cluster.plan(manifests, "-ojson"));
+  }
 
-private List<String> blockers(String manifests) throws IOException { return plan(manifests).blockers().stream().map(each -> each.nodeWright() + " " + each.reason()).toList(); }
+  private List<String> blockers(String manifests) throws IOException {
+    return plan(manifests).blockers().stream()
+        .map(each -> each.nodeWright() + " " + each.reason())
+        .toList();
+  }
 
-private static String policy(String spec) { return "---\n{apiVersion: nodewright.nvidia.com/v1alpha1, kind: MaintenancePolicy, metadata: {name: pool}, spec: {%s}}\n".formatted(spec); }
+  private static String policy(String spec) {
+    return "---\n{apiVersion: nodewright.nvidia.com/v1alpha1, kind: MaintenancePolicy, metadata: {name: pool}, spec: {%s}}\n"
+        .formatted(spec);
+  }
 
-/// Starts pods that can run only on their first and last node, under a budget that allows one disruption.
-private void startGuardedPods(String app, String owner, int... nodes) {
-for (int i = 0; i < nodes.length; i++) { cluster.sandbox.apply("""
+  /// Starts pods that can run only on their first and last node, under a budget that allows one
+  /// disruption.
+  private void startGuardedPods(String app, String owner, int... nodes) {
+    for (int i = 0; i < nodes.length; i++) {
+      cluster.sandbox.apply(
+          """
           apiVersion: v1
           kind: Pod
           metadata: {name: %s-%d, namespace: default, labels: {app: %s}, ownerReferences: [%s]}
@@ -97,6 +177,9 @@ for (int i = 0; i < nodes.length; i++) { cluster.sandbox.apply("""
               nodeAffinity:
                 requiredDuringSchedulingIgnoredDuringExecution:
                   nodeSelectorTerms: [{matchExpressions: [{key: id, operator: In, values: ["%d", "%d"]}]}]
-          """.formatted(app, i, app, owner, nodes[i], nodes[0], nodes[nodes.length - 1])); }
-cluster.disruptionBudget(app, nodes.length - 1, nodes.length); }
+          """
+              .formatted(app, i, app, owner, nodes[i], nodes[0], nodes[nodes.length - 1]));
+    }
+    cluster.disruptionBudget(app, nodes.length - 1, nodes.length);
+  }
 }

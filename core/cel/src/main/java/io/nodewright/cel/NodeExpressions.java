@@ -16,9 +16,9 @@ public final class NodeExpressions {
   private static final int MAX_ERROR = 150;
 
   /// Length limit of a failure, which is stored for each node.
-private static final int MAX_FAILURE = 256;
+  private static final int MAX_FAILURE = 256;
 
-private static final int MAX_CACHED = 256;
+  private static final int MAX_CACHED = 256;
   private static final Map<String, Compilation> COMPILED = new ConcurrentHashMap<>();
 
   private sealed interface Compilation {}
@@ -59,7 +59,8 @@ private static final int MAX_CACHED = 256;
   /// Why the expression fails on the node, including the values that it read; empty if it passes.
   public static Optional<String> evaluate(String expression, Node node) {
     return switch (compilation(expression)) {
-      case Valid valid -> run(valid, node).map(text -> Utf8.shorten(text, MAX_FAILURE)); case Invalid(var problem) -> Optional.of(Utf8.shorten(problem, MAX_FAILURE));
+      case Valid valid -> run(valid, node).map(text -> Utf8.shorten(text, MAX_FAILURE));
+      case Invalid(var problem) -> Optional.of(Utf8.shorten(problem, MAX_FAILURE));
     };
   }
 

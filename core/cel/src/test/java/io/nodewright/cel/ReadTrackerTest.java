@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,8 +53,7 @@ class ReadTrackerTest {
         .forEach(i -> node.getMetadata().getLabels().put("key" + i, "line\n".repeat(100)));
     node.getMetadata().getLabels().put("last", "");
     String failure =
-        NodeExpressions
-            .evaluate("node.metadata.labels.all(k, node.metadata.labels[k] != '')", node)
+        NodeExpressions.evaluate("node.metadata.labels.all(k, node.metadata.labels[k] != '')", node)
             .orElseThrow();
     assertTrue(failure.startsWith("k is \"last\", node.metadata.labels['last'] is \"\""), failure);
     assertTrue(failure.length() <= 256, failure);

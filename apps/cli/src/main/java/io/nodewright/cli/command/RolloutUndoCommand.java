@@ -116,7 +116,8 @@ final class RolloutUndoCommand implements Callable<Integer> {
                 new ManifestObject(
                     "revision " + edit.target().number(), edit.manifestWithRemovals())),
             new TreeSet<>(),
-            new TreeSet<>());
+            new TreeSet<>(),
+            List.of());
     try {
       Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());
       List<String> others =

@@ -63,9 +63,12 @@ public final class ManifestConverter {
     return new Result(editor.result(), converter.objects);
   }
 
-  private void document(Node root) { object(root); visited.clear(); }
+  private void document(Node root) {
+    object(root);
+    visited.clear();
+  }
 
-private void object(Node object) {
+  private void object(Node object) {
     if (!visited.add(object)) {
       return;
     }

@@ -1,7 +1,5 @@
 package io.nodewright.cli.migrate;
 
-import tools.jackson.databind.JsonNode;
-import java.util.function.BiConsumer;
 import io.nodewright.cli.console.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /// A manifest's text, with what is needed to write it back in the same encoding.
 ///
@@ -66,14 +66,19 @@ public record ManifestFile(String name, String text, Charset charset, boolean by
   }
 
   /// Passes each document to `action`, with its file and line.
-///
-/// @throws Failure if the text is not YAML
-public void forEachDocument(BiConsumer<String, JsonNode> action) {
-YamlEditor editor = new YamlEditor(displayName(), text); YamlToJson converter = new YamlToJson(editor);
-editor.forEachDocument(document -> { int line = document.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
-action.accept(displayName() + ":" + line, converter.convert(document)); }); }
+  ///
+  /// @throws Failure if the text is not YAML
+  public void forEachDocument(BiConsumer<String, JsonNode> action) {
+    YamlEditor editor = new YamlEditor(displayName(), text);
+    YamlToJson converter = new YamlToJson(editor);
+    editor.forEachDocument(
+        document -> {
+          int line = document.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+          action.accept(displayName() + ":" + line, converter.convert(document));
+        });
+  }
 
-public String displayName() {
+  public String displayName() {
     return name.equals(STDIN) ? "stdin" : name;
   }
 

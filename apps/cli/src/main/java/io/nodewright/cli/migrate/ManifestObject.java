@@ -16,8 +16,10 @@ public record ManifestObject(String source, ObjectNode json) {
   ///
   /// @throws Failure if a document is not a Kubernetes object
   public static List<ManifestObject> parse(ManifestFile file) {
-List<ManifestObject> objects = new ArrayList<>();
-file.forEachDocument((source, json) -> collect(source, json, objects)); return objects; }
+    List<ManifestObject> objects = new ArrayList<>();
+    file.forEachDocument((source, json) -> collect(source, json, objects));
+    return objects;
+  }
 
   public String apiVersion() {
     return json.path("apiVersion").stringValue("");

@@ -1,8 +1,6 @@
 package io.nodewright.cli.migrate;
 
-import java.util.function.Consumer;
 import io.nodewright.cli.console.Failure;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -41,7 +40,8 @@ final class YamlEditor {
     this.codePoints = text.codePoints().toArray();
   }
 
-  /// Parses the text one document at a time, because a tree takes many times the memory of its text.
+  /// Parses the text one document at a time, because a tree takes many times the memory of its
+  /// text.
   ///
   /// @throws Failure if it is not YAML
   void forEachDocument(Consumer<Node> action) {
@@ -52,7 +52,7 @@ final class YamlEditor {
             .setMaxAliasesForCollections(Integer.MAX_VALUE)
             .setBufferSize(text.length() + 1)
             .build();
-    
+
     try {
       new Compose(settings).composeAllFromString(withoutSeparatingTabs()).forEach(action);
     } catch (MarkedYamlEngineException e) {
@@ -64,7 +64,6 @@ final class YamlEditor {
     } catch (StackOverflowError e) {
       throw new Failure(name + ": invalid YAML: nested too deeply");
     }
-    
   }
 
   void requireUniqueKeys(MappingNode mapping) {

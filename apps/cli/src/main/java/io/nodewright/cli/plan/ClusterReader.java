@@ -36,9 +36,10 @@ final class ClusterReader implements Lister {
   ClusterModel read(OperatorDiscovery operators, PodReader pods) {
     FleetSnapshot seen =
         Explanation.read(this, operators.namespace(), operator(operators)).snapshot();
-    
+
     ClusterModel cluster =
-        new ClusterModel(seen.settings(), nodes, new PodModel(pods::on, pods::denial, pods::exhaustedBudgets));
+        new ClusterModel(
+            seen.settings(), nodes, new PodModel(pods::on, pods::denial, pods::exhaustedBudgets));
     seen.policies().forEach(cluster.policies()::put);
     seen.maintenancePolicies().values().forEach(cluster.maintenance()::apply);
     seen.jobs().values().forEach(jobs -> jobs.forEach(cluster.jobs()::put));

@@ -1,10 +1,10 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.api.pod.ExhaustedBudget;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.drain.BlockReason;
@@ -19,13 +19,14 @@ import java.util.Optional;
 /// Predicts the Eviction API's response from the PodDisruptionBudgets' current status. It assumes
 /// that each evicted pod is replaced at once, which [ReplacementReview] then checks.
 final class DisruptionBudgets {
-  private final Map<String, List<Entry>> byNamespace = new HashMap<>(); private final List<ExhaustedBudget> exhausted = new ArrayList<>();
+  private final Map<String, List<Entry>> byNamespace = new HashMap<>();
+  private final List<ExhaustedBudget> exhausted = new ArrayList<>();
 
   /// Why an eviction fails.
   record Denial(BlockReason reason, String message) {}
 
-/// How many disruptions the budget `namespace/name` allows now.
-record Allowance(String budget, int disruptions) {}
+  /// How many disruptions the budget `namespace/name` allows now.
+  record Allowance(String budget, int disruptions) {}
 
   private record Entry(LabelSelector selector, PodDisruptionBudget budget) {
     String name() {
@@ -33,9 +34,12 @@ record Allowance(String budget, int disruptions) {}
     }
   }
 
-  List<ExhaustedBudget> exhausted() { return exhausted; }
+  List<ExhaustedBudget> exhausted() {
+    return exhausted;
+  }
 
-void add(PodDisruptionBudget budget) { ExhaustedBudget.of(budget).ifPresent(exhausted::add);
+  void add(PodDisruptionBudget budget) {
+    ExhaustedBudget.of(budget).ifPresent(exhausted::add);
     // A missing selector matches no pod, and an empty one matches all.
     Optional.ofNullable(budget.getSpec().getSelector())
         .flatMap(Selectors::parse)
@@ -47,7 +51,7 @@ void add(PodDisruptionBudget budget) { ExhaustedBudget.of(budget).ifPresent(exha
   }
 
   Optional<Denial> denial(Pod pod) {
-List<Entry> matching = matching(pod);
+    List<Entry> matching = matching(pod);
     if (matching.isEmpty() || "Pending".equals(pod.getStatus().getPhase())) {
       return Optional.empty();
     }
@@ -76,13 +80,21 @@ List<Entry> matching = matching(pod);
                 .formatted(only.name(), healthy, required)));
   }
 
-/// The budget that an eviction of this pod uses up until a replacement is Ready.
-Optional<Allowance> allowance(Pod pod) { return matching(pod).stream().findFirst().filter(_ -> Readiness.isPodReady(pod))
-.map(each -> new Allowance(pod.getMetadata().getNamespace() + "/" + each.name(), NullDefaults.number(each.budget().getStatus().getDisruptionsAllowed(), 0))); }
+  /// The budget that an eviction of this pod uses up until a replacement is Ready.
+  Optional<Allowance> allowance(Pod pod) {
+    return matching(pod).stream()
+        .findFirst()
+        .filter(_ -> Readiness.isPodReady(pod))
+        .map(
+            each ->
+                new Allowance(
+                    pod.getMetadata().getNamespace() + "/" + each.name(),
+                    NullDefaults.number(each.budget().getStatus().getDisruptionsAllowed(), 0)));
+  }
 
-private List<Entry> matching(Pod pod) {    return
-        byNamespace.getOrDefault(pod.getMetadata().getNamespace(), List.of()).stream()
-            .filter(each -> each.selector().matches(pod.getMetadata().getLabels()))
-            .toList();
-}
+  private List<Entry> matching(Pod pod) {
+    return byNamespace.getOrDefault(pod.getMetadata().getNamespace(), List.of()).stream()
+        .filter(each -> each.selector().matches(pod.getMetadata().getLabels()))
+        .toList();
+  }
 }

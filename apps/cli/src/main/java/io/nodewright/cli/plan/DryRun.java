@@ -42,7 +42,8 @@ record DryRun(ApiClient api, PlanWarnings notices) {
         throw new Failure(withoutObject(e.line()));
       }
       notices.skip("CRD schema and the cluster's admission policies", e.line());
-      StrictJson.check(asSent(KubectlApplyMergePatch.merge(JsonYamlPrinter.object(), patch)), kind.type());
+      StrictJson.check(
+          asSent(KubectlApplyMergePatch.merge(JsonYamlPrinter.object(), patch)), kind.type());
       return asSent(merged);
     }
   }

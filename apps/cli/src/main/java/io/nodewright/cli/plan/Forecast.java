@@ -38,8 +38,15 @@ final class Forecast {
   /// The forecast counts as looping if a stage runs this often on one node, far above normal.
   private static final int MAX_RUNS_OF_A_STAGE = 50;
 
-/// Wait reasons that nothing in a forecast ends.
-private static final Set<Reason> PERMANENT = EnumSet.of(Reason.PAUSED, Reason.DISABLED, Reason.IGNORED, Reason.TAINTED, Reason.TIMED_OUT, Reason.POLICY_MISSING);
+  /// Wait reasons that nothing in a forecast ends.
+  private static final Set<Reason> PERMANENT =
+      EnumSet.of(
+          Reason.PAUSED,
+          Reason.DISABLED,
+          Reason.IGNORED,
+          Reason.TAINTED,
+          Reason.TIMED_OUT,
+          Reason.POLICY_MISSING);
 
   private final Engine engine = new Engine();
   private final DecisionCache decisionCache = new DecisionCache();
@@ -48,11 +55,12 @@ private static final Set<Reason> PERMANENT = EnumSet.of(Reason.PAUSED, Reason.DI
   private final Map<String, Decision> latest = new HashMap<>();
   private final Map<JobKey, Integer> runs = new HashMap<>();
   private final Set<String> idle = new HashSet<>();
-private final WaitReview waits; private final ForecastClock clock; private final NodeSample sample;
+  private final WaitReview waits;
+  private final ForecastClock clock;
+  private final NodeSample sample;
   private boolean midBatch;
   private int maxNodesDown;
   private int roundsWithoutJob;
-  
 
   /// @param rollouts in priority order
   /// @param unfinished the NodeWrights that are still waiting when the forecast ends
@@ -61,12 +69,15 @@ private final WaitReview waits; private final ForecastClock clock; private final
       Set<String> unfinished,
       WaitReasonLog blockers,
       WaitReasonLog waits,
-      ClosedWindowWaitLog windows, Set<List<String>> neverOpen,
+      ClosedWindowWaitLog windows,
+      Set<List<String>> neverOpen,
       int maxNodesDown) {}
 
   Forecast(ClusterModel cluster, Instant now) {
     this.cluster = cluster;
-    this.clock = new ForecastClock(cluster, now); this.waits = new WaitReview(cluster); this.sample = new NodeSample(cluster);
+    this.clock = new ForecastClock(cluster, now);
+    this.waits = new WaitReview(cluster);
+    this.sample = new NodeSample(cluster);
     cluster.jobs().removeInspections();
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
@@ -84,7 +95,11 @@ private final WaitReview waits; private final ForecastClock clock; private final
   }
 
   private Result run(Runnable afterRound) {
-    while (round() || approve() || (sample.partial() && advanceClock()) || roundWithIdle() || advanceClock()) {
+    while (round()
+        || approve()
+        || (sample.partial() && advanceClock())
+        || roundWithIdle()
+        || advanceClock()) {
       afterRound.run();
       if (++roundsWithoutJob > MAX_ROUNDS_WITHOUT_JOB) {
         throw new IllegalStateException("the forecast makes no progress");
@@ -98,7 +113,13 @@ private final WaitReview waits; private final ForecastClock clock; private final
       }
     }
     return new Result(
-        List.copyOf(logs.values()), unfinished, waits.blockers(), waits.delays(), waits.windows(), clock.neverOpen(), maxNodesDown);
+        List.copyOf(logs.values()),
+        unfinished,
+        waits.blockers(),
+        waits.delays(),
+        waits.windows(),
+        clock.neverOpen(),
+        maxNodesDown);
   }
 
   private boolean round() {
@@ -121,7 +142,8 @@ private final WaitReview waits; private final ForecastClock clock; private final
     return completeJobs() || changed;
   }
 
-  private void fastForward() { sample.update(idle);
+  private void fastForward() {
+    sample.update(idle);
     MidBatchFastForward shortcut = new MidBatchFastForward(cluster);
     Collection<Decision> decisions = midBatch ? latest.values() : List.of();
     while (!decisions.isEmpty()) {
@@ -138,9 +160,11 @@ private final WaitReview waits; private final ForecastClock clock; private final
   }
 
   private boolean performOnNodes(Decision decision) {
-    boolean changed = cluster.pods().watch(decision.nodeWright(), decision.podsWanted(), clock.now());
-    changed |= decision.workloadsWanted() && cluster.pods().listWorkloads(cluster.nodes(), clock.now());
-for (NodeActions sequence : decision.nodes()) {
+    boolean changed =
+        cluster.pods().watch(decision.nodeWright(), decision.podsWanted(), clock.now());
+    changed |=
+        decision.workloadsWanted() && cluster.pods().listWorkloads(cluster.nodes(), clock.now());
+    for (NodeActions sequence : decision.nodes()) {
       changed |= cluster.perform(sequence.actions(), clock.now());
     }
     return changed;
@@ -153,7 +177,9 @@ for (NodeActions sequence : decision.nodes()) {
   }
 
   private boolean roundWithIdle() {
-    sample.showAll(); idle.clear(); return round() || approve();
+    sample.showAll();
+    idle.clear();
+    return round() || approve();
   }
 
   /// Lists each pending approval as a wait, and assumes that it is given.
@@ -175,16 +201,26 @@ for (NodeActions sequence : decision.nodes()) {
     return approved;
   }
 
-private boolean advanceClock() { roundsWithoutJob = 0; return clock.advance(latest.values()); }
+  private boolean advanceClock() {
+    roundsWithoutJob = 0;
+    return clock.advance(latest.values());
+  }
 
-/// Repeats a decision on the whole cluster if it would act or report on more than the sample.
-private Decision decide(String nodeWright) {
-Decision decision = engine.decide(cluster.snapshot(), nodeWright, clock.now(), decisionCache);
-if (sample.partial() && (!NodeSample.suffices(decision) || waits.hasNew(decision) || cluster.pods().watchesOperator())) {
-sample.showAll(); return decide(nodeWright); }
-return decision; }
+  /// Repeats a decision on the whole cluster if it would act or report on more than the sample.
+  private Decision decide(String nodeWright) {
+    Decision decision = engine.decide(cluster.snapshot(), nodeWright, clock.now(), decisionCache);
+    if (sample.partial()
+        && (!NodeSample.suffices(decision)
+            || waits.hasNew(decision)
+            || cluster.pods().watchesOperator())) {
+      sample.showAll();
+      return decide(nodeWright);
+    }
+    return decision;
+  }
 
-private boolean reconcile(NodeWrightView view, RolloutLog log) { Decision decision = decide(view.name());
+  private boolean reconcile(NodeWrightView view, RolloutLog log) {
+    Decision decision = decide(view.name());
     if (latest.put(view.name(), decision) == null) {
       log.driftAtStart(decision.drift());
     }
@@ -202,8 +238,12 @@ private boolean reconcile(NodeWrightView view, RolloutLog log) { Decision decisi
     return changed;
   }
 
-private static boolean hasEnded(Decision decision) { return decision.status().status() == Status.COMPLETE
- || (!decision.status().waits().isEmpty() && Verdicts.perNode(decision.verdicts(), Severity.ROUTINE).stream().allMatch(each -> PERMANENT.contains(each.reason()))); }
+  private static boolean hasEnded(Decision decision) {
+    return decision.status().status() == Status.COMPLETE
+        || (!decision.status().waits().isEmpty()
+            && Verdicts.perNode(decision.verdicts(), Severity.ROUTINE).stream()
+                .allMatch(each -> PERMANENT.contains(each.reason())));
+  }
 
   private void jobCompleted(JobFacts job) {
     JobKey key = job.key();
@@ -212,7 +252,8 @@ private static boolean hasEnded(Decision decision) { return decision.status().st
       return;
     }
     roundsWithoutJob = 0;
-    clock.jobCompleted(); sample.resume();
+    clock.jobCompleted();
+    sample.resume();
     if (runs.merge(key, 1, Integer::sum) > MAX_RUNS_OF_A_STAGE) {
       throw new Failure(
           "NodeWright %s would never finish: stage %s of %s keeps repeating on node %s"

@@ -1,69 +1,129 @@
 package io.nodewright.cli.plan;
 
-import java.util.stream.Stream;
 import io.nodewright.engine.Decision;
-import java.util.Set;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import io.nodewright.engine.maintenance.Window;
-import java.time.Instant;
-import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.Window;
+import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-/// The time of a forecast. It moves only when nodes wait for a MaintenancePolicy, and then straight to the end of the shortest wait.
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The time of a forecast. It moves only when nodes wait for a MaintenancePolicy, and then straight
+/// to the end of the shortest wait.
 final class ForecastClock {
-/// Limits the search for a time at which the windows of several policies overlap.
-private static final int MAX_OPENINGS = 10_000;
-private static final Duration HORIZON = Duration.ofDays(50 * 365);
+  /// Limits the search for a time at which the windows of several policies overlap.
+  private static final int MAX_OPENINGS = 10_000;
 
-/// Ends a forecast in which slots keep expiring while no Job runs.
-private static final int MAX_JUMPS_WITHOUT_JOB = 10_000;
+  private static final Duration HORIZON = Duration.ofDays(50 * 365);
 
-private final ClusterModel cluster;
+  /// Ends a forecast in which slots keep expiring while no Job runs.
+  private static final int MAX_JUMPS_WITHOUT_JOB = 10_000;
 
-/// Sets of policies whose windows have opened without letting a node start.
-private final Set<List<String>> tried = new HashSet<>();
-private final Set<List<String>> neverOpen = new LinkedHashSet<>();
-private Instant now; private int jumps;
+  private final ClusterModel cluster;
 
-ForecastClock(ClusterModel cluster, Instant now) { this.cluster = cluster; this.now = now; }
+  /// Sets of policies whose windows have opened without letting a node start.
+  private final Set<List<String>> tried = new HashSet<>();
 
-Instant now() { return now; }
+  private final Set<List<String>> neverOpen = new LinkedHashSet<>();
+  private Instant now;
+  private int jumps;
 
-/// The sets of policies that share a waiting node, and for which no common opening was found.
-Set<List<String>> neverOpen() { return neverOpen; }
+  ForecastClock(ClusterModel cluster, Instant now) {
+    this.cluster = cluster;
+    this.now = now;
+  }
 
-void jobCompleted() { tried.clear(); jumps = 0; }
+  Instant now() {
+    return now;
+  }
 
-/// Returns false if waiting would not help any of these decisions.
-boolean advance(Collection<Decision> decisions) {
-if (cluster.maintenance().all().isEmpty() || ++jumps > MAX_JUMPS_WITHOUT_JOB) { return false; }
-List<List<String>> awaited = decisions.stream().flatMap(ForecastClock::waitingNodes).map(cluster.nodes()::get).map(cluster.maintenance()::selecting).distinct().toList();
-Instant next = cluster.maintenance().nextSlotExpiry(now).filter(_ -> !awaited.isEmpty() || soakHoldsBatch()).orElse(Instant.MAX);
-List<String> opened = List.of();
-for (List<String> policies : awaited) {
-Instant opening = tried.contains(policies) || neverOpen.contains(policies) ? Instant.MAX : commonOpening(policies);
-if (opening.isAfter(now) && opening.isBefore(next)) { next = opening; opened = policies; } }
-if (next.equals(Instant.MAX)) { return false; }
-if (opened.isEmpty()) { tried.clear(); // the slot that expires may be what they lacked
-} else { tried.add(opened); }
-now = next; return true; }
+  /// The sets of policies that share a waiting node, and for which no common opening was found.
+  Set<List<String>> neverOpen() {
+    return neverOpen;
+  }
 
-private static Stream<String> waitingNodes(Decision decision) {
-return Stream.concat(decision.slotsWanted().stream(), decision.verdicts().stream().filter(each -> each.reason() == Verdict.Reason.MAINTENANCE_WINDOW).map(Verdict::node)); }
+  void jobCompleted() {
+    tried.clear();
+    jumps = 0;
+  }
 
-private boolean soakHoldsBatch() { return cluster.nodes().visible().values().stream().flatMap(node -> node.verifications().values().stream()).anyMatch(each -> each.terms().holdBatch()); }
+  /// Returns false if waiting would not help any of these decisions.
+  boolean advance(Collection<Decision> decisions) {
+    if (cluster.maintenance().all().isEmpty() || ++jumps > MAX_JUMPS_WITHOUT_JOB) {
+      return false;
+    }
+    List<List<String>> awaited =
+        decisions.stream()
+            .flatMap(ForecastClock::waitingNodes)
+            .map(cluster.nodes()::get)
+            .map(cluster.maintenance()::selecting)
+            .distinct()
+            .toList();
+    Instant next =
+        cluster
+            .maintenance()
+            .nextSlotExpiry(now)
+            .filter(_ -> !awaited.isEmpty() || soakHoldsBatch())
+            .orElse(Instant.MAX);
+    List<String> opened = List.of();
+    for (List<String> policies : awaited) {
+      Instant opening =
+          tried.contains(policies) || neverOpen.contains(policies)
+              ? Instant.MAX
+              : commonOpening(policies);
+      if (opening.isAfter(now) && opening.isBefore(next)) {
+        next = opening;
+        opened = policies;
+      }
+    }
+    if (next.equals(Instant.MAX)) {
+      return false;
+    }
+    if (opened.isEmpty()) {
+      tried.clear(); // the slot that expires may be what they lacked
+    } else {
+      tried.add(opened);
+    }
+    now = next;
+    return true;
+  }
 
-private Instant commonOpening(List<String> policies) {
-Instant time = now;
-for (int i = 0; i < MAX_OPENINGS && time.isBefore(now.plus(HORIZON)); i++) {
-Instant latest = time;
-for (String name : policies) { MaintenancePolicyView policy = cluster.maintenance().get(name);
-Window.State state = Window.stateOf(policy.spec().windows(), time);
-if (!state.open() && !policy.override().activeAt(time) && state.until().isAfter(latest)) { latest = state.until(); } }
-if (latest.equals(time)) { return time; }
-time = latest; }
-neverOpen.add(policies); return Instant.MAX; }
+  private static Stream<String> waitingNodes(Decision decision) {
+    return Stream.concat(
+        decision.slotsWanted().stream(),
+        decision.verdicts().stream()
+            .filter(each -> each.reason() == Verdict.Reason.MAINTENANCE_WINDOW)
+            .map(Verdict::node));
+  }
+
+  private boolean soakHoldsBatch() {
+    return cluster.nodes().visible().values().stream()
+        .flatMap(node -> node.verifications().values().stream())
+        .anyMatch(each -> each.terms().holdBatch());
+  }
+
+  private Instant commonOpening(List<String> policies) {
+    Instant time = now;
+    for (int i = 0; i < MAX_OPENINGS && time.isBefore(now.plus(HORIZON)); i++) {
+      Instant latest = time;
+      for (String name : policies) {
+        MaintenancePolicyView policy = cluster.maintenance().get(name);
+        Window.State state = Window.stateOf(policy.spec().windows(), time);
+        if (!state.open() && !policy.override().activeAt(time) && state.until().isAfter(latest)) {
+          latest = state.until();
+        }
+      }
+      if (latest.equals(time)) {
+        return time;
+      }
+      time = latest;
+    }
+    neverOpen.add(policies);
+    return Instant.MAX;
+  }
 }

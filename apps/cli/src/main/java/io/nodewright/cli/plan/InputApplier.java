@@ -1,8 +1,5 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.cel.NodeExpressions;
-import java.util.Optional;
-import java.util.Map;
 import io.nodewright.api.admission.NodeWrightRules;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.PolicyRules;
@@ -18,6 +15,7 @@ import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.cel.NodeExpressions;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.cli.plan.Plan.Change;
@@ -25,7 +23,9 @@ import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,8 +61,11 @@ final class InputApplier {
         inputPolicies.add(object.name());
       }
       Optional<String> unquoted = StrictJson.unquotedString(object.json(), kind.type());
-if (unquoted.isPresent()) { errors.add(object.source() + ": " + unquoted.get()); continue; }
-try {
+      if (unquoted.isPresent()) {
+        errors.add(object.source() + ": " + unquoted.get());
+        continue;
+      }
+      try {
         Change change =
             object.apiVersion().equals(LegacyKind.API_VERSION)
                 ? migrate(kind, object)
@@ -132,7 +135,7 @@ try {
     }
     MaintenancePolicyView old = cluster.maintenance().all().get(policy.name());
     requireValidChecks(policy, old == null ? Map.of() : old.spec().nodeChecks());
-cluster.maintenance().apply(policy);
+    cluster.maintenance().apply(policy);
     // Compare the raw specs, because a view's parsed schedules never compare equal.
     return old == null
         || !old.override().equals(policy.override())
@@ -140,14 +143,25 @@ cluster.maintenance().apply(policy);
             JSON.treeToValue(before, MaintenancePolicy.class).getSpec(), after.getSpec());
   }
 
-  /// Like the webhook, accepts a stored expression. One that may work without types is left to [HealthCheckReview].
-private static void requireValidChecks(MaintenancePolicyView policy, Map<String, String> stored) {
-policy.spec().nodeChecks().forEach((name, expression) -> { if (!stored.containsValue(expression) && !NodeExpressions.mayWorkUntyped(expression)) {
-throw new Failure("spec.healthChecks[name=%s].node: %s".formatted(name, NodeExpressions.validate(expression).orElseThrow())); } }); }
+  /// Like the webhook, accepts a stored expression. One that may work without types is left to
+  /// [HealthCheckReview].
+  private static void requireValidChecks(MaintenancePolicyView policy, Map<String, String> stored) {
+    policy
+        .spec()
+        .nodeChecks()
+        .forEach(
+            (name, expression) -> {
+              if (!stored.containsValue(expression)
+                  && !NodeExpressions.mayWorkUntyped(expression)) {
+                throw new Failure(
+                    "spec.healthChecks[name=%s].node: %s"
+                        .formatted(name, NodeExpressions.validate(expression).orElseThrow()));
+              }
+            });
+  }
 
-private <T> T afterDryRun(ManifestObject object, JsonNode before, Class<T> type) {
-    return JSON.treeToValue(
-        dryRun.apply(PlanInputKind.of(object), object.json(), before), type);
+  private <T> T afterDryRun(ManifestObject object, JsonNode before, Class<T> type) {
+    return JSON.treeToValue(dryRun.apply(PlanInputKind.of(object), object.json(), before), type);
   }
 
   private boolean applyNodeWright(ManifestObject object, JsonNode before) {

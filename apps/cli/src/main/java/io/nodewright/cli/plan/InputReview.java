@@ -1,49 +1,90 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.admission.GroupWarning;
-import java.util.stream.Stream;
 import io.nodewright.api.maintenance.PolicyWarnings;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
-import io.nodewright.engine.snapshot.NodeView;
 import java.util.Collection;
 import java.util.Collections;
-import io.nodewright.api.admission.ControlPlaneWarning;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import java.util.stream.Stream;
+
 /// Warns about the input's objects, and lists what their forecast had to assume.
 final class InputReview {
-private final ClusterModel cluster; private final InputScope input; private final PlanWarnings notices;
+  private final ClusterModel cluster;
+  private final InputScope input;
+  private final PlanWarnings notices;
 
-/// The policies with their real status, which a forecast overwrites.
-private final Collection<MaintenancePolicyView> policies;
+  /// The policies with their real status, which a forecast overwrites.
+  private final Collection<MaintenancePolicyView> policies;
 
-InputReview(ClusterModel cluster, InputScope input, PlanWarnings notices) { this.cluster = cluster; this.input = input; this.notices = notices; this.policies = cluster.maintenance().all().values(); }
+  InputReview(ClusterModel cluster, InputScope input, PlanWarnings notices) {
+    this.cluster = cluster;
+    this.input = input;
+    this.notices = notices;
+    this.policies = cluster.maintenance().all().values();
+  }
 
-void beforeForecast(Instant now) { reviewSpecs(); reviewMaintenancePolicies(now); }
+  void beforeForecast(Instant now) {
+    reviewSpecs();
+    reviewMaintenancePolicies(now);
+  }
 
-void afterForecast(Forecast.Result forecast) {
-Set<String> affected = new HashSet<>();
-for (RolloutLog log : forecast.rollouts()) { NodeWrightView view = log.nodeWright();
-if (input.concerns(view)) { log.interruptedNodes().forEach(affected::add);
-List<Plan.WaitCause> blockers = forecast.blockers().of(view.name()); blockers.forEach(each -> affected.addAll(each.nodes()));
-if (view.spec().rollout().preflight() && log.ranStages()) { notices.skip("Preflights of " + view.name(), "assumed to pass, because only a host can run them"); }
-new SchedulingSuggestions(log, blockers, cluster.nodes()).all().forEach(each -> notices.suggest(view.name() + ": " + each)); } }
-reviewPoliciesOf(affected, forecast); }
+  void afterForecast(Forecast.Result forecast) {
+    Set<String> affected = new HashSet<>();
+    for (RolloutLog log : forecast.rollouts()) {
+      NodeWrightView view = log.nodeWright();
+      if (input.concerns(view)) {
+        log.interruptedNodes().forEach(affected::add);
+        List<Plan.WaitCause> blockers = forecast.blockers().of(view.name());
+        blockers.forEach(each -> affected.addAll(each.nodes()));
+        if (view.spec().rollout().preflight() && log.ranStages()) {
+          notices.skip(
+              "Preflights of " + view.name(), "assumed to pass, because only a host can run them");
+        }
+        new SchedulingSuggestions(log, blockers, cluster.nodes())
+            .all()
+            .forEach(each -> notices.suggest(view.name() + ": " + each));
+      }
+    }
+    reviewPoliciesOf(affected, forecast);
+  }
 
-private void reviewPoliciesOf(Set<String> affected, Forecast.Result forecast) {
-Set<String> relevant = new HashSet<>();
-for (MaintenancePolicyView policy : policies) {
-boolean inInput = input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name());
-List<String> nodes = cluster.nodes().all().values().stream().filter(node -> node.linux() && policy.spec().nodeSelector().matches(node.labels())).map(NodeView::name).filter(name -> inInput || affected.contains(name) || policy.status().slots().containsKey(name)).toList();
-new HealthCheckReview(cluster.nodes(), notices).review(policy, nodes);
-if (!nodes.isEmpty()) { relevant.add(policy.name()); } }
-forecast.neverOpen().stream().filter(names -> !Collections.disjoint(names, relevant)).forEach(names -> notices.warn(String.join(", ", names) + ": no time was found at which all of these MaintenancePolicies are open; a node that they share needs that, so make their windows overlap")); }
+  private void reviewPoliciesOf(Set<String> affected, Forecast.Result forecast) {
+    Set<String> relevant = new HashSet<>();
+    for (MaintenancePolicyView policy : policies) {
+      boolean inInput = input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name());
+      List<String> nodes =
+          cluster.nodes().all().values().stream()
+              .filter(node -> node.linux() && policy.spec().nodeSelector().matches(node.labels()))
+              .map(NodeView::name)
+              .filter(
+                  name ->
+                      inInput
+                          || affected.contains(name)
+                          || policy.status().slots().containsKey(name))
+              .toList();
+      new HealthCheckReview(cluster.nodes(), notices).review(policy, nodes);
+      if (!nodes.isEmpty()) {
+        relevant.add(policy.name());
+      }
+    }
+    forecast.neverOpen().stream()
+        .filter(names -> !Collections.disjoint(names, relevant))
+        .forEach(
+            names ->
+                notices.warn(
+                    String.join(", ", names)
+                        + ": no time was found at which all of these MaintenancePolicies are open; a node that they share needs that, so make their windows overlap"));
+  }
 
   private void reviewSpecs() {
-    
+
     Collection<NodeWrightView> all = cluster.nodeWrights().all().values();
     ControlPlaneWarning controlPlane =
         new ControlPlaneWarning(
@@ -53,7 +94,7 @@ forecast.neverOpen().stream().filter(names -> !Collections.disjoint(names, relev
             cluster.policies()::find);
     for (NodeWrightView view : all) {
       Set<String> nodes = cluster.nodes().selectedBy(view).keySet();
-      
+
       if (input.concerns(view)) {
         RiskWarnings.of(view, nodes.size())
             .forEach(risk -> notices.warn(view.name() + ": " + risk));
@@ -61,8 +102,9 @@ forecast.neverOpen().stream().filter(names -> !Collections.disjoint(names, relev
                 view.inEffect(cluster.revisions().all().values()),
                 cluster.snapshot().revisionsOf(view))
             .forEach(risk -> notices.warn(view.name() + ": " + risk));
-        GroupWarning.of(view, cluster.nodes().all().values()).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
-controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
+        GroupWarning.of(view, cluster.nodes().all().values())
+            .ifPresent(risk -> notices.warn(view.name() + ": " + risk));
+        controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk));
         for (NodeWrightView other : all) {
           RiskWarnings.barrier(view, other)
               .or(() -> RiskWarnings.barrier(other, view))
@@ -82,5 +124,4 @@ controlPlane.of(view).ifPresent(risk -> notices.warn(view.name() + ": " + risk))
       }
     }
   }
-
 }

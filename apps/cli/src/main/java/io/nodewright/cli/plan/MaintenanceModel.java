@@ -1,19 +1,18 @@
 package io.nodewright.cli.plan;
 
-import java.util.Comparator;
-import io.nodewright.engine.rollout.Budget;
-import io.nodewright.engine.maintenance.Guardrails;
-import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.api.node.NodePatches;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.maintenance.Allocation;
+import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
-import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeView;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,23 +50,56 @@ final class MaintenanceModel {
     return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
-/// When the next slot's phase ends by itself.
-Optional<Instant> nextSlotExpiry(Instant now) {
-return all().values().stream().flatMap(policy -> policy.status().slots().values().stream().map(slot -> expiry(policy, slot)))
- .filter(time -> time.isAfter(now) && time.isBefore(Instant.MAX)).min(Comparator.naturalOrder()); }
+  /// When the next slot's phase ends by itself.
+  Optional<Instant> nextSlotExpiry(Instant now) {
+    return all().values().stream()
+        .flatMap(
+            policy -> policy.status().slots().values().stream().map(slot -> expiry(policy, slot)))
+        .filter(time -> time.isAfter(now) && time.isBefore(Instant.MAX))
+        .min(Comparator.naturalOrder());
+  }
 
-/// The names of the policies that select the node.
-List<String> selecting(NodeView node) { return all().values().stream().filter(policy -> policy.spec().nodeSelector().matches(node.labels())).map(MaintenancePolicyView::name).toList(); }
+  /// The names of the policies that select the node.
+  List<String> selecting(NodeView node) {
+    return all().values().stream()
+        .filter(policy -> policy.spec().nodeSelector().matches(node.labels()))
+        .map(MaintenancePolicyView::name)
+        .toList();
+  }
 
-MaintenancePolicyView get(String name) { return policies.find(name).orElseThrow(); }
+  MaintenancePolicyView get(String name) {
+    return policies.find(name).orElseThrow();
+  }
 
-/// Turns each `maxUnavailable` into a count, so that it stays the same in a [NodeSample].
-void resolveBudgets(Collection<NodeView> nodes) {
-for (MaintenancePolicyView policy : all().values()) { Guardrails spec = policy.spec();
-if (spec.maxUnavailable() instanceof Budget.Percent percent) {
-int selected = (int) nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).count();
-apply(new MaintenancePolicyView(policy.name(), policy.uid(), policy.resourceVersion(), policy.generation(), spec.toBuilder().maxUnavailable(new Budget.Count(percent.ceiling(selected))).build(), policy.problems(), policy.override(), policy.status(), policy.readError())); } } }
+  /// Turns each `maxUnavailable` into a count, so that it stays the same in a [NodeSample].
+  void resolveBudgets(Collection<NodeView> nodes) {
+    for (MaintenancePolicyView policy : all().values()) {
+      Guardrails spec = policy.spec();
+      if (spec.maxUnavailable() instanceof Budget.Percent percent) {
+        int selected =
+            (int) nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).count();
+        apply(
+            new MaintenancePolicyView(
+                policy.name(),
+                policy.uid(),
+                policy.resourceVersion(),
+                policy.generation(),
+                spec.toBuilder()
+                    .maxUnavailable(new Budget.Count(percent.ceiling(selected)))
+                    .build(),
+                policy.problems(),
+                policy.override(),
+                policy.status(),
+                policy.readError()));
+      }
+    }
+  }
 
-private Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) { return switch (slot.phase()) {
-case SOAKING -> slot.since().plus(policy.spec().soak()); case REVOKED, MISSING -> deadline; case CLAIMED, WORKING, UNHEALTHY -> Instant.MAX; }; }
+  private Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) {
+    return switch (slot.phase()) {
+      case SOAKING -> slot.since().plus(policy.spec().soak());
+      case REVOKED, MISSING -> deadline;
+      case CLAIMED, WORKING, UNHEALTHY -> Instant.MAX;
+    };
+  }
 }

@@ -1,7 +1,5 @@
 package io.nodewright.cli.plan;
 
-import java.util.Collections;
-import org.jspecify.annotations.Nullable;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
@@ -19,6 +17,7 @@ import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonPointer;
 
 /// The nodes of a forecast. The patches that the operator would send are applied to them.
@@ -35,7 +35,8 @@ final class NodeModel {
   private final Map<String, Node> objects = new HashMap<>();
   private final SnapshotCachingMap<NodeView> views = new SnapshotCachingMap<>();
   private final SnapshotCachingMap<NodeView> visible = new SnapshotCachingMap<>();
-private final Set<String> cordoned = new HashSet<>(); private @Nullable Set<String> cordonedCopy;
+  private final Set<String> cordoned = new HashSet<>();
+  private @Nullable Set<String> cordonedCopy;
 
   void add(Node node) {
     // Drop fields to save memory: images are most of a Node's size, and managedFields matter only
@@ -56,13 +57,19 @@ private final Set<String> cordoned = new HashSet<>(); private @Nullable Set<Stri
   }
 
   /// The nodes that the engine is shown; see [NodeSample].
-SortedMap<String, NodeView> visible() { return visible.all(); }
+  SortedMap<String, NodeView> visible() {
+    return visible.all();
+  }
 
-void hide(String name) { visible.remove(name); }
+  void hide(String name) {
+    visible.remove(name);
+  }
 
-void show(String name) { visible.put(name, get(name)); }
+  void show(String name) {
+    visible.put(name, get(name));
+  }
 
-NodeView get(String name) {
+  NodeView get(String name) {
     return views.find(name).orElseThrow();
   }
 
@@ -76,7 +83,12 @@ NodeView get(String name) {
   }
 
   /// The nodes that are cordoned for a rollout.
-Set<String> cordoned() { if (cordonedCopy == null) { cordonedCopy = Collections.unmodifiableSet(new HashSet<>(cordoned)); } return cordonedCopy; }
+  Set<String> cordoned() {
+    if (cordonedCopy == null) {
+      cordonedCopy = Collections.unmodifiableSet(new HashSet<>(cordoned));
+    }
+    return cordonedCopy;
+  }
 
   void patch(String name, JsonPatch patch) {
     Node node = object(name);
@@ -120,12 +132,17 @@ Set<String> cordoned() { if (cordonedCopy == null) { cordonedCopy = Collections.
 
   private void refresh(Node node) {
     NodeView view = reader.of(node);
-    views.put(view.name(), view); visible.put(view.name(), view); int before = cordoned.size();
+    views.put(view.name(), view);
+    visible.put(view.name(), view);
+    int before = cordoned.size();
     if (view.records().values().stream().anyMatch(NodeRecord::cordons)) {
       cordoned.add(view.name());
     } else {
       cordoned.remove(view.name());
-    } if (cordoned.size() != before) { cordonedCopy = null; }
+    }
+    if (cordoned.size() != before) {
+      cordonedCopy = null;
+    }
   }
 
   private static NodeCondition condition(String type, boolean holds, Instant since) {

@@ -22,7 +22,8 @@ public record Plan(
     List<WaitCause> drift,
     List<NextWindows> windows,
     List<String> warnings,
-    List<String> unchecked, List<String> suggestions) {
+    List<String> unchecked,
+    List<String> suggestions) {
 
   /// Totals over all rollouts.
   ///
@@ -59,7 +60,7 @@ public record Plan(
   ///
   /// @param finishes whether it completes once the pods that block drains are gone
   /// @param batches for a rolling strategy, only the order in which nodes start
-public record Rollout(
+  public record Rollout(
       String nodeWright,
       boolean finishes,
       int selected,
@@ -67,7 +68,8 @@ public record Rollout(
       List<String> leaving,
       List<Group> groups,
       List<Batch> batches,
-      List<Eviction> evictions, Scheduling scheduling) {}
+      List<Eviction> evictions,
+      Scheduling scheduling) {}
 
   /// Nodes that run the same stages and interrupts.
   ///

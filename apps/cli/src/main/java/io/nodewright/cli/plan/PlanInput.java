@@ -19,7 +19,10 @@ import java.util.TreeSet;
 /// @param skippedKinds kinds in the files that were skipped because they belong to other API groups
 /// @param kustomizeCommands for each kustomization that was skipped, the command that includes it
 public record PlanInput(
-    List<ManifestObject> objects, SortedSet<String> deletions, SortedSet<String> skippedKinds, List<String> kustomizeCommands) {
+    List<ManifestObject> objects,
+    SortedSet<String> deletions,
+    SortedSet<String> skippedKinds,
+    List<String> kustomizeCommands) {
 
   /// Reads files, directories and stdin.
   ///
@@ -27,10 +30,15 @@ public record PlanInput(
   public static PlanInput read(List<String> files, List<String> deletions) {
     List<ManifestObject> objects = new ArrayList<>();
     SortedSet<String> skipped = new TreeSet<>();
-    List<ManifestFile> all = files.stream().flatMap(name -> ManifestFile.read(name).stream()).distinct().toList();
-List<Kustomization> kustomizations = all.stream().flatMap(file -> Kustomization.of(file).stream()).toList();
-List<String> commands = kustomizations.stream().map(Kustomization::command).toList();
-for (ManifestFile file : all) { if (kustomizations.stream().anyMatch(each -> each.owns(file))) { continue; }
+    List<ManifestFile> all =
+        files.stream().flatMap(name -> ManifestFile.read(name).stream()).distinct().toList();
+    List<Kustomization> kustomizations =
+        all.stream().flatMap(file -> Kustomization.of(file).stream()).toList();
+    List<String> commands = kustomizations.stream().map(Kustomization::command).toList();
+    for (ManifestFile file : all) {
+      if (kustomizations.stream().anyMatch(each -> each.owns(file))) {
+        continue;
+      }
       for (ManifestObject object : ManifestObject.parse(file)) {
         if (relevant(object)) {
           objects.add(object);
@@ -40,7 +48,11 @@ for (ManifestFile file : all) { if (kustomizations.stream().anyMatch(each -> eac
       }
     }
     if (objects.isEmpty() && !files.isEmpty()) {
-      throw new Failure("the input has nothing to plan; " + (commands.isEmpty() ? "expected " + PlanInputKind.expected() : "to build its kustomization, run: " + commands.getFirst()));
+      throw new Failure(
+          "the input has nothing to plan; "
+              + (commands.isEmpty()
+                  ? "expected " + PlanInputKind.expected()
+                  : "to build its kustomization, run: " + commands.getFirst()));
     }
     requireUniqueNames(objects, deletions);
     objects.sort(Comparator.comparing(PlanInputKind::of));

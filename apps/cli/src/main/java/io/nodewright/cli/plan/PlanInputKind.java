@@ -1,10 +1,10 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.api.v1alpha1.DeploymentPolicy;
-import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.LegacyKind;
+import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.migrate.ManifestObject;
 import java.util.stream.Collectors;
@@ -50,9 +50,12 @@ enum PlanInputKind {
   }
 
   String kind() {
-    return type.getSimpleName(); }
+    return type.getSimpleName();
+  }
 
-Class<?> type() { return type; }
+  Class<?> type() {
+    return type;
+  }
 
   String path() {
     return "/apis/" + Keys.GROUP_VERSION + "/" + plural;

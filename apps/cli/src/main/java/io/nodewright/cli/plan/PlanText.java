@@ -1,8 +1,8 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.cli.console.OutputFormat;
 import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Scheduling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,8 @@ public final class PlanText {
             .map(each -> each.maintenancePolicy() + ": " + String.join(", ", each.openings()))
             .toList());
     text.section("Warnings", plan.warnings());
-    text.section("Suggestions", plan.suggestions()); text.section("Unchecked", plan.unchecked());
+    text.section("Suggestions", plan.suggestions());
+    text.section("Unchecked", plan.unchecked());
     plan.rollouts().forEach(rollout -> text.rollout(rollout, plan));
     return text.lines;
   }
@@ -45,12 +46,14 @@ public final class PlanText {
         (int) plan.drift().stream().flatMap(each -> each.nodes().stream()).distinct().count();
     if (!sum.changes() && drifted > 0) {
       lines.add("No changes, but drift was found on %s.".formatted(count(drifted, "node")));
-    } else if (!sum.changes() && sum.nodes() > 0) { lines.add("The input changes nothing, but other NodeWrights have work left."); } else if (!sum.changes()) {
+    } else if (!sum.changes() && sum.nodes() > 0) {
+      lines.add("The input changes nothing, but other NodeWrights have work left.");
+    } else if (!sum.changes()) {
       lines.add(
           plan.blockers().isEmpty() ? "No changes." : "No changes, but existing work is blocked.");
     }
     if (sum.nodes() > 0) {
-totals(plan);
+      totals(plan);
     } else if (sum.changes()) {
       lines.add("Plan: no stage runs on any node.");
     }
@@ -65,28 +68,50 @@ totals(plan);
             each -> lines.add("  %s %s: %s".formatted(each.kind(), each.name(), each.change())));
   }
 
-  private void totals(Plan plan) { Plan.Summary sum = plan.summary();
+  private void totals(Plan plan) {
+    Plan.Summary sum = plan.summary();
+    lines.add(
+        "%s: %s in %s; %s, %s, %s; %s."
+            .formatted(
+                sum.changes() ? "Plan" : "Work of other NodeWrights",
+                count(sum.nodes(), "node"),
+                steps(plan),
+                count(sum.reboots(), "reboot"),
+                count(sum.serviceRestarts(), "service restart"),
+                count(sum.evictions(), "eviction"),
+                sum.maxNodesDown() == 0
+                    ? "no new cordons"
+                    : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
+    List<String> others =
+        plan.rollouts().stream()
+            .filter(each -> !each.groups().isEmpty() && !inInput(each, plan))
+            .map(Plan.Rollout::nodeWright)
+            .toList();
+    if (sum.changes() && !others.isEmpty()) {
       lines.add(
-          "%s: %s in %s; %s, %s, %s; %s.".formatted(sum.changes() ? "Plan" : "Work of other NodeWrights",
-                  count(sum.nodes(), "node"),
-                  steps(plan),
-                  count(sum.reboots(), "reboot"),
-                  count(sum.serviceRestarts(), "service restart"),
-                  count(sum.evictions(), "eviction"),
-                  sum.maxNodesDown() == 0
-                      ? "no new cordons"
-                      : "at most " + count(sum.maxNodesDown(), "node") + " down at once"));
-List<String> others = plan.rollouts().stream().filter(each -> !each.groups().isEmpty() && !inInput(each, plan)).map(Plan.Rollout::nodeWright).toList();
-if (sum.changes() && !others.isEmpty()) { lines.add("These counts include NodeWrights that are not in the input: " + names(others) + "."); } }
+          "These counts include NodeWrights that are not in the input: " + names(others) + ".");
+    }
+  }
 
-private static String steps(Plan plan) { int count = plan.summary().batches(); String batches = count + (count == 1 ? " batch" : " batches");
-int rolling = (int) plan.rollouts().stream().filter(each -> each.scheduling().rolling() && !each.groups().isEmpty()).count();
-if (rolling == 0) { return batches; }
-return (count == 0 ? "" : batches + " and ") + count(rolling, "rolling update"); }
+  private static String steps(Plan plan) {
+    int count = plan.summary().batches();
+    String batches = count + (count == 1 ? " batch" : " batches");
+    int rolling =
+        (int)
+            plan.rollouts().stream()
+                .filter(each -> each.scheduling().rolling() && !each.groups().isEmpty())
+                .count();
+    if (rolling == 0) {
+      return batches;
+    }
+    return (count == 0 ? "" : batches + " and ") + count(rolling, "rolling update");
+  }
 
-private static boolean inInput(Plan.Rollout rollout, Plan plan) { return new InputScope(plan.resources()).has(PlanInputKind.NODEWRIGHT, rollout.nodeWright()); }
+  private static boolean inInput(Plan.Rollout rollout, Plan plan) {
+    return new InputScope(plan.resources()).has(PlanInputKind.NODEWRIGHT, rollout.nodeWright());
+  }
 
-private void section(String title, List<String> rows) {
+  private void section(String title, List<String> rows) {
     if (!rows.isEmpty()) {
       lines.add("");
       lines.add(title + ":");
@@ -134,7 +159,9 @@ private void section(String title, List<String> rows) {
       lines.add("  Leaving scope: " + names(rollout.leaving()));
     }
     rollout.groups().forEach(this::group);
-    if (!rollout.batches().isEmpty()) { schedule(rollout); }
+    if (!rollout.batches().isEmpty()) {
+      schedule(rollout);
+    }
     Map<String, List<String>> pods = new LinkedHashMap<>();
     for (Plan.Eviction pod : rollout.evictions()) {
       pods.computeIfAbsent(pod.node(), _ -> new ArrayList<>())
@@ -147,12 +174,28 @@ private void section(String title, List<String> rows) {
             .toList());
   }
 
-  private void schedule(Plan.Rollout rollout) { Scheduling scheduling = rollout.scheduling();
-if (scheduling.leastDisruptive()) { lines.add("  Node order: least disruptive first, by today's pods; it changes as pods move"); }
-if (!scheduling.groupBy().isEmpty()) { lines.add("  Grouped by: " + scheduling.groupBy()); }
-if (scheduling.rolling()) { lines.add("  Start order, as slots become free: " + names(rollout.batches().stream().flatMap(each -> each.nodes().stream()).toList())); } else { list( "Batches", IntStream.range(0, rollout.batches().size()) .mapToObj(i -> batch(i + 1, rollout.batches().get(i))) .toList()); } }
+  private void schedule(Plan.Rollout rollout) {
+    Scheduling scheduling = rollout.scheduling();
+    if (scheduling.leastDisruptive()) {
+      lines.add("  Node order: least disruptive first, by today's pods; it changes as pods move");
+    }
+    if (!scheduling.groupBy().isEmpty()) {
+      lines.add("  Grouped by: " + scheduling.groupBy());
+    }
+    if (scheduling.rolling()) {
+      lines.add(
+          "  Start order, as slots become free: "
+              + names(rollout.batches().stream().flatMap(each -> each.nodes().stream()).toList()));
+    } else {
+      list(
+          "Batches",
+          IntStream.range(0, rollout.batches().size())
+              .mapToObj(i -> batch(i + 1, rollout.batches().get(i)))
+              .toList());
+    }
+  }
 
-private void group(Plan.Group group) {
+  private void group(Plan.Group group) {
     lines.add(
         "  Stages on %s (%s):"
             .formatted(count(group.nodes().size(), "node"), names(group.nodes())));

@@ -1,7 +1,7 @@
 package io.nodewright.cli.plan;
 
-import java.util.ArrayList;
 import io.nodewright.cli.cluster.ApiFailure;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 final class PlanWarnings {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<String> relayed = new LinkedHashSet<>();
-  private final Set<String> unchecked = new LinkedHashSet<>(); private final List<String> suggestions = new ArrayList<>();
+  private final Set<String> unchecked = new LinkedHashSet<>();
+  private final List<String> suggestions = new ArrayList<>();
 
   void warn(String message) {
     warnings.add(message);
@@ -59,7 +60,11 @@ final class PlanWarnings {
     return List.copyOf(unchecked);
   }
 
-void suggest(String message) { suggestions.add(message); }
+  void suggest(String message) {
+    suggestions.add(message);
+  }
 
-List<String> suggestions() { return List.copyOf(suggestions); }
+  List<String> suggestions() {
+    return List.copyOf(suggestions);
+  }
 }

@@ -1,24 +1,19 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.api.admission.ControlPlaneWarning;
-import io.nodewright.api.maintenance.PolicyWarnings;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.OperatorDiscovery;
 import io.nodewright.cli.cluster.RevisionClient;
 import io.nodewright.engine.lifecycle.Interrupt;
-import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Reads the cluster, applies the input to a model of it, runs the forecast and summarizes the
 /// result.
@@ -30,8 +25,9 @@ public final class Planner {
   private final PlanWarnings notices = new PlanWarnings();
   private final StoredResources stored;
   private final ClusterModel cluster;
-  
-  private final InputScope scope; private final PodReader pods;
+
+  private final InputScope scope;
+  private final PodReader pods;
   private final Map<String, Set<String>> selected = new HashMap<>();
   private final Map<String, Set<String>> selectedBefore = new HashMap<>();
 
@@ -39,10 +35,12 @@ public final class Planner {
     this.api = api;
     this.namespace = operators.namespace();
     this.stored = new StoredResources(api, notices);
-    this.pods = new PodReader(api, namespace, notices); this.cluster = new ClusterReader(api, stored, notices).read(operators, pods);
+    this.pods = new PodReader(api, namespace, notices);
+    this.cluster = new ClusterReader(api, stored, notices).read(operators, pods);
     Map<String, NodeWrightView> before = cluster.nodeWrights().all();
-    this.scope = new InputScope(
-        new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input));
+    this.scope =
+        new InputScope(
+            new InputApplier(stored, cluster, new DryRun(api, notices), notices).apply(input));
     notices.tryRead(
         "Approvals and rollbacks",
         () ->
@@ -50,10 +48,19 @@ public final class Planner {
                 .forSnapshot(cluster.nodeWrights().all().values())
                 .values()
                 .forEach(cluster.revisions()::add));
-    before.forEach((name, view) -> selectedBefore.put(name, cluster.nodes().selectedBy(view).keySet()));
-cluster.nodeWrights().all().forEach((name, view) -> selected.put(name, cluster.nodes().selectedBy(view).keySet()));
-input.kustomizeCommands().forEach(command -> notices.skip("Kustomize's patches and other resources", "to include them, run: " + command));
-if (!input.skippedKinds().isEmpty()) {
+    before.forEach(
+        (name, view) -> selectedBefore.put(name, cluster.nodes().selectedBy(view).keySet()));
+    cluster
+        .nodeWrights()
+        .all()
+        .forEach((name, view) -> selected.put(name, cluster.nodes().selectedBy(view).keySet()));
+    input
+        .kustomizeCommands()
+        .forEach(
+            command ->
+                notices.skip(
+                    "Kustomize's patches and other resources", "to include them, run: " + command));
+    if (!input.skippedKinds().isEmpty()) {
       notices.skip("Other kinds in the input", String.join(", ", input.skippedKinds()));
     }
   }
@@ -67,17 +74,26 @@ if (!input.skippedKinds().isEmpty()) {
   }
 
   private Plan plan(Instant now) {
-InputReview review = new InputReview(cluster, scope, notices); review.beforeForecast(now);
-Forecast.Result forecast = new Forecast(cluster, now).run(); review.afterForecast(forecast); return report(forecast, now); }
+    InputReview review = new InputReview(cluster, scope, notices);
+    review.beforeForecast(now);
+    Forecast.Result forecast = new Forecast(cluster, now).run();
+    review.afterForecast(forecast);
+    return report(forecast, now);
+  }
 
-private Plan report(Forecast.Result forecast, Instant now) { RelatedBlockers related = new RelatedBlockers(cluster, scope, forecast);
+  private Plan report(Forecast.Result forecast, Instant now) {
+    RelatedBlockers related = new RelatedBlockers(cluster, scope, forecast);
     List<Plan.Rollout> rollouts = new ArrayList<>();
     List<Plan.WaitCause> blockers = new ArrayList<>();
     List<Plan.WaitCause> waits = new ArrayList<>();
     List<Plan.WaitCause> drift = new ArrayList<>();
-boolean changes = !scope.changed().resources().isEmpty(); String level = restrictivePodSecurity().orElse("");
-for (RolloutLog log : forecast.rollouts()) { NodeWrightView view = log.nodeWright(); List<Plan.WaitCause> own = blockers(log, forecast, related, level);
-if (!scope.concerns(view) && !log.ranStages() && own.isEmpty()) {        continue;
+    boolean changes = !scope.changed().resources().isEmpty();
+    String level = restrictivePodSecurity().orElse("");
+    for (RolloutLog log : forecast.rollouts()) {
+      NodeWrightView view = log.nodeWright();
+      List<Plan.WaitCause> own = blockers(log, forecast, related, level);
+      if (!scope.concerns(view) && !log.ranStages() && own.isEmpty()) {
+        continue;
       }
       if (policyUnreadable(view)) {
         notices.skip(
@@ -85,26 +101,42 @@ if (!scope.concerns(view) && !log.ranStages() && own.isEmpty()) {        continu
             "its DeploymentPolicy cannot be read; add it to the input");
         continue;
       }
-changes |= scope.concerns(view) && log.ranStages(); rollouts.add(rollout(log, !forecast.unfinished().contains(view.name()))); blockers.addAll(own);
-forecast.waits().of(view.name()).stream().filter(wait -> own.stream().noneMatch(each -> each.reason().equals(wait.reason()))).forEach(waits::add); drift.addAll(log.drift()); }
+      changes |= scope.concerns(view) && log.ranStages();
+      rollouts.add(rollout(log, !forecast.unfinished().contains(view.name())));
+      blockers.addAll(own);
+      forecast.waits().of(view.name()).stream()
+          .filter(wait -> own.stream().noneMatch(each -> each.reason().equals(wait.reason())))
+          .forEach(waits::add);
+      drift.addAll(log.drift());
+    }
     return new Plan(
-        summary(changes, rollouts, forecast), scope.resources(),
+        summary(changes, rollouts, forecast),
+        scope.resources(),
         rollouts,
         blockers,
         waits,
         drift,
         forecast.windows().of(rollouts.stream().map(Plan.Rollout::nodeWright).toList(), now),
         notices.warnings(),
-        notices.unchecked(), notices.suggestions());
+        notices.unchecked(),
+        notices.suggestions());
   }
 
-/// @param podSecurity the restrictive level that the operator's namespace enforces, or empty
-private List<Plan.WaitCause> blockers(RolloutLog log, Forecast.Result forecast, RelatedBlockers related, String podSecurity) {
-NodeWrightView view = log.nodeWright(); List<Plan.WaitCause> found = new ArrayList<>();
-if (!podSecurity.isEmpty() && log.ranStages()) { found.add(podSecurity(view, podSecurity)); }
-found.addAll(forecast.blockers().of(view.name()));
-found.addAll(ReplacementReview.of(view.name(), cluster, pods, related.awaits(view) ? notices : new PlanWarnings()));
-found.removeIf(each -> !related.includes(view, each)); return found; }
+  /// @param podSecurity the restrictive level that the operator's namespace enforces, or empty
+  private List<Plan.WaitCause> blockers(
+      RolloutLog log, Forecast.Result forecast, RelatedBlockers related, String podSecurity) {
+    NodeWrightView view = log.nodeWright();
+    List<Plan.WaitCause> found = new ArrayList<>();
+    if (!podSecurity.isEmpty() && log.ranStages()) {
+      found.add(podSecurity(view, podSecurity));
+    }
+    found.addAll(forecast.blockers().of(view.name()));
+    found.addAll(
+        ReplacementReview.of(
+            view.name(), cluster, pods, related.awaits(view) ? notices : new PlanWarnings()));
+    found.removeIf(each -> !related.includes(view, each));
+    return found;
+  }
 
   private boolean policyUnreadable(NodeWrightView view) {
     String policy = view.spec().deploymentPolicy();
@@ -125,7 +157,8 @@ found.removeIf(each -> !related.includes(view, each)); return found; }
         old.stream().filter(node -> log.nodeWright().deleting() || !nodes.contains(node)).toList(),
         log.groups(),
         log.batches(),
-        cluster.pods().evictions(name), log.nodeWright().spec().rollout().scheduling());
+        cluster.pods().evictions(name),
+        log.nodeWright().spec().rollout().scheduling());
   }
 
   private Optional<String> restrictivePodSecurity() {
@@ -157,7 +190,10 @@ found.removeIf(each -> !related.includes(view, each)); return found; }
     return new Plan.Summary(
         changes,
         (int) groups.stream().flatMap(each -> each.nodes().stream()).distinct().count(),
-        rollouts.stream().filter(each -> !each.scheduling().rolling()).mapToInt(each -> each.batches().size()).sum(),
+        rollouts.stream()
+            .filter(each -> !each.scheduling().rolling())
+            .mapToInt(each -> each.batches().size())
+            .sum(),
         interrupts(groups, Interrupt.Type.REBOOT),
         interrupts(groups, Interrupt.Type.SERVICE)
             + interrupts(groups, Interrupt.Type.RESTART_ALL_SERVICES),

@@ -1,13 +1,12 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.pod.ExhaustedBudget;
-import java.util.function.Supplier;
-import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.drain.DrainBlocker;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.Refused;
+import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -25,41 +24,54 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// The workload pods of a forecast. Evicted pods disappear at once and are not rescheduled.
 final class PodModel {
   private final Function<String, List<PodView>> podsOfNode;
-  private final Function<PodRef, Optional<DisruptionBudgets.Denial>> denials; private final Supplier<List<ExhaustedBudget>> exhaustedBudgets; private final SnapshotCachingMap<List<Workloads.Member>> workloads = new SnapshotCachingMap<>();
+  private final Function<PodRef, Optional<DisruptionBudgets.Denial>> denials;
+  private final Supplier<List<ExhaustedBudget>> exhaustedBudgets;
+  private final SnapshotCachingMap<List<Workloads.Member>> workloads = new SnapshotCachingMap<>();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<String, Set<String>> watched = new HashMap<>();
   private final SortedMap<String, List<Refused>> refused = new TreeMap<>();
   private final Map<String, List<Plan.Eviction>> evictions = new HashMap<>();
 
-  private final Map<String, List<Evicted>> permitted = new HashMap<>(); private boolean workloadsListed;
+  private final Map<String, List<Evicted>> permitted = new HashMap<>();
+  private boolean workloadsListed;
 
-/// @param down the nodes that were cordoned for a rollout at the time
-record Evicted(PodRef pod, String node, Set<String> down) {}
+  /// @param down the nodes that were cordoned for a rollout at the time
+  record Evicted(PodRef pod, String node, Set<String> down) {}
 
-PodModel(
+  PodModel(
       Function<String, List<PodView>> podsOfNode,
-      Function<PodRef, Optional<DisruptionBudgets.Denial>> denials, Supplier<List<ExhaustedBudget>> exhaustedBudgets) { this.exhaustedBudgets = exhaustedBudgets;
+      Function<PodRef, Optional<DisruptionBudgets.Denial>> denials,
+      Supplier<List<ExhaustedBudget>> exhaustedBudgets) {
+    this.exhaustedBudgets = exhaustedBudgets;
     this.podsOfNode = podsOfNode;
     this.denials = denials;
   }
 
   /// Includes the pods of these nodes in later snapshots. Returns whether any node was newly added.
   boolean watch(String nodeWright, Set<String> nodes, Instant now) {
-read(nodes, now);
+    read(nodes, now);
     boolean added = !watched.getOrDefault(nodeWright, Set.of()).containsAll(nodes);
     watched.put(nodeWright, nodes);
     return added;
   }
 
   /// Includes the workloads of all nodes in later snapshots. Returns false if they already were.
-boolean listWorkloads(NodeModel nodes, Instant now) { if (workloadsListed) { return false; }
-workloadsListed = true; read(nodes.all().keySet(), now); byNode.keySet().forEach(this::updateWorkloads); return true; }
+  boolean listWorkloads(NodeModel nodes, Instant now) {
+    if (workloadsListed) {
+      return false;
+    }
+    workloadsListed = true;
+    read(nodes.all().keySet(), now);
+    byNode.keySet().forEach(this::updateWorkloads);
+    return true;
+  }
 
-PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
+  PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
     SortedMap<String, List<PodView>> onNodes = new TreeMap<>();
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
@@ -67,20 +79,37 @@ PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
       // Pass no protected pods (`podNonInterruptLabels`): the engine also finds them in `onNodes`.
       guarded.put(each.name(), new PodsSeen.Guarded(each.spec().protectedPods(), ByName.empty()));
     }
-    return new PodsSeen(onNodes, guarded, ByName.copyOf(refused), workloadsListed ? new Workloads(true, workloads.all(), ExhaustedBudget.byNamespace(exhaustedBudgets.get())) : Workloads.UNKNOWN);
+    return new PodsSeen(
+        onNodes,
+        guarded,
+        ByName.copyOf(refused),
+        workloadsListed
+            ? new Workloads(
+                true, workloads.all(), ExhaustedBudget.byNamespace(exhaustedBudgets.get()))
+            : Workloads.UNKNOWN);
   }
 
   /// Whether a drain involves a pod of the operator, for which the engine looks for another node.
-boolean watchesOperator() { return watched.values().stream().flatMap(Set::stream).anyMatch(node -> on(node).stream().anyMatch(PodView::ofOperator)); }
+  boolean watchesOperator() {
+    return watched.values().stream()
+        .flatMap(Set::stream)
+        .anyMatch(node -> on(node).stream().anyMatch(PodView::ofOperator));
+  }
 
-/// The pods that were evicted with their budget's consent.
-List<Evicted> permitted(String nodeWright) { return permitted.getOrDefault(nodeWright, List.of()); }
+  /// The pods that were evicted with their budget's consent.
+  List<Evicted> permitted(String nodeWright) {
+    return permitted.getOrDefault(nodeWright, List.of());
+  }
 
-List<Plan.Eviction> evictions(String nodeWright) {
+  List<Plan.Eviction> evictions(String nodeWright) {
     return evictions.getOrDefault(nodeWright, List.of());
   }
 
-  void evict(PodRef pod, String node, String nodeWright, Set<String> down, Instant now) { if (checkEviction(pod, node, nodeWright, now)) { permitted.computeIfAbsent(nodeWright, _ -> new ArrayList<>()).add(new Evicted(pod, node, down));
+  void evict(PodRef pod, String node, String nodeWright, Set<String> down, Instant now) {
+    if (checkEviction(pod, node, nodeWright, now)) {
+      permitted
+          .computeIfAbsent(nodeWright, _ -> new ArrayList<>())
+          .add(new Evicted(pod, node, down));
       delete(pod, node, nodeWright);
     }
   }
@@ -145,11 +174,15 @@ List<Plan.Eviction> evictions(String nodeWright) {
   private boolean remove(String node, Predicate<PodView> gone) {
     List<PodView> left = new ArrayList<>(on(node));
     boolean changed = left.removeIf(gone);
-    byNode.replace(node, left); if (workloadsListed) { updateWorkloads(node); }
+    byNode.replace(node, left);
+    if (workloadsListed) {
+      updateWorkloads(node);
+    }
     return changed;
   }
 
-private void read(Set<String> nodes, Instant now) {    for (String node : nodes) {
+  private void read(Set<String> nodes, Instant now) {
+    for (String node : nodes) {
       byNode.computeIfAbsent(
           node,
           _ ->
@@ -157,7 +190,10 @@ private void read(Set<String> nodes, Instant now) {    for (String node : nodes)
                   .filter(pod -> !pod.terminating() || pod.termination().stuckAt().isBefore(now))
                   .toList());
     }
-}
+  }
 
-private void updateWorkloads(String node) { workloads.put(node, on(node).stream().flatMap(pod -> Workloads.Member.of(pod).stream()).toList()); }
+  private void updateWorkloads(String node) {
+    workloads.put(
+        node, on(node).stream().flatMap(pod -> Workloads.Member.of(pod).stream()).toList());
+  }
 }

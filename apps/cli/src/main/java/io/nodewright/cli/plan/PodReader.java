@@ -1,9 +1,9 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.api.pod.ExhaustedBudget;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetList;
+import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.api.pod.PodViews;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.engine.drain.PodRef;
@@ -29,8 +29,9 @@ final class PodReader {
   private final DisruptionBudgets budgets = new DisruptionBudgets();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<PodRef, DisruptionBudgets.Denial> denials = new HashMap<>();
-  private final Map<PodRef, Replacement> replacements = new HashMap<>(); private final Map<Replacement, Replacement> interned = new HashMap<>();
-private int requests;
+  private final Map<PodRef, Replacement> replacements = new HashMap<>();
+  private final Map<Replacement, Replacement> interned = new HashMap<>();
+  private int requests;
   private boolean exhausted;
 
   PodReader(ApiClient api, String operatorNamespace, PlanWarnings notices) {
@@ -68,18 +69,29 @@ private int requests;
   }
 
   /// Empty if no budget counts the pod.
-Optional<Replacement> replacement(PodRef pod) { return Optional.ofNullable(replacements.get(pod)); }
+  Optional<Replacement> replacement(PodRef pod) {
+    return Optional.ofNullable(replacements.get(pod));
+  }
 
-/// Empty until [#on] has been called.
-List<ExhaustedBudget> exhaustedBudgets() { return budgets.exhausted(); }
+  /// Empty until [#on] has been called.
+  List<ExhaustedBudget> exhaustedBudgets() {
+    return budgets.exhausted();
+  }
 
-private void add(Pod pod) {
+  private void add(Pod pod) {
     views
         .of(pod)
         .ifPresent(
             view -> {
               byNode.computeIfAbsent(view.node(), _ -> new ArrayList<>()).add(view);
-              budgets.denial(pod).ifPresent(denial -> denials.put(view.ref(), denial)); budgets.allowance(pod).filter(_ -> !view.ofOperator()).map(allowance -> Replacement.of(pod, view, allowance)).ifPresent(each -> replacements.put(view.ref(), interned.computeIfAbsent(each, _ -> each)));
+              budgets.denial(pod).ifPresent(denial -> denials.put(view.ref(), denial));
+              budgets
+                  .allowance(pod)
+                  .filter(_ -> !view.ofOperator())
+                  .map(allowance -> Replacement.of(pod, view, allowance))
+                  .ifPresent(
+                      each ->
+                          replacements.put(view.ref(), interned.computeIfAbsent(each, _ -> each)));
             });
   }
 }

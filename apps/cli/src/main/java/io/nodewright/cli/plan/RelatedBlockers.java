@@ -1,61 +1,112 @@
 package io.nodewright.cli.plan;
 
-import java.util.stream.Stream;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.snapshot.NodeView;
-import java.util.HashSet;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import io.nodewright.engine.ordering.Sequencing;
-import io.nodewright.engine.status.Status;
-import io.nodewright.engine.status.Verdict.Reason;
+import java.util.stream.Stream;
 
-/// Selects the blockers that hold up the input's NodeWrights, or that the input causes. Any other would fail the CI gate of someone who cannot fix it.
+/// Selects the blockers that hold up the input's NodeWrights, or that the input causes. Any other
+/// would fail the CI gate of someone who cannot fix it.
 final class RelatedBlockers {
-private static final Set<Reason> SHARED_LIMITS = EnumSet.of(Reason.MAINTENANCE_BUDGET, Reason.MAINTENANCE_TOPOLOGY, Reason.MAINTENANCE_CONTROL_PLANE);
-private final ClusterModel cluster; private final InputScope changed; private final Forecast.Result forecast;
-private final List<NodeWrightView> all;
+  private static final Set<Reason> SHARED_LIMITS =
+      EnumSet.of(
+          Reason.MAINTENANCE_BUDGET, Reason.MAINTENANCE_TOPOLOGY, Reason.MAINTENANCE_CONTROL_PLANE);
+  private final ClusterModel cluster;
+  private final InputScope changed;
+  private final Forecast.Result forecast;
+  private final List<NodeWrightView> all;
 
-/// The input's NodeWrights, and those that they wait for, directly or not.
-private final Set<String> awaited = new HashSet<>();
+  /// The input's NodeWrights, and those that they wait for, directly or not.
+  private final Set<String> awaited = new HashSet<>();
 
-/// The MaintenancePolicies whose limits those wait for.
-private final Set<String> contended = new HashSet<>();
+  /// The MaintenancePolicies whose limits those wait for.
+  private final Set<String> contended = new HashSet<>();
 
-RelatedBlockers(ClusterModel cluster, InputScope input, Forecast.Result forecast) { this.cluster = cluster; this.changed = input.changed(); this.forecast = forecast;
-this.all = forecast.rollouts().stream().map(RolloutLog::nodeWright).toList();
-all.stream().filter(input::concerns).forEach(this::follow); }
+  RelatedBlockers(ClusterModel cluster, InputScope input, Forecast.Result forecast) {
+    this.cluster = cluster;
+    this.changed = input.changed();
+    this.forecast = forecast;
+    this.all = forecast.rollouts().stream().map(RolloutLog::nodeWright).toList();
+    all.stream().filter(input::concerns).forEach(this::follow);
+  }
 
-/// Whether the input has this NodeWright or waits for it.
-boolean awaits(NodeWrightView view) { return awaited.contains(view.name()); }
+  /// Whether the input has this NodeWright or waits for it.
+  boolean awaits(NodeWrightView view) {
+    return awaited.contains(view.name());
+  }
 
-boolean includes(NodeWrightView view, Plan.WaitCause blocker) {
-if (awaits(view)) { return true; }
-Reason reason = reason(blocker);
-if (reason == Reason.WAITS_FOR_ORDER) { return all.stream().anyMatch(other -> changed.concerns(other) && precedes(other, view, blocker)); }
-if (reason.category() == Verdict.Category.MAINTENANCE) { return policies(blocker).anyMatch(name -> changed.has(PlanInputKind.MAINTENANCE_POLICY, name)); }
-// A node that is stuck under a cordon keeps its slot.
-boolean down = reason.category() == Verdict.Category.DRAIN || nodes(blocker).anyMatch(node -> node.record(view.name()).cordons());
-return down && policies(blocker).anyMatch(contended::contains); }
+  boolean includes(NodeWrightView view, Plan.WaitCause blocker) {
+    if (awaits(view)) {
+      return true;
+    }
+    Reason reason = reason(blocker);
+    if (reason == Reason.WAITS_FOR_ORDER) {
+      return all.stream()
+          .anyMatch(other -> changed.concerns(other) && precedes(other, view, blocker));
+    }
+    if (reason.category() == Verdict.Category.MAINTENANCE) {
+      return policies(blocker)
+          .anyMatch(name -> changed.has(PlanInputKind.MAINTENANCE_POLICY, name));
+    }
+    // A node that is stuck under a cordon keeps its slot.
+    boolean down =
+        reason.category() == Verdict.Category.DRAIN
+            || nodes(blocker).anyMatch(node -> node.record(view.name()).cordons());
+    return down && policies(blocker).anyMatch(contended::contains);
+  }
 
-private void follow(NodeWrightView view) {
-if (!awaited.add(view.name())) { return; }
-for (WaitReasonLog log : List.of(forecast.waits(), forecast.blockers())) { for (Plan.WaitCause wait : log.of(view.name())) {
-if (reason(wait) == Reason.WAITS_FOR_ORDER) { all.stream().filter(other -> precedes(other, view, wait)).forEach(this::follow); }
-else if (SHARED_LIMITS.contains(reason(wait))) { policies(wait).forEach(contended::add); } } } }
+  private void follow(NodeWrightView view) {
+    if (!awaited.add(view.name())) {
+      return;
+    }
+    for (WaitReasonLog log : List.of(forecast.waits(), forecast.blockers())) {
+      for (Plan.WaitCause wait : log.of(view.name())) {
+        if (reason(wait) == Reason.WAITS_FOR_ORDER) {
+          all.stream().filter(other -> precedes(other, view, wait)).forEach(this::follow);
+        } else if (SHARED_LIMITS.contains(reason(wait))) {
+          policies(wait).forEach(contended::add);
+        }
+      }
+    }
+  }
 
-/// Whether `earlier` has work that must end before that of `later` on the waiting nodes.
-private boolean precedes(NodeWrightView earlier, NodeWrightView later, Plan.WaitCause wait) {
-if (earlier.place().compareTo(later.place()) >= 0 || (earlier.disabled() && !earlier.paused())) { return false; }
-Set<String> worked = forecast.rollouts().get(all.indexOf(earlier)).nodes();
-return (earlier.spec().sequencing() == Sequencing.ALL && earlier.spec().priority() < later.spec().priority())
-|| nodes(wait).filter(node -> earlier.spec().nodeSelector().matches(node.labels())).anyMatch(node -> worked.contains(node.name()) || earlier.paused() || !node.record(earlier.name()).statusText().equals(Status.COMPLETE.word())); }
+  /// Whether `earlier` has work that must end before that of `later` on the waiting nodes.
+  private boolean precedes(NodeWrightView earlier, NodeWrightView later, Plan.WaitCause wait) {
+    if (earlier.place().compareTo(later.place()) >= 0
+        || (earlier.disabled() && !earlier.paused())) {
+      return false;
+    }
+    Set<String> worked = forecast.rollouts().get(all.indexOf(earlier)).nodes();
+    return (earlier.spec().sequencing() == Sequencing.ALL
+            && earlier.spec().priority() < later.spec().priority())
+        || nodes(wait)
+            .filter(node -> earlier.spec().nodeSelector().matches(node.labels()))
+            .anyMatch(
+                node ->
+                    worked.contains(node.name())
+                        || earlier.paused()
+                        || !node.record(earlier.name())
+                            .statusText()
+                            .equals(Status.COMPLETE.word()));
+  }
 
-private Stream<String> policies(Plan.WaitCause wait) { return nodes(wait).flatMap(node -> cluster.maintenance().selecting(node).stream()); }
+  private Stream<String> policies(Plan.WaitCause wait) {
+    return nodes(wait).flatMap(node -> cluster.maintenance().selecting(node).stream());
+  }
 
-private Stream<NodeView> nodes(Plan.WaitCause wait) { return wait.nodes().stream().flatMap(name -> Stream.ofNullable(cluster.nodes().all().get(name))); }
+  private Stream<NodeView> nodes(Plan.WaitCause wait) {
+    return wait.nodes().stream()
+        .flatMap(name -> Stream.ofNullable(cluster.nodes().all().get(name)));
+  }
 
-private static Reason reason(Plan.WaitCause wait) { return Reason.of(wait.reason()).orElseThrow(); }
+  private static Reason reason(Plan.WaitCause wait) {
+    return Reason.of(wait.reason()).orElseThrow();
+  }
 }

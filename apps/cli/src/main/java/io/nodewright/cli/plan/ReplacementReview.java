@@ -1,77 +1,151 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.snapshot.NodeView;
-import java.util.Map;
+import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.LinkedHashMap;
-import java.util.EnumMap;
 import java.util.ArrayList;
-/// Finds the drains that use up one PodDisruptionBudget, and then wait for replacement pods that cannot start.
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Finds the drains that use up one PodDisruptionBudget, and then wait for replacement pods that
+/// cannot start.
 final class ReplacementReview {
-private final String nodeWright; private final DisruptionBudgets.Allowance allowance;
-private final Set<Replacement> replacements = new HashSet<>();
+  private final String nodeWright;
+  private final DisruptionBudgets.Allowance allowance;
+  private final Set<Replacement> replacements = new HashSet<>();
 
-/// The budget's evicted pods by node, in the order of the drains.
-private final Map<String, List<PodModel.Evicted>> drains = new LinkedHashMap<>();
+  /// The budget's evicted pods by node, in the order of the drains.
+  private final Map<String, List<PodModel.Evicted>> drains = new LinkedHashMap<>();
 
-private enum Outlook { 
-/// The drain ends without any replacement.
-FINISHES,
-/// It needs a replacement, which only the scheduler can place.
-UNKNOWN,
-/// It deadlocks if the drains split the budget between them.
-RACES, DEADLOCKS }
+  private enum Outlook {
+    /// The drain ends without any replacement.
+    FINISHES,
+    /// It needs a replacement, which only the scheduler can place.
+    UNKNOWN,
+    /// It deadlocks if the drains split the budget between them.
+    RACES,
+    DEADLOCKS
+  }
 
-private ReplacementReview(String nodeWright, DisruptionBudgets.Allowance allowance) { this.nodeWright = nodeWright; this.allowance = allowance; }
+  private ReplacementReview(String nodeWright, DisruptionBudgets.Allowance allowance) {
+    this.nodeWright = nodeWright;
+    this.allowance = allowance;
+  }
 
-/// Returns the certain deadlocks of a finished forecast, and adds the possible ones to `notices`.
-static List<Plan.WaitCause> of(String nodeWright, ClusterModel cluster, PodReader pods, PlanWarnings notices) {
-Map<DisruptionBudgets.Allowance, ReplacementReview> reviews = new LinkedHashMap<>();
-for (PodModel.Evicted evicted : cluster.pods().permitted(nodeWright)) {
-pods.replacement(evicted.pod()).ifPresent(each -> { ReplacementReview review = reviews.computeIfAbsent(each.allowance(), key -> new ReplacementReview(nodeWright, key));
-review.replacements.add(each); review.drains.computeIfAbsent(evicted.node(), _ -> new ArrayList<>()).add(evicted); }); }
-List<Plan.WaitCause> blockers = new ArrayList<>(); List<String> unknown = new ArrayList<>();
-for (ReplacementReview review : reviews.values()) {
-review.outlooks(cluster.nodes()).forEach((outlook, nodes) -> { switch (outlook) {
-case FINISHES -> {} case UNKNOWN -> unknown.add(review.allowance.budget()); case RACES -> notices.warn(review.race(nodes)); case DEADLOCKS -> blockers.add(review.deadlock(nodes)); } }); }
-if (!unknown.isEmpty()) { notices.skip("Replacement pods under PodDisruptionBudget " + Texts.some(unknown), "drains of %s wait for them, and they are assumed to fit on other nodes (resources, volumes, affinity, topology spread)".formatted(nodeWright)); }
-return blockers; }
+  /// Returns the certain deadlocks of a finished forecast, and adds the possible ones to `notices`.
+  static List<Plan.WaitCause> of(
+      String nodeWright, ClusterModel cluster, PodReader pods, PlanWarnings notices) {
+    Map<DisruptionBudgets.Allowance, ReplacementReview> reviews = new LinkedHashMap<>();
+    for (PodModel.Evicted evicted : cluster.pods().permitted(nodeWright)) {
+      pods.replacement(evicted.pod())
+          .ifPresent(
+              each -> {
+                ReplacementReview review =
+                    reviews.computeIfAbsent(
+                        each.allowance(), key -> new ReplacementReview(nodeWright, key));
+                review.replacements.add(each);
+                review.drains.computeIfAbsent(evicted.node(), _ -> new ArrayList<>()).add(evicted);
+              });
+    }
+    List<Plan.WaitCause> blockers = new ArrayList<>();
+    List<String> unknown = new ArrayList<>();
+    for (ReplacementReview review : reviews.values()) {
+      review
+          .outlooks(cluster.nodes())
+          .forEach(
+              (outlook, nodes) -> {
+                switch (outlook) {
+                  case FINISHES -> {}
+                  case UNKNOWN -> unknown.add(review.allowance.budget());
+                  case RACES -> notices.warn(review.race(nodes));
+                  case DEADLOCKS -> blockers.add(review.deadlock(nodes));
+                }
+              });
+    }
+    if (!unknown.isEmpty()) {
+      notices.skip(
+          "Replacement pods under PodDisruptionBudget " + Texts.some(unknown),
+          "drains of %s wait for them, and they are assumed to fit on other nodes (resources, volumes, affinity, topology spread)"
+              .formatted(nodeWright));
+    }
+    return blockers;
+  }
 
-private Map<Outlook, List<String>> outlooks(NodeModel nodes) {
-// One more than the drained nodes is enough to show that there is another place.
-List<String> places = nodes.all().values().stream().filter(node -> replacements.stream().anyMatch(each -> each.mayRunOn(node))).map(NodeView::name).limit(drains.size() + 1L).toList();
-Map<Outlook, List<String>> found = new EnumMap<>(Outlook.class); int evicted = 0;
-for (var drain : drains.entrySet()) { evicted += drain.getValue().size();
-Outlook outlook = places.isEmpty() ? withoutPlaces(evicted) : outlook(drain.getValue().getFirst(), places);
-found.computeIfAbsent(outlook, _ -> new ArrayList<>()).add(drain.getKey()); }
-return found; }
+  private Map<Outlook, List<String>> outlooks(NodeModel nodes) {
+    // One more than the drained nodes is enough to show that there is another place.
+    List<String> places =
+        nodes.all().values().stream()
+            .filter(node -> replacements.stream().anyMatch(each -> each.mayRunOn(node)))
+            .map(NodeView::name)
+            .limit(drains.size() + 1L)
+            .toList();
+    Map<Outlook, List<String>> found = new EnumMap<>(Outlook.class);
+    int evicted = 0;
+    for (var drain : drains.entrySet()) {
+      evicted += drain.getValue().size();
+      Outlook outlook =
+          places.isEmpty() ? withoutPlaces(evicted) : outlook(drain.getValue().getFirst(), places);
+      found.computeIfAbsent(outlook, _ -> new ArrayList<>()).add(drain.getKey());
+    }
+    return found;
+  }
 
-/// A placement that matches no node may be one that labels cannot express, such as `Gt`.
-private Outlook withoutPlaces(int evicted) {
-if (evicted <= allowance.disruptions()) { return Outlook.FINISHES; }
-return replaced() ? Outlook.UNKNOWN : Outlook.DEADLOCKS; }
+  /// A placement that matches no node may be one that labels cannot express, such as `Gt`.
+  private Outlook withoutPlaces(int evicted) {
+    if (evicted <= allowance.disruptions()) {
+      return Outlook.FINISHES;
+    }
+    return replaced() ? Outlook.UNKNOWN : Outlook.DEADLOCKS;
+  }
 
-private Outlook outlook(PodModel.Evicted first, List<String> places) {
-Set<String> draining = new HashSet<>(Set.of(first.node()));
-drains.keySet().stream().filter(first.down()::contains).forEach(draining::add);
-// At worst, each drain evicts all its pods but one.
-if (draining.stream().mapToInt(node -> pods(node) - 1).sum() < allowance.disruptions()) { return Outlook.FINISHES; }
-if (!draining.containsAll(places)) { return Outlook.UNKNOWN; }
-return draining.stream().allMatch(node -> pods(node) > allowance.disruptions()) ? Outlook.DEADLOCKS : Outlook.RACES; }
+  private Outlook outlook(PodModel.Evicted first, List<String> places) {
+    Set<String> draining = new HashSet<>(Set.of(first.node()));
+    drains.keySet().stream().filter(first.down()::contains).forEach(draining::add);
+    // At worst, each drain evicts all its pods but one.
+    if (draining.stream().mapToInt(node -> pods(node) - 1).sum() < allowance.disruptions()) {
+      return Outlook.FINISHES;
+    }
+    if (!draining.containsAll(places)) {
+      return Outlook.UNKNOWN;
+    }
+    return draining.stream().allMatch(node -> pods(node) > allowance.disruptions())
+        ? Outlook.DEADLOCKS
+        : Outlook.RACES;
+  }
 
-private int pods(String node) { return drains.getOrDefault(node, List.of()).size(); }
+  private int pods(String node) {
+    return drains.getOrDefault(node, List.of()).size();
+  }
 
-private boolean replaced() { return replacements.stream().anyMatch(Replacement::created); }
+  private boolean replaced() {
+    return replacements.stream().anyMatch(Replacement::created);
+  }
 
-private String race(List<String> nodes) { return "%s: the drains of %s can deadlock: they share PodDisruptionBudget %s, and its pods can run on no other node; drain fewer nodes at once, or relax the budget".formatted(nodeWright, Texts.some(nodes), allowance.budget()); }
+  private String race(List<String> nodes) {
+    return "%s: the drains of %s can deadlock: they share PodDisruptionBudget %s, and its pods can run on no other node; drain fewer nodes at once, or relax the budget"
+        .formatted(nodeWright, Texts.some(nodes), allowance.budget());
+  }
 
-private Plan.WaitCause deadlock(List<String> nodes) {
-String places = nodes.size() > 1 ? "drain fewer nodes at once, add a node for these pods" : "add a node for these pods";
-return new Plan.WaitCause(nodeWright, Verdict.Reason.DRAIN_BLOCKED.word(),
-"PodDisruptionBudget %s runs out after %d eviction(s) and cannot recover: %s".formatted(allowance.budget(), allowance.disruptions(), replaced() ? "every node that could run a replacement pod is being drained" : "its pods have no controller to replace them"),
-(replaced() ? places : "move these pods yourself") + ", or relax the PodDisruptionBudget", nodes.stream().sorted().toList()); }
+  private Plan.WaitCause deadlock(List<String> nodes) {
+    String places =
+        nodes.size() > 1
+            ? "drain fewer nodes at once, add a node for these pods"
+            : "add a node for these pods";
+    return new Plan.WaitCause(
+        nodeWright,
+        Verdict.Reason.DRAIN_BLOCKED.word(),
+        "PodDisruptionBudget %s runs out after %d eviction(s) and cannot recover: %s"
+            .formatted(
+                allowance.budget(),
+                allowance.disruptions(),
+                replaced()
+                    ? "every node that could run a replacement pod is being drained"
+                    : "its pods have no controller to replace them"),
+        (replaced() ? places : "move these pods yourself") + ", or relax the PodDisruptionBudget",
+        nodes.stream().sorted().toList());
+  }
 }

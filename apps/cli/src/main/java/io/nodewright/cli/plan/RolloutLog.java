@@ -1,6 +1,5 @@
 package io.nodewright.cli.plan;
 
-import java.util.stream.Stream;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Records what one NodeWright does during a forecast.
 final class RolloutLog {
@@ -100,11 +100,17 @@ final class RolloutLog {
   }
 
   /// The nodes that ran a stage.
-Set<String> nodes() { return work.keySet(); }
+  Set<String> nodes() {
+    return work.keySet();
+  }
 
-Stream<String> interruptedNodes() { return work.entrySet().stream().filter(each -> !each.getValue().interrupts().isEmpty()).map(Map.Entry::getKey); }
+  Stream<String> interruptedNodes() {
+    return work.entrySet().stream()
+        .filter(each -> !each.getValue().interrupts().isEmpty())
+        .map(Map.Entry::getKey);
+  }
 
-boolean ranStages() {
+  boolean ranStages() {
     return !work.isEmpty();
   }
 

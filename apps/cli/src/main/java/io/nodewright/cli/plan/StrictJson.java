@@ -1,23 +1,23 @@
 package io.nodewright.cli.plan;
 
-import java.util.Optional;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.type.LogicalType;
-import tools.jackson.databind.cfg.CoercionAction;
-import tools.jackson.databind.cfg.CoercionInputShape;
-import tools.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.nodewright.cli.console.Failure;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.type.LogicalType;
 
 /// Finds unknown fields and wrong types when a server-side dry run is not permitted. The API types
 /// ignore unknown fields, so a mistyped `nodeSelectors` would otherwise select every node.
@@ -26,8 +26,14 @@ final class StrictJson {
       JsonMapper.builder()
           .annotationIntrospector(new StrictIntrospector())
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT).disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-.withCoercionConfig(LogicalType.Textual, text -> text.setCoercion(CoercionInputShape.Float, CoercionAction.Fail).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail).setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .withCoercionConfig(
+              LogicalType.Textual,
+              text ->
+                  text.setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
           .build();
 
   private StrictJson() {}
@@ -36,17 +42,37 @@ final class StrictJson {
     try {
       MAPPER.treeToValue(object, type);
     } catch (JacksonException e) {
-throw new Failure(e instanceof UnrecognizedPropertyException ? "unknown field \"%s\"".formatted(path(e)) : path(e) + ": the value has the wrong type or is out of range"); } }
+      throw new Failure(
+          e instanceof UnrecognizedPropertyException
+              ? "unknown field \"%s\"".formatted(path(e))
+              : path(e) + ": the value has the wrong type or is out of range");
+    }
+  }
 
-/// Finds a string that lacks its quotes, such as `version: 1.10`. Later checks would see only the number 1.1.
-static Optional<String> unquotedString(JsonNode object, Class<?> type) {
-try { MAPPER.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).readValue(object.toString()); return Optional.empty(); }
-catch (JacksonException e) {
-// Other errors are left to the API server, whose schema may be newer.
-return e instanceof InvalidFormatException format && format.getTargetType() == String.class
- ? Optional.of(path(e) + ": must be a string, but YAML reads it as a number or a boolean; put it in quotes") : Optional.empty(); } }
+  /// Finds a string that lacks its quotes, such as `version: 1.10`. Later checks would see only the
+  /// number 1.1.
+  static Optional<String> unquotedString(JsonNode object, Class<?> type) {
+    try {
+      MAPPER
+          .readerFor(type)
+          .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .readValue(object.toString());
+      return Optional.empty();
+    } catch (JacksonException e) {
+      // Other errors are left to the API server, whose schema may be newer.
+      return e instanceof InvalidFormatException format && format.getTargetType() == String.class
+          ? Optional.of(
+              path(e)
+                  + ": must be a string, but YAML reads it as a number or a boolean; put it in quotes")
+          : Optional.empty();
+    }
+  }
 
-private static String path(JacksonException e) { return e.getPath().stream().map(step -> Objects.toString(step.getPropertyName(), String.valueOf(step.getIndex()))).collect(Collectors.joining(".")); }
+  private static String path(JacksonException e) {
+    return e.getPath().stream()
+        .map(step -> Objects.toString(step.getPropertyName(), String.valueOf(step.getIndex())))
+        .collect(Collectors.joining("."));
+  }
 
   private static final class StrictIntrospector extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;

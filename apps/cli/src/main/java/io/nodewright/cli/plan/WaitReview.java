@@ -2,16 +2,16 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import java.util.HashMap;
-import java.time.Instant;
 import io.nodewright.engine.status.Verdict;
-import java.util.Collection;
-import java.util.Map;
-import java.util.EnumSet;
-import io.nodewright.engine.status.Verdicts;
-import java.util.Set;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.Verdict.Severity;
+import io.nodewright.engine.status.Verdicts;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 
 /// Sorts the wait reasons that a forecast meets into delays and blockers.
 final class WaitReview {
@@ -25,30 +25,61 @@ final class WaitReview {
           Reason.MAINTENANCE_TOPOLOGY,
           Reason.MAINTENANCE_CONTROL_PLANE);
 
-private final ClusterModel cluster;
-private final Map<String, Set<Reason>> reported = new HashMap<>();
-private final WaitReasonLog blockers = new WaitReasonLog(); private final WaitReasonLog delays = new WaitReasonLog(); private final ClosedWindowWaitLog windows;
+  private final ClusterModel cluster;
+  private final Map<String, Set<Reason>> reported = new HashMap<>();
+  private final WaitReasonLog blockers = new WaitReasonLog();
+  private final WaitReasonLog delays = new WaitReasonLog();
+  private final ClosedWindowWaitLog windows;
 
-WaitReview(ClusterModel cluster) { this.cluster = cluster; this.windows = new ClosedWindowWaitLog(cluster); }
+  WaitReview(ClusterModel cluster) {
+    this.cluster = cluster;
+    this.windows = new ClosedWindowWaitLog(cluster);
+  }
 
-WaitReasonLog blockers() { return blockers; }
+  WaitReasonLog blockers() {
+    return blockers;
+  }
 
-WaitReasonLog delays() { return delays; }
+  WaitReasonLog delays() {
+    return delays;
+  }
 
-ClosedWindowWaitLog windows() { return windows; }
+  ClosedWindowWaitLog windows() {
+    return windows;
+  }
 
-/// Whether the decision has a delay whose nodes are yet to be listed.
-boolean hasNew(Decision decision) { return Verdicts.perNode(decision.verdicts(), Severity.HELD).stream().anyMatch(wait -> isNewDelay(decision.nodeWright(), wait)); }
+  /// Whether the decision has a delay whose nodes are yet to be listed.
+  boolean hasNew(Decision decision) {
+    return Verdicts.perNode(decision.verdicts(), Severity.HELD).stream()
+        .anyMatch(wait -> isNewDelay(decision.nodeWright(), wait));
+  }
 
-/// Records the first occurrence of each of the [#DELAYS]. Also records pods that block a drain
-/// and removes them from the model. Returns whether any pod was removed.
-boolean review(NodeWrightView view, Decision decision, RolloutLog log, Instant now) {
-Set<Reason> found = EnumSet.noneOf(Reason.class); boolean unblocked = false;
-// Once a stage has run, skip routine waits: nearly every node has one. The only one worth
-// reporting, the wait for an earlier NodeWright, occurs before the first stage.
-Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE; Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum); windows.add(view.name(), current, now);
-for (Verdict wait : current) { if (isNewDelay(view.name(), wait)) { found.add(wait.reason()); delays.add(view.name(), wait); } else if (decision.podsWanted().contains(wait.node()) && cluster.pods().unblock(wait.reason(), cluster.nodes().get(wait.node()), view)) { blockers.add(view.name(), wait); unblocked = true; } }
-reported.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class)).addAll(found); return unblocked; }
+  /// Records the first occurrence of each of the [#DELAYS]. Also records pods that block a drain
+  /// and removes them from the model. Returns whether any pod was removed.
+  boolean review(NodeWrightView view, Decision decision, RolloutLog log, Instant now) {
+    Set<Reason> found = EnumSet.noneOf(Reason.class);
+    boolean unblocked = false;
+    // Once a stage has run, skip routine waits: nearly every node has one. The only one worth
+    // reporting, the wait for an earlier NodeWright, occurs before the first stage.
+    Severity minimum = log.ranStages() ? Severity.HELD : Severity.ROUTINE;
+    Collection<Verdict> current = Verdicts.perNode(decision.verdicts(), minimum);
+    windows.add(view.name(), current, now);
+    for (Verdict wait : current) {
+      if (isNewDelay(view.name(), wait)) {
+        found.add(wait.reason());
+        delays.add(view.name(), wait);
+      } else if (decision.podsWanted().contains(wait.node())
+          && cluster.pods().unblock(wait.reason(), cluster.nodes().get(wait.node()), view)) {
+        blockers.add(view.name(), wait);
+        unblocked = true;
+      }
+    }
+    reported.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class)).addAll(found);
+    return unblocked;
+  }
 
-private boolean isNewDelay(String nodeWright, Verdict wait) { return DELAYS.contains(wait.reason()) && !reported.getOrDefault(nodeWright, Set.of()).contains(wait.reason()); }
+  private boolean isNewDelay(String nodeWright, Verdict wait) {
+    return DELAYS.contains(wait.reason())
+        && !reported.getOrDefault(nodeWright, Set.of()).contains(wait.reason());
+  }
 }

@@ -1,7 +1,5 @@
 package io.nodewright.cli.plan;
 
-import java.util.function.Function;
-import io.nodewright.engine.drain.PodView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.Node;
@@ -11,6 +9,7 @@ import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.snapshot.EngineSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -92,9 +92,11 @@ class ForecastTest {
     }
   }
 
-  static ClusterModel cluster(String maintenance) { return cluster(maintenance, NODES, _ -> List.of()); }
+  static ClusterModel cluster(String maintenance) {
+    return cluster(maintenance, NODES, _ -> List.of());
+  }
 
-static ClusterModel cluster(String maintenance, int nodes, Function<String, List<PodView>> pods) {
+  static ClusterModel cluster(String maintenance, int nodes, Function<String, List<PodView>> pods) {
     ClusterModel cluster =
         new ClusterModel(
             EngineSettings.standard("agent", "v0.21.0"),

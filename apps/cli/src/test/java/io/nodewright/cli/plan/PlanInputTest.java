@@ -53,19 +53,26 @@ class PlanInputTest {
         input.objects().getFirst().json().path("spec").toString());
   }
 
-  @Test void skipsAKustomizationAndItsPatches() throws IOException {
-Files.writeString(folder.resolve("kustomization.yaml"), """
+  @Test
+  void skipsAKustomizationAndItsPatches() throws IOException {
+    Files.writeString(
+        folder.resolve("kustomization.yaml"),
+        """
         resources: [a.yaml]
         patches: [{path: merge.yaml}, {path: ./operations.json}]
         configMapGenerator: [{name: app, files: [config=values.yaml]}]
         """);
-Files.writeString(folder.resolve("merge.yaml"), HEAD); Files.writeString(folder.resolve("operations.json"), "[]"); Files.writeString(folder.resolve("values.yaml"), "replicas: 1");
-String command = "kubectl kustomize " + folder + " | kubectl nodewright plan -f -";
+    Files.writeString(folder.resolve("merge.yaml"), HEAD);
+    Files.writeString(folder.resolve("operations.json"), "[]");
+    Files.writeString(folder.resolve("values.yaml"), "replicas: 1");
+    String command = "kubectl kustomize " + folder + " | kubectl nodewright plan -f -";
 
-assertEquals(1, read(HEAD).objects().size()); assertEquals(List.of(command), read(HEAD).kustomizeCommands());
-assertTrue(assertThrows(Failure.class, () -> read("")).line().endsWith(command)); }
+    assertEquals(1, read(HEAD).objects().size());
+    assertEquals(List.of(command), read(HEAD).kustomizeCommands());
+    assertTrue(assertThrows(Failure.class, () -> read("")).line().endsWith(command));
+  }
 
-static Stream<Arguments> invalid() {
+  static Stream<Arguments> invalid() {
     return Stream.of(
         Arguments.of("", "nothing to plan"),
         Arguments.of("text", "a.yaml:1: not a Kubernetes object"),

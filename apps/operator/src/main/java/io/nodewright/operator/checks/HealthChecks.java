@@ -1,15 +1,15 @@
 package io.nodewright.operator.checks;
 
-import io.nodewright.cel.NodeExpressions;
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.api.value.Utf8;
+import io.nodewright.cel.NodeExpressions;
+import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.operator.settings.PrometheusSettings;
 import java.util.Optional;
 
 /// The operator's [HealthProbe]. Results are shortened because they are stored in a status.
 public record HealthChecks(PrometheusSettings prometheus) implements HealthProbe {
-  
+
   private static final int MAX_FAILURE = 500;
 
   @Override
@@ -19,8 +19,7 @@ public record HealthChecks(PrometheusSettings prometheus) implements HealthProbe
 
   @Override
   public Optional<String> evaluate(String expression, Node node) {
-    return NodeExpressions.evaluate(expression, node)
-        ;
+    return NodeExpressions.evaluate(expression, node);
   }
 
   @Override

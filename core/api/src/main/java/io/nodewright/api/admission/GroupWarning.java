@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class GroupWarning {
   private GroupWarning() {}
 
-  /// @param nodes all nodes in the cluster
+  /// The warning, if any, given all nodes in the cluster.
   public static Optional<String> of(NodeWrightView nodeWright, Collection<NodeView> nodes) {
     String label = nodeWright.spec().rollout().scheduling().groupBy();
     if (label.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.nodewright.controller.maintenance;
 
-import io.nodewright.api.maintenance.PreflightNodes;
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.maintenance.PreflightNodes;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
