@@ -105,6 +105,12 @@ controllerManager:
       prometheusHeaders: {}
       # Timeout of a health check query. At least 1s.
       prometheusTimeout: 5s
+      # Base URL of the Alertmanager in which MaintenancePolicies create silences.
+      alertmanagerUrl: ""
+      # Secret in the operator's namespace with Alertmanager credentials, under the same keys as prometheusSecret.
+      alertmanagerSecret: ""
+      # Extra headers of requests to Alertmanager, such as X-Scope-OrgID for a Mimir tenant.
+      alertmanagerHeaders: {}
       # Taint removed once a node's runtime-required packages are complete, as [prefix/]key[=value]:Effect.
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       # Ignored. Accepted for compatibility with older values files.
@@ -206,6 +212,11 @@ metrics:
     # Labels by which Grafana's sidecar finds the ConfigMap.
     labels:
       grafana_dashboard: "1"
+
+# Receivers of rollout notifications. Each has secret, the name of a Secret in the operator's namespace with the key url, and format, cloudevents or slack.
+notifications: []
+# Name of this cluster in notifications.
+clusterName: ""
 
 rbac:
   # Create a ClusterRole that can read NodeWrights, Skyhooks, DeploymentPolicies and MaintenancePolicies.

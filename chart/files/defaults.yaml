@@ -61,6 +61,9 @@ controllerManager:
       prometheusSecret: ""
       prometheusHeaders: {}
       prometheusTimeout: 5s
+      alertmanagerUrl: ""
+      alertmanagerSecret: ""
+      alertmanagerHeaders: {}
       runtimeRequiredTaint: nodewright.nvidia.com=runtime-required:NoSchedule
       pauseImage: registry.k8s.io/pause:3.10
       pprofPort: ""
@@ -118,6 +121,9 @@ metrics:
     enabled: false
     labels:
       grafana_dashboard: "1"
+
+notifications: []
+clusterName: ""
 
 rbac:
   createSkyhookViewerRole: false

@@ -57,6 +57,32 @@
     {{ $name }}: {{ $value }}
     {{- end }}
 {{- end }}
+{{- with $m.env.alertmanagerUrl }}
+- name: ALERTMANAGER_URL
+  value: {{ . | quote }}
+{{- end }}
+{{- with $m.env.alertmanagerHeaders }}
+- name: ALERTMANAGER_HEADERS
+  value: |-
+    {{- range $name, $value := . }}
+    {{ $name }}: {{ $value }}
+    {{- end }}
+{{- end }}
+{{- with $v.notifications }}
+{{- $receivers := dict }}
+{{- range . }}
+{{- if hasKey $receivers .secret }}
+{{- fail (printf "notifications: the Secret %s appears twice; give each receiver its own Secret" .secret) }}
+{{- end }}
+{{- $_ := set $receivers .secret (printf "%s=%s" .secret .format) }}
+{{- end }}
+- name: NOTIFICATIONS
+  value: {{ values $receivers | sortAlpha | join "," | quote }}
+{{- end }}
+{{- with $v.clusterName }}
+- name: NOTIFICATIONS_CLUSTER_NAME
+  value: {{ . | quote }}
+{{- end }}
 - name: RUNTIME_REQUIRED_TAINT
   value: {{ $m.env.runtimeRequiredTaint | quote }}
 - name: PAUSE_IMAGE

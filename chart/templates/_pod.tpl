@@ -106,7 +106,30 @@ spec:
           mountPath: /var/run/secrets/prometheus
           readOnly: true
         {{- end }}
+        {{- if $m.env.alertmanagerSecret }}
+        - name: alertmanager
+          mountPath: /var/run/secrets/alertmanager
+          readOnly: true
+        {{- end }}
+        {{- range $index, $receiver := $v.notifications }}
+        - name: notifications-{{ $index }}
+          mountPath: /var/run/secrets/notifications/{{ $receiver.secret }}
+          readOnly: true
+        {{- end }}
   volumes:
+    {{- /* Optional, so that a missing Secret cannot keep the operator from starting. */}}
+    {{- with $m.env.alertmanagerSecret }}
+    - name: alertmanager
+      secret:
+        secretName: {{ . | quote }}
+        optional: true
+    {{- end }}
+    {{- range $index, $receiver := $v.notifications }}
+    - name: notifications-{{ $index }}
+      secret:
+        secretName: {{ $receiver.secret | quote }}
+        optional: true
+    {{- end }}
     {{- with $m.env.prometheusSecret }}
     - name: prometheus
       secret:

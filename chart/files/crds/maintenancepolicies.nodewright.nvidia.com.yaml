@@ -87,6 +87,46 @@ spec:
                       type: object
                   type: object
                   x-kubernetes-map-type: atomic
+                silence:
+                  description: Silences a node's alerts in Alertmanager while it is down. Unset silences nothing.
+                  properties:
+                    alertLabels:
+                      description: "An alert is silenced if one of these labels is the node's name or internal IP address, with or without a port. Unset means node and instance."
+                      items:
+                        type: string
+                        maxLength: 128
+                        pattern: "^[a-zA-Z_][a-zA-Z0-9_]*$"
+                      type: array
+                      minItems: 1
+                      maxItems: 4
+                      x-kubernetes-list-type: set
+                    matchers:
+                      description: "Further conditions, all of which an alert must meet."
+                      items:
+                        properties:
+                          matchType:
+                            description: "How the label is compared: = (the default), !=, =~ or !~."
+                            type: string
+                            pattern: ^(=|!=|=~|!~)$
+                          name:
+                            description: Name of an alert label.
+                            type: string
+                            maxLength: 128
+                            pattern: "^[a-zA-Z_][a-zA-Z0-9_]*$"
+                          value:
+                            description: "Text, or an RE2 expression that must match the whole value."
+                            type: string
+                            maxLength: 1024
+                        required:
+                          - name
+                          - value
+                        type: object
+                      type: array
+                      maxItems: 16
+                    maxDuration:
+                      description: How long one node may be silenced. Unset means 1h.
+                      type: string
+                  type: object
                 soak:
                   description: "How long a returned node must stay healthy before its slot is freed, such as 10m."
                   type: string

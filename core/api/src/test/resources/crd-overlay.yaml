@@ -561,6 +561,21 @@ schema:
     - at: [spec.healthChecks]
       add: {x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [name]}
 
+    - at: [spec.silence.alertLabels]
+      add: {minItems: 1, maxItems: 4, x-kubernetes-list-type: set}
+
+    - at: [spec.silence.matchers]
+      add: {maxItems: 16}
+
+    - at: ["spec.silence.alertLabels[]", "spec.silence.matchers[].name"]
+      add: {maxLength: 128, pattern: "^[a-zA-Z_][a-zA-Z0-9_]*$"}
+
+    - at: ["spec.silence.matchers[].matchType"]
+      add: {pattern: "^(=|!=|=~|!~)$"} # not an enum: YAML 1.1 parsers fail on a bare =
+
+    - at: ["spec.silence.matchers[].value"]
+      add: {maxLength: 1024}
+
     - at: ["spec.healthChecks[].name"]
       add: {minLength: 1, maxLength: 63}
 

@@ -66,6 +66,7 @@ final class OperatorProcess {
   private final RequestCounter requests = new RequestCounter();
   private final OperatorMetrics metrics;
   private final WriteFence fence;
+  private final Fabric8Api api;
   private final Controller controller;
   private final Migration migration;
   private final ReconcileLoop loop;
@@ -85,9 +86,10 @@ final class OperatorProcess {
             ? WriteFence.closed(System::nanoTime, Leadership.RENEW_DEADLINE)
             : WriteFence.open();
     FencedClient writes = new FencedClient(client, fence);
+    api = new Fabric8Api(client, writes);
     controller =
         new Controller(
-            new Fabric8Api(client, writes),
+            api,
             scheduler,
             fence,
             new ControllerSettings(
@@ -138,6 +140,7 @@ final class OperatorProcess {
     listed.join();
     started.set(true);
     controller.cachesSynced();
+    new OutboundLoops(settings, controller, api, fence, scheduler).start(metrics.deliveries());
     HeapTrimmer.start(scheduler);
     RuntimeVersionLogger.log();
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
@@ -195,7 +198,8 @@ final class OperatorProcess {
                   new AdmissionContext(
                       () -> controller.caches().nodes().views().values(),
                       settings.engine(),
-                      new HealthChecks(settings.prometheus())))
+                      new HealthChecks(settings.prometheus()),
+                      settings.alertmanager().configured()))
               : null;
     };
   }

@@ -10,4 +10,7 @@ import java.util.function.Supplier;
 ///
 /// @param probe evaluates a MaintenancePolicy's `node` health checks
 public record AdmissionContext(
-    Supplier<Collection<NodeView>> nodes, EngineSettings settings, HealthProbe probe) {}
+    Supplier<Collection<NodeView>> nodes,
+    EngineSettings settings,
+    HealthProbe probe,
+    boolean hasAlertmanager) {}

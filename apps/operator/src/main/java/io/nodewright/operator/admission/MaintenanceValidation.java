@@ -31,6 +31,7 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
         MaintenancePolicyView view =
             MaintenancePolicies.view(ObjectDecoder.read(request.object(), MaintenancePolicy.class));
         problems.addAll(view.problems());
+        problems.addAll(SilenceValidation.problems(view.spec().silence()));
         ExpressionErrors errors = expressionErrors(view.spec(), request.oldObject());
         problems.addAll(errors.rejected());
         warnings.addAll(errors.tolerated());
@@ -56,6 +57,7 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
         : accepted
             .withWarnings(PolicyWarnings.ofSpec(changed, clock.instant()))
             .withWarnings(warnings)
+            .withWarnings(SilenceValidation.warnings(changed.silence(), cluster.context()))
             .withWarnings(cluster.ofPolicy(changed));
   }
 

@@ -1,5 +1,7 @@
 package io.nodewright.operator.checks;
 
+import io.nodewright.operator.http.HttpCredentials;
+import io.nodewright.operator.http.ResponseSanitizer;
 import io.nodewright.operator.settings.PrometheusSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -33,7 +35,7 @@ record PrometheusClient(PrometheusSettings settings) {
               + " controllerManager.manager.env.prometheusUrl");
     }
     try {
-      PrometheusCredentials credentials = PrometheusCredentials.read(settings.credentials());
+      HttpCredentials credentials = HttpCredentials.read(settings.credentials());
       ResponseSanitizer quoting = new ResponseSanitizer(credentials.secrets(), settings.headers());
       try {
         return new PrometheusResponse(send(query, credentials), quoting).failure();
@@ -53,7 +55,7 @@ record PrometheusClient(PrometheusSettings settings) {
     }
   }
 
-  private HttpResponse<String> send(String query, PrometheusCredentials credentials)
+  private HttpResponse<String> send(String query, HttpCredentials credentials)
       throws IOException,
           GeneralSecurityException,
           InterruptedException,
@@ -81,7 +83,7 @@ record PrometheusClient(PrometheusSettings settings) {
   }
 
   private CompletableFuture<HttpResponse<String>> get(
-      HttpClient client, String parameters, PrometheusCredentials credentials) {
+      HttpClient client, String parameters, HttpCredentials credentials) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(settings.url() + "/api/v1/query?" + parameters));
     settings.headers().forEach(request::header);

@@ -1,6 +1,7 @@
 package io.nodewright.operator.checks;
 
 import io.nodewright.engine.status.Texts;
+import io.nodewright.operator.http.ResponseSanitizer;
 import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.stream.Stream;

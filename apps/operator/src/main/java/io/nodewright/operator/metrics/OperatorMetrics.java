@@ -81,6 +81,11 @@ public final class OperatorMetrics {
     new MaintenanceMetrics(registry, policies).register();
   }
 
+  /// Registers the metrics of notifications and silences. Call it once.
+  public DeliveryMetrics deliveries() {
+    return new DeliveryMetrics(registry);
+  }
+
   /// Registers the JVM metrics. This is slow, so the constructor does not do it.
   public void watchJvm() {
     JvmMetrics.builder().register(registry);

@@ -56,7 +56,7 @@ final class HttpHeaderParser {
     if (name.equalsIgnoreCase("Authorization")) {
       throw new InvalidValueException(
           "invalid: Authorization is a credential",
-          "token, or username and password, in the Secret that prometheusSecret names");
+          "token, or username and password, in the Secret that prometheusSecret or alertmanagerSecret names");
     }
     if (RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
       throw new InvalidValueException(

@@ -66,6 +66,8 @@ public record OperatorSettings(
     String packagePullPolicy,
     Duration stallTimeout,
     PrometheusSettings prometheus,
+    AlertmanagerSettings alertmanager,
+    NotificationSettings notifications,
     SortedMap<String, String> effective,
     List<String> warnings) {
 
@@ -169,6 +171,8 @@ public record OperatorSettings(
             from.read(
                 "RECONCILE_STALL_TIMEOUT", "2m", text -> SettingParsers.duration(text, "5s", "2m")))
         .prometheus(PrometheusSettings.read(from))
+        .alertmanager(AlertmanagerSettings.read(from))
+        .notifications(NotificationSettings.read(from))
         .effective(from.effective())
         .warnings(warnings)
         .build();

@@ -1,7 +1,5 @@
 package io.nodewright.operator.settings;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -29,26 +27,13 @@ public record PrometheusSettings(
 
   static PrometheusSettings read(EnvironmentReader from) {
     return new PrometheusSettings(
-        from.read("PROMETHEUS_URL", "", PrometheusSettings::parseUrl),
+        from.read(
+            "PROMETHEUS_URL",
+            "",
+            text -> SettingParsers.baseUrl(text, "http://prometheus.monitoring:9090"),
+            SettingParsers::redactUrl),
         from.read("PROMETHEUS_CREDENTIALS_DIR", "/var/run/secrets/prometheus", Path::of),
         from.read("PROMETHEUS_TIMEOUT", "5s", text -> SettingParsers.duration(text, "1s", "5s")),
         from.read("PROMETHEUS_HEADERS", "", HttpHeaderParser::parse, HttpHeaderParser::redact));
-  }
-
-  private static String parseUrl(String text) throws InvalidValueException {
-    if (!text.isEmpty() && !isBaseUrl(text)) {
-      throw new InvalidValueException(
-          "not an HTTP(S) URL without credentials or a query",
-          "a URL such as http://prometheus.monitoring:9090");
-    }
-    return text.replaceFirst("/+$", "");
-  }
-
-  private static boolean isBaseUrl(String text) {
-    try {
-      return text.matches("https?://[^@?#]+") && new URI(text).getHost() != null;
-    } catch (URISyntaxException _) {
-      return false;
-    }
   }
 }

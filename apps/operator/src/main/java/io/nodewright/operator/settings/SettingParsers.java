@@ -5,6 +5,8 @@ import io.nodewright.api.value.Durations;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.operator.certificates.CertificateSource;
 import java.math.BigDecimal;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -235,5 +237,26 @@ final class SettingParsers {
   private static boolean isSubdomain(String text) {
     return text.length() <= MAX_NAME_LENGTH
         && Arrays.stream(text.split("\\.", -1)).allMatch(DNS_LABEL.asMatchPredicate());
+  }
+
+  static String baseUrl(String text, String example) throws InvalidValueException {
+    if (!text.isEmpty() && !isBaseUrl(text)) {
+      throw new InvalidValueException(
+          "not an HTTP(S) URL without credentials or a query", "a URL such as " + example);
+    }
+    return text.replaceFirst("/+$", "");
+  }
+
+  private static boolean isBaseUrl(String text) {
+    try {
+      return text.matches("https?://[^@?#]+") && new URI(text).getHost() != null;
+    } catch (URISyntaxException _) {
+      return false;
+    }
+  }
+
+  /// Hides the credentials for which [#baseUrl] rejects a URL.
+  static String redactUrl(String text) {
+    return text.replaceFirst("//.*@", "//[redacted]@").replaceFirst("\\?.*", "?[redacted]");
   }
 }

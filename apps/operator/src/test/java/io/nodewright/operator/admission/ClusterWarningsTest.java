@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.RecordedPackages;
+import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.node.NodeViews;
+import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.operator.FakeApiServer;
@@ -47,7 +49,8 @@ class ClusterWarningsTest {
           new AdmissionContext(
               () -> nodes,
               EngineSettings.standard("agent", "v0.0.0"),
-              new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))),
+              new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO)),
+              false),
           new LiveLookups(server.client()),
           new BestEffortLookups(Duration.ofMinutes(1)));
   private final AdmissionWebhook policies = new MaintenanceValidation(warnings, Clock.systemUTC());
@@ -210,5 +213,24 @@ class ClusterWarningsTest {
 
   private static JsonNode yaml(String text) {
     return YAMLMapper.shared().readTree(text);
+  }
+
+  @Test
+  void aSilenceWithoutAnAlertmanagerGetsAWarning() {
+    assertLinesMatch(
+        List.of("spec.silence: no Alertmanager .*alertmanagerUrl"),
+        accepted(policies, create("silence: {matchers: [{name: a, value: '('}]}")));
+  }
+
+  @Test
+  void anInvalidSilenceIsRejectedButHoldsNoNodeIfItIsStored() throws Exception {
+    String spec = "silence: {maxDuration: 1d, matchers: [{name: a, matchType: '!~', value: '('}]}";
+    assertLinesMatch(
+        List.of("spec.silence.maxDuration: .*", "spec.silence.matchers.0..value: .* not an RE2 .*"),
+        policies.admit(create(spec)).refusal().lines().toList());
+    assertEquals(
+        List.of(),
+        MaintenancePolicies.view(ObjectDecoder.read(object(spec), MaintenancePolicy.class))
+            .problems());
   }
 }

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.nodewright.operator.http.ClientTls;
 import io.nodewright.operator.settings.PrometheusSettings;
 import java.io.IOException;
 import java.io.StringWriter;

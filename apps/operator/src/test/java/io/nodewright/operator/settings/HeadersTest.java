@@ -33,7 +33,7 @@ class HeadersTest {
         "X-Scope-OrgID: hiddené | not printable ASCII",
         "'A: hidden\na: hidden' | a appears twice",
         "host: hidden | host belongs to the HTTP client",
-        "Authorization: Bearer hidden | in the Secret that prometheusSecret names"
+        "Authorization: Bearer hidden | in the Secret that prometheusSecret or alertmanagerSecret names"
       })
   void aBadHeaderIsRefusedWithoutQuotingItsValue(String text, String problem) {
     String message =

@@ -7,6 +7,7 @@ import io.nodewright.api.value.Durations;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.maintenance.SilenceRule;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
@@ -15,6 +16,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -75,7 +77,30 @@ final class SpecDecoder {
         expressions,
         queries,
         duration("healthTimeout", NullDefaults.text(spec.healthTimeout())),
-        afterHealthy(NullDefaults.text(spec.uncordon())));
+        afterHealthy(NullDefaults.text(spec.uncordon())),
+        silence(spec.silence()));
+  }
+
+  /// Reports no problems, because a silence must not hold a rollout. An invalid `maxDuration` reads
+  /// as zero, which silences nothing and which admission rejects.
+  private static SilenceRule silence(MaintenancePolicySpec.@Nullable Silence stored) {
+    if (stored == null) {
+      return SilenceRule.NONE;
+    }
+    return new SilenceRule(
+        Objects.requireNonNullElse(stored.alertLabels(), List.of("node", "instance")),
+        NullDefaults.list(stored.matchers()).stream().map(SpecDecoder::matcher).toList(),
+        Durations.parse(Objects.requireNonNullElse(stored.maxDuration(), "1h"))
+            .orElse(Duration.ZERO));
+  }
+
+  private static SilenceRule.LabelMatcher matcher(MaintenancePolicySpec.SilenceMatcher stored) {
+    String type = NullDefaults.text(stored.matchType());
+    return new SilenceRule.LabelMatcher(
+        NullDefaults.text(stored.name()),
+        NullDefaults.text(stored.value()),
+        type.endsWith("~"),
+        !type.startsWith("!"));
   }
 
   /// An invalid selector selects every node, because it could have meant any of them.

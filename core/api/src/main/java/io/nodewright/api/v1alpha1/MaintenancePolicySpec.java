@@ -34,7 +34,32 @@ public record MaintenancePolicySpec(
     @JsonPropertyDescription(
             "When a node is uncordoned: AfterWork (the default), or AfterHealthy, once its node"
                 + " checks pass on data from after its reboot.")
-        @Nullable String uncordon) {
+        @Nullable String uncordon,
+    @JsonPropertyDescription(
+            "Silences a node's alerts in Alertmanager while it is down. Unset silences nothing.")
+        @Nullable Silence silence) {
+
+  /// A spec without `silence`.
+  public MaintenancePolicySpec(
+      @Nullable LabelSelector nodeSelector,
+      @Nullable IntOrString maxUnavailable,
+      @Nullable Topology topology,
+      @Nullable List<MaintenanceWindow> windows,
+      @Nullable String soak,
+      @Nullable List<HealthCheck> healthChecks,
+      @Nullable String healthTimeout,
+      @Nullable String uncordon) {
+    this(
+        nodeSelector,
+        maxUnavailable,
+        topology,
+        windows,
+        soak,
+        healthChecks,
+        healthTimeout,
+        uncordon,
+        null);
+  }
 
   /// A spec without `healthTimeout` and `uncordon`.
   public MaintenancePolicySpec(
@@ -82,4 +107,26 @@ public record MaintenancePolicySpec(
       @JsonPropertyDescription("PromQL instant query. Any result or error holds new nodes.")
           @Required
           @Nullable String query) {}
+
+  /// A MaintenancePolicy's `spec.silence`.
+  @LenientJson
+  public record Silence(
+      @JsonPropertyDescription(
+              "An alert is silenced if one of these labels is the node's name or internal IP address,"
+                  + " with or without a port. Unset means node and instance.")
+          @Nullable List<String> alertLabels,
+      @JsonPropertyDescription("Further conditions, all of which an alert must meet.")
+          @Nullable List<SilenceMatcher> matchers,
+      @JsonPropertyDescription("How long one node may be silenced. Unset means 1h.")
+          @Nullable String maxDuration) {}
+
+  /// An item of `spec.silence.matchers`.
+  @LenientJson
+  public record SilenceMatcher(
+      @JsonPropertyDescription("Name of an alert label.") @Required @Nullable String name,
+      @JsonPropertyDescription("How the label is compared: = (the default), !=, =~ or !~.")
+          @Nullable String matchType,
+      @JsonPropertyDescription("Text, or an RE2 expression that must match the whole value.")
+          @Required
+          @Nullable String value) {}
 }

@@ -29,7 +29,34 @@ public record Guardrails(
     SortedMap<String, String> nodeChecks,
     SortedMap<String, String> prometheusChecks,
     Duration healthTimeout,
-    boolean uncordonAfterHealthy) {
+    boolean uncordonAfterHealthy,
+    SilenceRule silence) {
+
+  /// Creates a spec that silences no alerts.
+  public Guardrails(
+      LabelSelector nodeSelector,
+      Budget maxUnavailable,
+      String topologyKey,
+      int maxDomains,
+      List<Window> windows,
+      Duration soak,
+      SortedMap<String, String> nodeChecks,
+      SortedMap<String, String> prometheusChecks,
+      Duration healthTimeout,
+      boolean uncordonAfterHealthy) {
+    this(
+        nodeSelector,
+        maxUnavailable,
+        topologyKey,
+        maxDomains,
+        windows,
+        soak,
+        nodeChecks,
+        prometheusChecks,
+        healthTimeout,
+        uncordonAfterHealthy,
+        SilenceRule.NONE);
+  }
 
   /// Selects every node and limits nothing.
   public static final Guardrails NONE =

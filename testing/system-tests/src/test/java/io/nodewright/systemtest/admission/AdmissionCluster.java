@@ -93,7 +93,8 @@ final class AdmissionCluster implements AutoCloseable {
             new AdmissionContext(
                 List::of,
                 EngineSettings.standard("agent", "v0.0.0"),
-                new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO))));
+                new HealthChecks(new PrometheusSettings("", Path.of(""), Duration.ZERO)),
+                false));
     Replica replica = new Replica(webhooks, own);
     replicas.add(replica);
     Thread.ofVirtual().start(() -> callWhenReady(replica));

@@ -2,6 +2,8 @@ package io.nodewright.systemtest.chart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.api.job.JobSettings;
 import io.nodewright.operator.settings.OperatorSettings;
@@ -10,10 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /// Tests, with Helm 3 and 4, the chart values whose effect depends on how Helm merges them.
@@ -115,5 +120,75 @@ class ChartValuesTest {
       throws IOException {
     Path file = Files.writeString(home.resolve("values.yaml"), values);
     return new Helm(home, version).objects("nodewright", "nodewright", List.of("--values=" + file));
+  }
+
+  @ParameterizedTest
+  @MethodSource("versions")
+  void outboundSecretsAreOptionalAndMountedWhereTheOperatorReadsThem(
+      KubeProgram version, @TempDir Path home) throws Exception {
+    List<JsonNode> objects =
+        render(
+            version,
+            home,
+            """
+   clusterName: east
+   notifications: [{secret: team.chat, format: slack}, {secret: bus, format: cloudevents}]
+   controllerManager:
+     manager:
+       env: {alertmanagerUrl: "http://am", alertmanagerSecret: am, alertmanagerHeaders: {A: b}}
+   """);
+    OperatorSettings settings = OperatorSettings.from(ChartInstallation.environment(objects));
+    assertEquals(
+        "{bus=CLOUDEVENTS, team.chat=SLACK}", settings.notifications().receivers().toString());
+    assertEquals("east", settings.notifications().cluster());
+    assertEquals("http://am", settings.alertmanager().url());
+    assertEquals(Map.of("A", "b"), settings.alertmanager().headers());
+    Path directory = settings.notifications().directory();
+    assertEquals(
+        Map.of(
+            "am",
+            settings.alertmanager().credentials(),
+            "bus",
+            directory.resolve("bus"),
+            "team.chat",
+            directory.resolve("team.chat")),
+        optionalSecrets(objects));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{secret: a}",
+        "{secret: a, format: teams}",
+        "{secret: a, format: slack}, {secret: a, format: cloudevents}"
+      })
+  void invalidReceiversAreRefused(String receivers, @TempDir Path home) {
+    AssertionError error =
+        assertThrows(
+            AssertionError.class,
+            () -> render(KubeProgram.HELM, home, "notifications: [" + receivers + "]"));
+    assertTrue(error.toString().contains("notifications"), error.toString());
+  }
+
+  /// The mount path of each optional Secret.
+  private static Map<String, Path> optionalSecrets(List<JsonNode> objects) {
+    Map<String, Path> paths = new TreeMap<>();
+    for (JsonNode object : objects) {
+      JsonNode pod = object.at("/spec/template/spec");
+      for (JsonNode volume : pod.path("volumes")) {
+        pod.at("/containers/0/volumeMounts")
+            .valueStream()
+            .filter(
+                mount ->
+                    mount.path("name").equals(volume.path("name"))
+                        && volume.at("/secret/optional").asBoolean(false))
+            .forEach(
+                mount ->
+                    paths.put(
+                        volume.at("/secret/secretName").asString(),
+                        Path.of(mount.path("mountPath").asString())));
+      }
+    }
+    return paths;
   }
 }

@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.operator.http;
 
 import io.nodewright.operator.certificates.KeyPairs;
 import io.nodewright.operator.certificates.Pem;
@@ -19,7 +19,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /// The CAs to trust and the client certificate to present, from PEM text.
-final class ClientTls {
+public final class ClientTls {
   private static final String BAD_KEY =
       "tls.key is not an unencrypted PEM private key in PKCS#1, PKCS#8 or EC format";
 
@@ -30,13 +30,13 @@ final class ClientTls {
   /// @param authorities `ca.crt`; empty for the runtime's CAs
   /// @param chain `tls.crt`, the leaf first; empty for no client certificate
   /// @param key `tls.key`
-  ClientTls(String authorities, String chain, String key) {
+  public ClientTls(String authorities, String chain, String key) {
     this.authorities = authorities;
     this.chain = chain;
     this.key = key;
   }
 
-  SSLContext context() throws IOException, GeneralSecurityException {
+  public SSLContext context() throws IOException, GeneralSecurityException {
     if (chain.isEmpty() != key.isEmpty()) {
       throw new IOException("a client certificate needs both tls.crt and tls.key");
     }

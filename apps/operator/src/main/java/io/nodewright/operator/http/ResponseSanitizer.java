@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.operator.http;
 
 import io.nodewright.api.value.Utf8;
 import java.net.URLEncoder;
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Sanitizes a server's response for use in a status: one short line, without markup or the
 /// credentials that some proxies echo.
-final class ResponseSanitizer {
+public final class ResponseSanitizer {
   private static final int MAX_QUOTED = 256;
 
   /// Large enough to get past the style sheet at the top of an HTML error page.
@@ -30,7 +30,7 @@ final class ResponseSanitizer {
   private final List<String> secrets;
 
   /// @param headers the request's headers; a value is redacted if its name suggests a secret
-  ResponseSanitizer(List<String> credentials, Map<String, String> headers) {
+  public ResponseSanitizer(List<String> credentials, Map<String, String> headers) {
     Stream<String> headerValues =
         headers.entrySet().stream()
             .filter(header -> SECRET_HEADER.matcher(header.getKey()).find())
@@ -45,7 +45,7 @@ final class ResponseSanitizer {
   }
 
   /// The start of the text, sanitized; empty if nothing printable remains.
-  String quote(String text) {
+  public String quote(String text) {
     String safe = text.strip();
     for (String secret : secrets) {
       safe = safe.replace(secret, HIDDEN);
@@ -61,7 +61,7 @@ final class ResponseSanitizer {
   }
 
   /// The URL without its user info and parameters, which can hold a sign-in page's tokens.
-  String quoteUrl(String url) {
+  public String quoteUrl(String url) {
     return quote(url.replaceFirst("[?#;].*", "").replaceFirst("//[^/]*@", "//"));
   }
 

@@ -1,4 +1,4 @@
-package io.nodewright.operator.checks;
+package io.nodewright.operator.http;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,14 +8,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// The contents of the mounted Prometheus Secret. A missing key reads as an empty string.
-final class PrometheusCredentials {
+/// The contents of a mounted Secret. A missing key reads as an empty string.
+public final class HttpCredentials {
   private final String token;
   private final String username;
   private final String password;
   private final ClientTls tls;
 
-  private PrometheusCredentials(Path directory) throws IOException {
+  private HttpCredentials(Path directory) throws IOException {
     token = file(directory, "token");
     username = file(directory, "username");
     password = file(directory, "password");
@@ -24,8 +24,8 @@ final class PrometheusCredentials {
             file(directory, "ca.crt"), file(directory, "tls.crt"), file(directory, "tls.key"));
   }
 
-  static PrometheusCredentials read(Path directory) throws IOException {
-    PrometheusCredentials credentials = new PrometheusCredentials(directory);
+  public static HttpCredentials read(Path directory) throws IOException {
+    HttpCredentials credentials = new HttpCredentials(directory);
     if (!credentials.token.matches("\\p{Graph}*")) {
       // Check the token here, because the HTTP client's own error message would reveal it.
       throw new IOException("the token contains spaces or non-ASCII characters");
@@ -34,19 +34,19 @@ final class PrometheusCredentials {
   }
 
   /// The value of the `Authorization` header. A token takes precedence over a password.
-  Optional<String> authorization() {
+  public Optional<String> authorization() {
     if (!token.isEmpty()) {
       return Optional.of("Bearer " + token);
     }
     return Optional.of(basic()).filter(basic -> !basic.isEmpty()).map(basic -> "Basic " + basic);
   }
 
-  ClientTls tls() {
+  public ClientTls tls() {
     return tls;
   }
 
   /// The values to redact from messages.
-  List<String> secrets() {
+  public List<String> secrets() {
     return List.of(token, password, basic());
   }
 

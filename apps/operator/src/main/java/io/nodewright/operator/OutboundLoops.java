@@ -1,0 +1,70 @@
+package io.nodewright.operator;
+
+import io.nodewright.controller.Controller;
+import io.nodewright.controller.port.KubeApi;
+import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.Scheduler;
+import io.nodewright.controller.port.WriteFence;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.operator.metrics.DeliveryMetrics;
+import io.nodewright.operator.notifications.Notifier;
+import io.nodewright.operator.settings.OperatorSettings;
+import io.nodewright.operator.silences.Silencer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs notifications and silences, each on its own thread and apart from all reconciles.
+record OutboundLoops(
+    OperatorSettings settings,
+    Controller controller,
+    KubeApi api,
+    WriteFence fence,
+    Scheduler scheduler) {
+  private static final Logger LOG = LoggerFactory.getLogger(OutboundLoops.class);
+
+  /// Also keeps each receiver within Slack's limit of one message a second.
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration AFTER_ERROR = Duration.ofMinutes(1);
+
+  void start(DeliveryMetrics metrics) {
+    Silencer silencer =
+        new Silencer(settings.alertmanager(), name -> api.get(Ref.node(name)), scheduler, metrics);
+    repeat("silences", INTERVAL, () -> poll(silencer));
+    if (!settings.notifications().receivers().isEmpty()) {
+      Notifier notifier = new Notifier(settings, api, fence, scheduler, metrics);
+      repeat("notifications", Duration.ZERO, () -> poll(notifier));
+    }
+  }
+
+  private void poll(Silencer silencer) {
+    // A replica that does not lead has no policies.
+    List<MaintenancePolicyView> policies = controller.maintenancePolicies();
+    silencer.poll(policies, policies.isEmpty() ? Map.of() : controller.caches().nodes().views());
+  }
+
+  private void poll(Notifier notifier) {
+    if (controller.active()) {
+      notifier.poll(controller.caches());
+    } else {
+      notifier.standBy();
+    }
+  }
+
+  private void repeat(String name, Duration delay, Runnable poll) {
+    scheduler.after(
+        delay,
+        () -> {
+          try {
+            poll.run();
+            repeat(name, INTERVAL, poll);
+          } catch (RuntimeException e) {
+            LOG.atError().setCause(e).log("{} failed with an internal error; retrying", name);
+            repeat(name, AFTER_ERROR, poll);
+          }
+        });
+  }
+}

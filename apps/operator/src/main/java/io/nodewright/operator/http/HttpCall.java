@@ -1,0 +1,70 @@
+package io.nodewright.operator.http;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+
+/// Sends one request on its own connection, so that rotated certificates apply at once. Redirects
+/// are not followed.
+public final class HttpCall {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private HttpCall() {}
+
+  /// Returns the response, whatever its status.
+  ///
+  /// @throws IOException with a message that has no part of the URL; its cause may have
+  public static <T> HttpResponse<T> send(
+      HttpRequest.Builder request, HttpCredentials credentials, HttpResponse.BodyHandler<T> body)
+      throws IOException {
+    credentials.authorization().ifPresent(value -> request.header("Authorization", value));
+    HttpClient client = client(credentials);
+    try {
+      // Time out on the future, because an HttpRequest's timeout does not cover reading the body.
+      return client.sendAsync(request.build(), body).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new IOException("no response within " + TIMEOUT.toSeconds() + "s", e);
+    } catch (ExecutionException e) {
+      throw new IOException(describe(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the request was interrupted", e);
+    } finally {
+      client.shutdownNow();
+    }
+  }
+
+  private static HttpClient client(HttpCredentials credentials) throws IOException {
+    try {
+      return HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .sslContext(credentials.tls().context())
+          .build();
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static String describe(Throwable error) {
+    String problem = "the connection was closed, or the response is invalid";
+    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+      problem =
+          switch (cause) {
+            case UnresolvedAddressException _ -> "the host name does not resolve";
+            case ConnectException _ -> "cannot connect; check the URL and any egress rules";
+            case SSLException _ -> "TLS failed; for a private CA, add ca.crt to the Secret";
+            default -> problem;
+          };
+    }
+    return problem;
+  }
+}

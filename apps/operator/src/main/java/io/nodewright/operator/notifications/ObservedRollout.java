@@ -1,0 +1,58 @@
+package io.nodewright.operator.notifications;
+
+import io.nodewright.controller.cache.Caches;
+import io.nodewright.engine.names.Fingerprint;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.PublishedStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Predicate;
+
+/// The stored state of one NodeWright, from which its notifications are derived.
+///
+/// @param suspended whether it is paused or disabled
+/// @param reachedNode whether a node has begun the latest rollout of a revision; scans all nodes
+record ObservedRollout(
+    String name,
+    String uid,
+    boolean suspended,
+    PublishedStatus status,
+    Revisions revisions,
+    Predicate<RevisionView> reachedNode) {
+
+  static ObservedRollout of(NodeWrightView view, Caches caches) {
+    return new ObservedRollout(
+        view.name(),
+        view.uid(),
+        view.paused() || view.disabled(),
+        view.status(),
+        Revisions.of(caches.revisions().views().values(), view.name(), view.uid()),
+        revision ->
+            caches.nodes().views().values().stream().anyMatch(node -> hasRun(node, revision)));
+  }
+
+  /// A run can begin one reconcile before its revision is stored.
+  private static boolean hasRun(NodeView node, RevisionView revision) {
+    return node.record(revision.nodeWright())
+        .rollout()
+        .value()
+        .history()
+        .find(revision.id(), revision.state().started().minusSeconds(1))
+        .isPresent();
+  }
+
+  /// Creates a notification whose ID depends only on the NodeWright and `key`.
+  Notification notification(String key, long revision, Notification.Content content, Instant time) {
+    return new Notification(id(key), time.truncatedTo(ChronoUnit.SECONDS), name, revision, content);
+  }
+
+  String id(String key) {
+    Fingerprint id = new Fingerprint();
+    id.add(uid);
+    id.add(key);
+    return id.hex();
+  }
+}

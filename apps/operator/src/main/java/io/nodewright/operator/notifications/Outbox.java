@@ -1,0 +1,94 @@
+package io.nodewright.operator.notifications;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/// What has been reported, and what has yet to be delivered. Both change in one write, so a crash
+/// cannot lose a notification between them.
+///
+/// @param reported keyed by the NodeWright's UID
+/// @param queue oldest first
+record Outbox(Map<String, Reported> reported, List<Queued> queue) {
+  /// How long delivery is attempted.
+  static final Duration RETENTION = Duration.ofHours(6);
+
+  /// Keeps the queue well below a ConfigMap's size limit.
+  static final int MAX_QUEUED = 100;
+
+  static final Outbox EMPTY = new Outbox(Map.of(), List.of());
+
+  Outbox {
+    reported = Map.copyOf(reported);
+    queue = List.copyOf(queue);
+  }
+
+  /// What [Milestones] and [Problems] remember about one NodeWright.
+  record Reported(List<String> milestones, Map<String, Instant> problems) {
+    static final Reported NOTHING = new Reported(List.of(), Map.of());
+
+    Reported {
+      milestones = List.copyOf(milestones);
+      problems = Map.copyOf(problems);
+    }
+  }
+
+  /// A notification, and the receivers that still need it.
+  record Queued(Notification notification, List<String> receivers) {
+    Queued {
+      receivers = List.copyOf(receivers);
+    }
+  }
+
+  /// Treats all that has happened as reported, so that enabling notifications sends none.
+  static Outbox baseline(List<ObservedRollout> rollouts, Instant now) {
+    return new Outbox(EMPTY.observe(rollouts, List.of(), now).reported(), List.of());
+  }
+
+  /// Queues what is new, and forgets deleted NodeWrights.
+  Outbox observe(List<ObservedRollout> rollouts, List<String> receivers, Instant now) {
+    Map<String, Reported> next = new TreeMap<>();
+    List<Queued> queued = new ArrayList<>(queue);
+    for (ObservedRollout rollout : rollouts) {
+      Reported known = reported.getOrDefault(rollout.uid(), Reported.NOTHING);
+      Milestones milestones = new Milestones(rollout, known.milestones(), now);
+      Problems problems = new Problems(rollout, known.problems(), now);
+      next.put(rollout.uid(), new Reported(milestones.remembered(), problems.remembered()));
+      Stream.concat(milestones.due().stream(), problems.due().stream())
+          .forEach(each -> queued.add(new Queued(each, receivers)));
+    }
+    return new Outbox(next, queued);
+  }
+
+  /// Keeps only the deliveries, given as receiver and notification, that are still `needed`.
+  Outbox retain(BiPredicate<String, Notification> needed) {
+    List<Queued> kept = new ArrayList<>();
+    for (Queued each : queue) {
+      List<String> receivers =
+          each.receivers().stream().filter(name -> needed.test(name, each.notification())).toList();
+      if (!receivers.isEmpty()) {
+        kept.add(new Queued(each.notification(), receivers));
+      }
+    }
+    return new Outbox(reported, kept);
+  }
+
+  /// Drops what is too old, and then the oldest of what does not fit.
+  Outbox bounded(Instant now) {
+    List<Queued> recent = retain((_, each) -> each.time().plus(RETENTION).isAfter(now)).queue();
+    return new Outbox(
+        reported, recent.subList(Math.max(0, recent.size() - MAX_QUEUED), recent.size()));
+  }
+
+  List<Notification> pending(String receiver) {
+    return queue.stream()
+        .filter(each -> each.receivers().contains(receiver))
+        .map(Queued::notification)
+        .toList();
+  }
+}

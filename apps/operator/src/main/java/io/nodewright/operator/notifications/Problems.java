@@ -1,0 +1,147 @@
+package io.nodewright.operator.notifications;
+
+import io.nodewright.engine.inspection.DriftFinding;
+import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.WaitSummary;
+import io.nodewright.operator.notifications.Notification.Content;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Finds stalls and drift. These come and go from node to node, so each reason is reported once,
+/// and again only after it has been absent for a while.
+final class Problems {
+  private static final Duration BLOCKED_GRACE = Duration.ofMinutes(10);
+  private static final Duration SAFEGUARD_GRACE = Duration.ofHours(1);
+  private static final Duration QUIET_PERIOD = Duration.ofMinutes(30);
+
+  /// Safeguards that wait for something to recover, unlike a window or a budget.
+  private static final Set<Verdict.Reason> SAFEGUARDS =
+      Set.of(
+          Verdict.Reason.HEALTH_CHECK_FAILING,
+          Verdict.Reason.MAINTENANCE_HEALTH,
+          Verdict.Reason.WAITS_FOR_VOLUMES);
+
+  /// The end time of a problem that has not ended.
+  private static final Instant ONGOING = Instant.EPOCH;
+
+  private final ObservedRollout rollout;
+  private final PublishedStatus status;
+  private final Instant now;
+  private final SortedMap<String, Instant> remembered;
+  private final List<Notification> due = new ArrayList<>();
+
+  /// @param known the result of [#remembered] at the previous observation
+  Problems(ObservedRollout rollout, Map<String, Instant> known, Instant now) {
+    this.rollout = rollout;
+    this.status = rollout.status();
+    this.now = now;
+    remembered = new TreeMap<>(known);
+    if (status.present()) {
+      remembered.replaceAll((_, ended) -> ended.equals(ONGOING) ? now : ended);
+      Stream.concat(stalls(), drift().stream()).forEach(this::observe);
+    }
+  }
+
+  List<Notification> due() {
+    return due;
+  }
+
+  /// When each reported problem ended.
+  SortedMap<String, Instant> remembered() {
+    return remembered;
+  }
+
+  private void observe(Content problem) {
+    String key = status.rollout().revisionId() + "/" + problem.reason();
+    // Prune only here, so that a healthy NodeWright causes no write.
+    remembered.values().removeIf(ended -> !ended.equals(ONGOING) && elapsed(ended, QUIET_PERIOD));
+    if (remembered.put(key, ONGOING) == null) {
+      due.add(rollout.notification(key + "/" + now, status.rollout().revision(), problem, now));
+    }
+  }
+
+  private Stream<Content> stalls() {
+    if (rollout.suspended()) {
+      return Stream.empty();
+    }
+    Optional<Content> stalled =
+        status
+            .trueCondition("Stalled")
+            .filter(condition -> !condition.reason().equals(RolloutStatus.ROLLED_BACK))
+            .map(this::stall);
+    return Stream.concat(
+        stalled.stream(),
+        status.waits().stream().filter(wait -> overdue(wait.first())).map(this::stall));
+  }
+
+  private boolean overdue(Verdict wait) {
+    boolean blocked =
+        wait.reason().severity().compareTo(Verdict.Severity.BLOCKED) >= 0
+            && wait.reason() != Verdict.Reason.ROLLED_BACK;
+    Duration grace = blocked ? BLOCKED_GRACE : SAFEGUARD_GRACE;
+    // A new revision may be the fix for an old wait, so it gets the full grace period too.
+    return (blocked || SAFEGUARDS.contains(wait.reason()))
+        && wait.since() instanceof Since.At(var since)
+        && elapsed(since, grace)
+        && rollout.revisions().all().stream()
+            .allMatch(each -> elapsed(each.state().started(), grace));
+  }
+
+  private Content stall(Condition stalled) {
+    return status.waits().isEmpty() || stalled.reason().equals(Verdict.Reason.SPEC_UNUSABLE.word())
+        ? new Content(Notification.Type.STALLED, stalled.reason(), stalled.message(), explain())
+        : stall(status.waits().getFirst());
+  }
+
+  private Content stall(WaitSummary summary) {
+    Verdict wait = summary.first();
+    String cause =
+        "%s on %s%s%s: %s"
+            .formatted(
+                wait.reason().word(),
+                wait.node(),
+                wait.packageName().isEmpty() ? "" : " (package " + wait.packageName() + ")",
+                summary.nodeCount() > 1
+                    ? " and " + (summary.nodeCount() - 1) + " other node(s)"
+                    : "",
+                wait.message());
+    return new Content(
+        Notification.Type.STALLED,
+        wait.reason().word(),
+        cause,
+        wait.remedy().isEmpty() ? explain() : wait.remedy());
+  }
+
+  private Optional<Content> drift() {
+    return status
+        .trueCondition(DriftFinding.CONDITION)
+        .map(
+            drifted ->
+                new Content(
+                    Notification.Type.DRIFTED,
+                    drifted.reason(),
+                    drifted.message(),
+                    drifted.reason().equals(DriftFinding.State.REPAIRING.word()) ? "" : explain()));
+  }
+
+  private String explain() {
+    return "run `kubectl nodewright explain %s` for each node's cause and remedy"
+        .formatted(rollout.name());
+  }
+
+  private boolean elapsed(Instant since, Duration time) {
+    return !now.isBefore(since.plus(time));
+  }
+}

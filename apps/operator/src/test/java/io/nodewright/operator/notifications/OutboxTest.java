@@ -1,0 +1,187 @@
+package io.nodewright.operator.notifications;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.revision.RevisionState.Result;
+import io.nodewright.engine.status.PublishedStatus;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Which changes of a NodeWright cause a notification.
+class OutboxTest {
+  private static final List<String> CHAT = List.of("chat");
+  private final RolloutFixture rollout = new RolloutFixture();
+  private Outbox outbox = Outbox.EMPTY;
+
+  @Test
+  void aRolloutStartsWithItsFirstNode() {
+    rollout.reached = false;
+    rollout.revision(1, 1, Result.PROGRESSING);
+    assertQueues();
+    rollout.pass(Duration.ofDays(5));
+    rollout.reached = true;
+    assertQueues("started PackagesChanged");
+    rollout.revision(1, 1, Result.COMPLETE);
+    assertQueues("completed NodesConverged");
+  }
+
+  @Test
+  void anEditThatRunsNothingStaysSilentWhenANodeJoins() {
+    rollout.reached = false;
+    rollout.revision(1, 1, Result.COMPLETE);
+    assertQueues();
+    rollout.reached = true;
+    assertQueues();
+  }
+
+  @Test
+  void aRollbackAndASecondAttemptAreReportedEvenIfNobodySawThemBegin() {
+    rollout.revision(2, 2, Result.ROLLED_BACK);
+    rollout.revision(1, 3, Result.COMPLETE);
+    assertQueues("started PackagesChanged", "rolled-back Requested", "completed RollbackComplete");
+    rollout.revision(2, 4, Result.PROGRESSING);
+    assertQueues("started PackagesChanged");
+  }
+
+  @Test
+  void enablingNotificationsReportsNothingOld() {
+    rollout.revision(1, 1, Result.COMPLETE);
+    rollout.condition("Drifted", "DriftDetected");
+    outbox = Outbox.baseline(rollout.observed(), rollout.now);
+    assertEquals(List.of(), outbox.queue());
+    assertQueues();
+  }
+
+  @Test
+  void aRestoredRolloutIsNotReportedAgain() {
+    rollout.revision(1, 1, Result.COMPLETE);
+    rollout.pass(Duration.ofDays(1));
+    assertQueues();
+  }
+
+  @Test
+  void aLostStatusRepeatsNothing() {
+    rollout.awaitsApproval("1");
+    rollout.condition("Drifted", "DriftDetected");
+    assertQueues("awaiting-approval PauseAt", "drifted DriftDetected");
+    PublishedStatus stored = rollout.status;
+    rollout.status = PublishedStatus.NONE;
+    assertQueues();
+    rollout.pass(Duration.ofDays(1));
+    rollout.status = stored;
+    assertQueues();
+  }
+
+  @Test
+  void eachApprovalStepIsReportedWithoutForgettingTheStart() {
+    rollout.revision(1, 1, Result.PROGRESSING);
+    assertQueues("started PackagesChanged");
+    for (int step = 0; step < 50; step++) {
+      rollout.awaitsApproval("step" + step);
+      assertQueues("awaiting-approval PauseAt");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MAINTENANCE_WINDOW",
+    "MAINTENANCE_BUDGET",
+    "BUDGET_EXHAUSTED",
+    "WAITS_FOR_PROTECTED_PODS",
+    "IGNORED",
+    "ROLLED_BACK"
+  })
+  void anOrdinaryWaitIsNeverAStall(Reason reason) {
+    rollout.waits(reason, "a");
+    rollout.pass(Duration.ofDays(30));
+    assertQueues();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DRAIN_BLOCKED, 10", "TIMED_OUT, 10", "HEALTH_CHECK_FAILING, 60"})
+  void aWaitThatLastsIsAStall(Reason reason, int minutes) {
+    rollout.waits(reason, "a");
+    rollout.pass(Duration.ofMinutes(minutes - 1L));
+    assertQueues();
+    rollout.pass(Duration.ofMinutes(1));
+    assertQueues("stalled " + reason.word());
+    assertEquals(
+        new Notification.Content(
+            Notification.Type.STALLED,
+            reason.word(),
+            reason.word() + " on a and 2 other node(s): the cause",
+            "the remedy"),
+        outbox.pending("chat").getFirst().content());
+  }
+
+  @Test
+  void aStallIsRepeatedOnlyAfterAQuietPeriod() {
+    rollout.waits(Reason.DRAIN_BLOCKED, "a");
+    rollout.pass(Duration.ofMinutes(10));
+    assertQueues("stalled DrainBlocked");
+    rollout.waits(Reason.DRAIN_BLOCKED, "b");
+    assertQueues();
+    rollout.pass(Duration.ofMinutes(10));
+    assertQueues();
+    rollout.paused = true;
+    assertQueues();
+    rollout.pass(Duration.ofMinutes(30));
+    rollout.paused = false;
+    assertQueues("stalled DrainBlocked");
+  }
+
+  @Test
+  void aStalledConditionIsReportedAtOnceAndItsFixIsNotBlamed() {
+    rollout.waits(Reason.TIMED_OUT, "a");
+    rollout.condition("Stalled", "NodesFailed");
+    assertQueues("stalled StageFailed");
+    rollout.pass(Duration.ofDays(1));
+    assertQueues();
+    rollout.revision(2, 2, Result.PROGRESSING);
+    rollout.condition("ConfigPending", "ConfigChanged");
+    assertQueues("started PackagesChanged");
+  }
+
+  @Test
+  void aFullQueueKeepsTheNewestAndFitsInAConfigMap() {
+    String huge = "\"".repeat(10_000);
+    var content = new Notification.Content(Notification.Type.STALLED, "StageFailed", huge, huge);
+    List<Outbox.Queued> queue =
+        IntStream.range(0, 150)
+            .mapToObj(
+                i ->
+                    new Outbox.Queued(
+                        new Notification("id" + i, rollout.now, "tuning", 1, content),
+                        Collections.nCopies(8, "a".repeat(253))))
+            .toList();
+    Outbox full = new Outbox(Map.of(), queue).bounded(rollout.now);
+    assertEquals(queue.subList(50, 150), full.queue());
+    assertTrue(JsonMapper.shared().writeValueAsBytes(full).length < 600_000);
+  }
+
+  @Test
+  void aDeletedNodeWrightIsForgotten() {
+    assertQueues();
+    assertEquals(Outbox.EMPTY, outbox.observe(List.of(), CHAT, rollout.now));
+  }
+
+  private void assertQueues(String... expected) {
+    outbox = outbox.retain((_, _) -> false).observe(rollout.observed(), CHAT, rollout.now);
+    assertEquals(
+        List.of(expected),
+        outbox.pending("chat").stream()
+            .map(Notification::content)
+            .map(each -> each.type().word() + " " + each.reason())
+            .toList());
+    assertEquals(outbox, outbox.observe(rollout.observed(), CHAT, rollout.now.plusSeconds(1)));
+  }
+}
