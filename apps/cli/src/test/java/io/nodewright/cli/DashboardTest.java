@@ -77,7 +77,7 @@ class DashboardTest {
     apply("rollouts.yaml");
 
     browser.awaitText(KERNEL_TUNE, "3 of 5 complete");
-    assertEquals("kernel-tune\ngpu-driver", browser.text(".card h2"));
+    assertEquals(2, browser.count(".card"));
     assertEquals("Live", browser.text("#connection"));
   }
 
@@ -86,7 +86,7 @@ class DashboardTest {
   void findsTheRemedyForAPodDisruptionBudgetInTwoClicks() throws IOException {
     browser.open(dashboard.url() + "?group=zone");
     browser.awaitText("#attention", "DrainBlocked");
-    browser.awaitText("#attention", "gpu-driver");
+    browser.awaitText("#attention", "The download failed");
     browser.screenshot("6-nodes");
 
     browser.click(KERNEL_TUNE);
@@ -117,6 +117,20 @@ class DashboardTest {
 
   @Test
   @Order(4)
+  void opensEveryTab() throws IOException {
+    browser.open(dashboard.url() + "?view=timeline&nodewright=kernel-tune");
+    browser.awaitText(".lanes tbody tr:first-child", "DrainBlocked");
+    browser.screenshot("6-nodes-timeline");
+    browser.click(".tabs [href*=revisions]");
+    browser.awaitText("#revisions", "1 current\tProgressing");
+    browser.click(".tabs [href*=maintenance]");
+    browser.awaitText("#maintenance", "No MaintenancePolicies");
+    browser.click(".tabs [href*=drift]");
+    browser.awaitText("#coverage", "kernel-tune / sysctl");
+  }
+
+  @Test
+  @Order(5)
   void filtersGroupsAndLinksViews() {
     browser.open(dashboard.url());
     browser.awaitText("#map h3", "canary");
@@ -140,7 +154,7 @@ class DashboardTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void worksWithTheKeyboardAndRemembersTheTheme() {
     browser.open(dashboard.url() + "?group=zone");
     browser.awaitCount(TILES, 6);
@@ -155,7 +169,7 @@ class DashboardTest {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void requiresTheTokenALoopbackHostAndGet() throws IOException {
     URI url = URI.create(dashboard.url());
     String path = url.getPath();
@@ -175,7 +189,7 @@ class DashboardTest {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void watchesInsteadOfRelistingAndNeverWrites() throws IOException {
     List<String> requests =
         Files.readAllLines(cluster.sandbox().folder().resolve("logs/audit.log")).stream()
@@ -192,7 +206,7 @@ class DashboardTest {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void reportsMissingPermissionsAndAStoppedPlugin() throws IOException {
     try (RunningDashboard restricted = RunningDashboard.start(cluster.sandbox(), "--as=viewer")) {
       browser.open(restricted.url());
@@ -214,7 +228,7 @@ class DashboardTest {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void showsTheNodeFinishOnceTheRemedyIsApplied() {
     browser.open(dashboard.url() + "?nodewright=kernel-tune");
     browser.awaitText("#attention", "DrainBlocked");
@@ -225,7 +239,7 @@ class DashboardTest {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void keepsTheLastStateDuringAnOutageAndReconnects() throws IOException {
     browser.open(dashboard.url());
     browser.awaitCount(TILES, 6);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +41,7 @@ public final class WatchCache implements AutoCloseable {
   public final class CachedLister implements Lister, AutoCloseable {
     private final Instant started = Instant.now();
     private final Map<String, ApiFailure> failures = new ConcurrentSkipListMap<>();
+    private final Map<String, ApiFailure> denied = new ConcurrentSkipListMap<>();
     private volatile boolean complete = true;
 
     private CachedLister() {}
@@ -48,9 +50,8 @@ public final class WatchCache implements AutoCloseable {
     public <T, V> List<V> listIfAllowed(String path, Class<T> kind, Function<T, Optional<V>> view) {
       ListWatch<V> watch = watch(path, kind, view);
       List<V> items = watch.items();
-      return watch.failure().filter(ApiFailure::forbidden).isPresent()
-          ? items
-          : list(path, kind, view);
+      watch.failure().filter(ApiFailure::forbidden).ifPresent(each -> denied.put(path, each));
+      return denied.containsKey(path) ? items : list(path, kind, view);
     }
 
     @SuppressWarnings("unchecked") // Lister requires the same view for the same path
@@ -82,6 +83,15 @@ public final class WatchCache implements AutoCloseable {
     /// Why some results are stale or missing.
     public List<ApiFailure> failures() {
       return List.copyOf(failures.values());
+    }
+
+    /// Why each resource, such as `jobs`, is stale or missing. Includes the optional ones.
+    public Map<String, ApiFailure> failuresByResource() {
+      Map<String, ApiFailure> all = new TreeMap<>();
+      for (Map<String, ApiFailure> byPath : List.of(denied, failures)) {
+        byPath.forEach((path, failure) -> all.put(path.replaceAll("^[^?]*/|\\?.*", ""), failure));
+      }
+      return all;
     }
 
     /// Whether every path requested through this lister has had at least one successful list.

@@ -83,7 +83,11 @@ final class RolloutHistoryCommand implements Callable<Integer> {
         new RevisionRows(
             nodeWright,
             stored.revisions(),
-            inProgress ? session.nodes().list().byName().values() : List.of());
+            inProgress
+                ? session.nodes().list().byName().values().stream()
+                    .map(each -> each.rollout(name).history())
+                    .toList()
+                : List.of());
     if (chosen.isPresent()) {
       showRevision(rows.row(chosen.get()), chosen.get(), stored);
     } else {

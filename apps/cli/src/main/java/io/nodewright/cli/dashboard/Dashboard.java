@@ -28,7 +28,11 @@ public final class Dashboard implements AutoCloseable {
   private final ReentrantLock refreshing = new ReentrantLock();
   private volatile @Nullable CachedFleet cached;
 
-  private record CachedFleet(DashboardSnapshot fleet, long revision, Instant keepUntil) {}
+  private record CachedFleet(DashboardSnapshot fleet, long revision, Instant keepUntil) {
+    boolean expired(Instant now) {
+      return now.isAfter(keepUntil.plus(MAX_AGE));
+    }
+  }
 
   public Dashboard(ApiClient api, OperatorDiscovery operators) {
     this.api = api;
@@ -43,7 +47,7 @@ public final class Dashboard implements AutoCloseable {
   }
 
   String activity(ViewQuery query) {
-    DashboardSnapshot fleet = fleet();
+    DashboardSnapshot fleet = recentFleet();
     if (!fleet.snapshot().nodes().containsKey(query.node())) {
       return "";
     }
@@ -51,6 +55,12 @@ public final class Dashboard implements AutoCloseable {
       return Templates.render(
           "activity", NodeActivity.read(api, namespace, read, fleet, query.node()));
     }
+  }
+
+  /// Accepts a state that is a few seconds old, so that a click does not wait for the engine.
+  DashboardSnapshot recentFleet() {
+    CachedFleet current = cached;
+    return current == null || current.expired(Instant.now()) ? fleet() : current.fleet();
   }
 
   /// The cached view of all rollouts. While one request refreshes it, others get the old one.
@@ -74,15 +84,18 @@ public final class Dashboard implements AutoCloseable {
 
   private boolean stale(CachedFleet current, Instant now) {
     return now.isAfter(current.keepUntil())
-        && (current.revision() != cluster.revision()
-            || now.isAfter(current.keepUntil().plus(MAX_AGE)));
+        && (current.revision() != cluster.revision() || current.expired(now));
   }
 
   private CachedFleet refresh() {
     long revision = cluster.revision();
     try (WatchCache.CachedLister read = cluster.read()) {
       DashboardSnapshot fleet =
-          DashboardSnapshot.of(Explanation.read(read, namespace, operator), read, Instant.now());
+          DashboardSnapshot.of(
+              Explanation.read(read, namespace, operator),
+              read,
+              RolloutCommands.flags(api.context(), namespace),
+              Instant.now());
       return new CachedFleet(fleet, revision, Instant.now().plus(MIN_AGE));
     }
   }

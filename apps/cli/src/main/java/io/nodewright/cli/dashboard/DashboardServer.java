@@ -128,7 +128,8 @@ public final class DashboardServer implements AutoCloseable {
       case "" -> Response.html(dashboard.page());
       case "overview" -> overview(exchange, query);
       case "activity" -> Response.html(dashboard.activity(query));
-      case "theme.css", "layout.css" -> new Response(200, "text/css", Templates.asset(name));
+      case "theme.css", "layout.css", "views.css" ->
+          new Response(200, "text/css", Templates.asset(name));
       case "app.js" -> new Response(200, "text/javascript", Templates.asset(name));
       case "icon.svg" -> new Response(200, "image/svg+xml", Templates.asset(name));
       default -> Response.error(404, "Not found.");
@@ -136,12 +137,15 @@ public final class DashboardServer implements AutoCloseable {
   }
 
   private Response overview(HttpExchange exchange, ViewQuery query) {
-    DashboardSnapshot fleet = dashboard.fleet();
+    // Only a poll sends a tag.
+    String known = exchange.getRequestHeaders().getFirst("If-None-Match");
+    DashboardSnapshot fleet =
+        known == null || known.isEmpty() ? dashboard.recentFleet() : dashboard.fleet();
     String tag = "\"" + fleet.time() + "\"";
     exchange.getResponseHeaders().set("ETag", tag);
-    return tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))
+    return tag.equals(known)
         ? new Response(304, "text/html", "")
-        : Response.html(Templates.render("overview", Overview.of(fleet, query)));
+        : Response.html(Templates.render("frame", Frame.of(fleet, query)));
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /// Every rollout at one moment, shared by all views.
 ///
@@ -20,10 +21,13 @@ record DashboardSnapshot(
     FleetSnapshot snapshot,
     List<Rollout> rollouts,
     List<ApiFailure> failures,
+    Map<String, ApiFailure> failuresByResource,
     boolean complete,
     Instant time) {
 
-  static DashboardSnapshot of(Explanation explanation, WatchCache.CachedLister read, Instant now) {
+  /// @param flags what a command needs to reach the same cluster
+  static DashboardSnapshot of(
+      Explanation explanation, WatchCache.CachedLister read, String flags, Instant now) {
     FleetSnapshot snapshot = explanation.snapshot().inEffect();
     List<Rollout> rollouts = new ArrayList<>();
     for (NodeWrightView view : snapshot.nodeWrights().values()) {
@@ -36,9 +40,33 @@ record DashboardSnapshot(
               view,
               snapshot,
               read.complete() ? reasons : HeldNodes.of(view.status()).waits(),
-              report.drift()));
+              report.checks(),
+              RolloutCommands.of(
+                  explanation.nodeWright(view.name()).orElseThrow(),
+                  snapshot.revisionsOf(view),
+                  flags),
+              read.complete() ? explanation.timeLeft(report, now).text().orElse("") : ""));
     }
     rollouts.sort(Comparator.comparing(rollout -> rollout.view().place()));
-    return new DashboardSnapshot(snapshot, rollouts, read.failures(), read.complete(), now);
+    return new DashboardSnapshot(
+        snapshot, rollouts, read.failures(), read.failuresByResource(), read.complete(), now);
+  }
+
+  /// Why a view lacks these resources, such as `jobs`, and what to do; empty if all can be read.
+  List<String> unreadable(String... resources) {
+    List<String> lines = new ArrayList<>();
+    for (String resource : resources) {
+      ApiFailure failure = failuresByResource.get(resource);
+      if (failure != null) {
+        lines.add(
+            (failure.forbidden()
+                    ? "This view needs the list and watch permissions on "
+                    : "Cannot read ")
+                + resource
+                + ". Cause: "
+                + failure.line());
+      }
+    }
+    return lines;
   }
 }

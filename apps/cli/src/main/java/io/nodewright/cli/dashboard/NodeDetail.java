@@ -22,7 +22,12 @@ record NodeDetail(
 
   record Row(String name, String version, String stage, String state, int restarts) {}
 
-  static NodeDetail of(DashboardSnapshot fleet, ViewQuery query) {
+  /// The node that the URL opens; at most one element.
+  static List<NodeDetail> selected(DashboardSnapshot fleet, ViewQuery query) {
+    return query.node().isEmpty() ? List.of() : List.of(of(fleet, query));
+  }
+
+  private static NodeDetail of(DashboardSnapshot fleet, ViewQuery query) {
     String close = query.with("node", "").href();
     NodeView node = fleet.snapshot().nodes().get(query.node());
     if (node == null) {

@@ -8,9 +8,9 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,10 +42,10 @@ record NodeMap(
     rollouts.forEach(
         rollout ->
             rollout.members().forEach((name, member) -> all.merge(name, member, NodeMap::merge)));
-    List<String> terms = List.of(query.get("q").toLowerCase(Locale.ROOT).split("\\s+", -1));
+    Predicate<NodeView> search = query.search();
     List<Member> found =
         all.values().stream()
-            .filter(each -> terms.stream().allMatch(term -> matches(each.node(), term)))
+            .filter(each -> search.test(each.node()))
             .filter(each -> hasReason(each, query.get("reason")))
             .toList();
     List<Member> shown =
@@ -91,18 +91,6 @@ record NodeMap(
             .toList(),
         DriftText.notable(
             Stream.concat(earlier.drift().stream(), later.drift().stream()).toList()));
-  }
-
-  /// A search term that contains `=` matches labels; any other matches the node name.
-  private static boolean matches(NodeView node, String term) {
-    return term.contains("=")
-        ? node.labels().entrySet().stream()
-            .anyMatch(
-                label ->
-                    (label.getKey() + "=" + label.getValue())
-                        .toLowerCase(Locale.ROOT)
-                        .contains(term))
-        : node.name().contains(term);
   }
 
   private static boolean hasReason(Member member, String reason) {

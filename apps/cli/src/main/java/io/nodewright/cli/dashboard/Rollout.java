@@ -1,9 +1,12 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -13,6 +16,7 @@ import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Severity;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +29,15 @@ import java.util.stream.Stream;
 /// status omits its per-node maps on large clusters.
 ///
 /// @param reasons the wait reasons that apply to the NodeWright as a whole
+/// @param checks the drift state of every package that is checked, on every node
+/// @param timeLeft the estimate, or why there is none; empty if finished or unreadable
 record Rollout(
     NodeWrightView view,
     SortedMap<String, Member> members,
     List<Verdict> reasons,
+    List<DriftFinding> checks,
+    RolloutCommands commands,
+    String timeLeft,
     Redaction redaction) {
 
   /// Sorts wait reasons by severity, worst first, but puts routine waits last, after running work.
@@ -71,9 +80,11 @@ record Rollout(
       NodeWrightView view,
       FleetSnapshot snapshot,
       List<Verdict> verdicts,
-      List<DriftFinding> findings) {
+      List<DriftFinding> checks,
+      RolloutCommands commands,
+      String timeLeft) {
     Map<String, List<DriftFinding>> drift =
-        findings.stream().collect(Collectors.groupingBy(DriftFinding::node));
+        DriftText.notable(checks).stream().collect(Collectors.groupingBy(DriftFinding::node));
     Map<String, List<Verdict>> reasons =
         verdicts.stream()
             .filter(each -> each.reason() != Verdict.Reason.COMPLETE)
@@ -106,10 +117,18 @@ record Rollout(
         view,
         members,
         reasons.getOrDefault("", List.of()),
-        Redaction.of(
-            Stream.concat(
-                    view.spec().packages().values().stream(), view.rollback().abandoned().stream())
-                .toList()));
+        checks,
+        commands,
+        timeLeft,
+        redaction(view, snapshot));
+  }
+
+  /// Includes earlier revisions, whose steps may still run or be quoted as a rollback's cause.
+  private static Redaction redaction(NodeWrightView view, FleetSnapshot snapshot) {
+    List<PackageSpec> packages = new ArrayList<>(view.spec().packages().values());
+    packages.addAll(view.rollback().abandoned());
+    snapshot.revisionsOf(view).all().forEach(each -> packages.addAll(each.packages().values()));
+    return Redaction.of(packages);
   }
 
   private static Map<String, String> compartments(
@@ -137,5 +156,24 @@ record Rollout(
     return node.record(name()).state() instanceof NodeState.Known known
         ? List.copyOf(known.entries().values())
         : List.of();
+  }
+
+  /// The wait reasons of its nodes, and then its own.
+  Stream<Verdict> allReasons() {
+    return Stream.concat(
+        members.values().stream().flatMap(each -> each.reasons().stream()), reasons.stream());
+  }
+
+  /// Whether no work is left. A selector that matches no node is more likely a mistake.
+  boolean finished() {
+    return view.status().status() == Status.COMPLETE
+        && !view.deleting()
+        && !members.isEmpty()
+        && members.values().stream()
+            .allMatch(each -> each.status() == StatusStyle.COMPLETE || each.node().ignored());
+  }
+
+  NodeHistory historyOf(Member member) {
+    return member.node().record(name()).rollout().value().history();
   }
 }

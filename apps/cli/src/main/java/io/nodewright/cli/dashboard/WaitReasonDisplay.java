@@ -9,7 +9,9 @@ import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /// A wait reason or drift finding, with the same remedy and diagnostic command as `explain`.
 record WaitReasonDisplay(
@@ -25,7 +27,14 @@ record WaitReasonDisplay(
   static WaitReasonDisplay of(Rollout rollout, Verdict verdict, Instant now) {
     boolean quotesError =
         switch (verdict.reason()) {
-          case RETRYING, TIMED_OUT, WAITS_FOR_INTERRUPT, REFUSED, POD_REJECTED, PREFLIGHT_FAILED ->
+          case RETRYING,
+              TIMED_OUT,
+              WAITS_FOR_INTERRUPT,
+              REFUSED,
+              POD_REJECTED,
+              PREFLIGHT_FAILED,
+              ROLLED_BACK,
+              ROLLOUT_STOPPED ->
               true;
           default -> false;
         };
@@ -64,5 +73,13 @@ record WaitReasonDisplay(
       case DRIFTED -> Verdict.Severity.BLOCKED;
       case REPAIRS_EXHAUSTED -> Verdict.Severity.FAILED;
     };
+  }
+
+  /// A piece of a remedy: prose, or a command that the message has in backticks.
+  record Part(String text, boolean code) {}
+
+  List<Part> remedyParts() {
+    String[] parts = remedy.split("`", -1);
+    return IntStream.range(0, parts.length).mapToObj(i -> new Part(parts[i], i % 2 == 1)).toList();
   }
 }

@@ -64,8 +64,14 @@ public final class Explanation {
 
   /// What the engine reports about one NodeWright.
   ///
-  /// @param drift the packages that have drifted or could not be checked, most severe first
-  public record Report(String nodeWright, List<Finding> findings, List<DriftFinding> drift) {
+  /// @param checks the drift state of every package that is checked, on every node
+  public record Report(String nodeWright, List<Finding> findings, List<DriftFinding> checks) {
+
+    /// The packages that have drifted or could not be checked, most severe first.
+    public List<DriftFinding> drift() {
+      return DriftText.notable(checks);
+    }
+
     /// The part that concerns one node.
     public Report on(String node) {
       return new Report(
@@ -73,16 +79,16 @@ public final class Explanation {
           findings.stream()
               .filter(each -> each.verdict().node().equals(node) || each.verdict().node().isEmpty())
               .toList(),
-          drift.stream().filter(each -> each.node().equals(node)).toList());
+          checks.stream().filter(each -> each.node().equals(node)).toList());
     }
 
     public boolean drifted() {
-      return drift.stream().anyMatch(each -> each.state().drifted());
+      return checks.stream().anyMatch(each -> each.state().drifted());
     }
 
     /// The entries for JSON or YAML output.
     public ArrayNode document() {
-      return ExplainRenderer.document(findings).addAll(DriftText.document(nodeWright, drift));
+      return ExplainRenderer.document(findings).addAll(DriftText.document(nodeWright, drift()));
     }
   }
 
@@ -153,7 +159,7 @@ public final class Explanation {
         decision.verdicts().stream()
             .map(each -> new Finding(nodeWright, withStoredDetails(nodeWright, each, stored)))
             .toList();
-    return new Report(nodeWright, findings, DriftText.notable(decision.drift()));
+    return new Report(nodeWright, findings, decision.drift());
   }
 
   /// Estimates the rest of the rollout that `report` describes.

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Formats a label selector for the `labelSelector` query parameter.
-final class SelectorText {
+public final class SelectorText {
 
   private SelectorText() {}
 
-  static String of(LabelSelector selector) {
+  public static String of(LabelSelector selector) {
     List<String> parts = new ArrayList<>();
     selector.matchLabels().forEach((key, value) -> parts.add(key + "=" + value));
     for (LabelSelector.Requirement each : selector.expressions()) {

@@ -250,22 +250,24 @@ final class SnapshotReader {
   /// because that wait cannot be explained without the policy.
   private SortedMap<String, MaintenancePolicyView> maintenancePolicies(
       Collection<NodeWrightView> nodeWrights) {
-    SortedMap<String, MaintenancePolicyView> policies = new TreeMap<>();
+    String path = "/apis/" + Keys.GROUP_VERSION + "/maintenancepolicies";
+    Function<MaintenancePolicy, Optional<MaintenancePolicyView>> view =
+        each -> Optional.of(MaintenancePolicies.view(each));
+    boolean held =
+        nodeWrights.stream()
+            .flatMap(each -> HeldNodes.of(each.status()).waits().stream())
+            .anyMatch(wait -> wait.reason().category() == Verdict.Category.MAINTENANCE);
     try {
-      api.list(
-              "/apis/" + Keys.GROUP_VERSION + "/maintenancepolicies",
-              MaintenancePolicy.class,
-              each -> Optional.of(MaintenancePolicies.view(each)))
-          .forEach(view -> policies.put(view.name(), view));
+      return byName(
+          held
+              ? api.list(path, MaintenancePolicy.class, view)
+              : api.listIfAllowed(path, MaintenancePolicy.class, view),
+          MaintenancePolicyView::name);
     } catch (ApiFailure e) {
-      boolean held =
-          nodeWrights.stream()
-              .flatMap(each -> HeldNodes.of(each.status()).waits().stream())
-              .anyMatch(wait -> wait.reason().category() == Verdict.Category.MAINTENANCE);
-      if (!e.notFound() && (held || !e.forbidden())) {
+      if (!e.notFound()) {
         throw e;
       }
+      return new TreeMap<>();
     }
-    return policies;
   }
 }

@@ -3,10 +3,10 @@ package io.nodewright.cli.rollout;
 import java.time.Duration;
 
 /// Formats a duration in its two largest units, such as `45s`, `3m20s` or `2h5m`.
-final class Elapsed {
+public final class Elapsed {
   private Elapsed() {}
 
-  static String text(Duration duration) {
+  public static String text(Duration duration) {
     if (duration.toMinutes() < 1) {
       return Math.max(0, duration.toSeconds()) + "s";
     }

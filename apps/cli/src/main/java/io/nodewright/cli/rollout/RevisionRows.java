@@ -1,8 +1,8 @@
 package io.nodewright.cli.rollout;
 
 import io.nodewright.api.value.Times;
-import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.Table;
+import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
@@ -19,15 +19,15 @@ import java.util.List;
 public final class RevisionRows {
   private final NodeWrightView nodeWright;
   private final Revisions revisions;
-  private final Collection<NodeSummary> nodes;
+  private final Collection<NodeHistory> histories;
 
-  /// @param nodes read for the progress of the revision in effect, which is not stored until it
-  ///   ends
+  /// @param histories the nodes' runs, for the progress of the revision in effect, which is not
+  ///   stored until it ends
   public RevisionRows(
-      NodeWrightView nodeWright, Revisions revisions, Collection<NodeSummary> nodes) {
+      NodeWrightView nodeWright, Revisions revisions, Collection<NodeHistory> histories) {
     this.nodeWright = nodeWright;
     this.revisions = revisions;
-    this.nodes = nodes;
+    this.histories = histories;
   }
 
   /// One revision. Component names are the keys of the JSON output.
@@ -62,14 +62,8 @@ public final class RevisionRows {
     boolean open = state.result() == RevisionState.Result.PROGRESSING;
     List<NodeRun> runs =
         open
-            ? nodes.stream()
-                .flatMap(
-                    node ->
-                        node
-                            .rollout(nodeWright.name())
-                            .history()
-                            .find(revision.id(), state.started())
-                            .stream())
+            ? histories.stream()
+                .flatMap(history -> history.find(revision.id(), state.started()).stream())
                 .toList()
             : List.of();
     return new Row(

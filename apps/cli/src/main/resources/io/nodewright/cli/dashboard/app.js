@@ -17,9 +17,10 @@ function patch(target, source) {
       && old.id === next.id && old.dataset.key === next.dataset.key;
     if (!reusable) return old.replaceWith(next);
     if (old.id === "activity") return; // has its own poller
+    if (old.open) next.open = true; // the user expanded it
     for (const name of old.getAttributeNames()) if (!next.hasAttribute(name)) old.removeAttribute(name);
     for (const { name, value } of next.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
-    patch(old, next);
+    if (!old.matches(".copy")) patch(old, next); // a button keeps its confirmation
   });
 }
 
@@ -60,13 +61,13 @@ function show(id, html) {
   if (byId("activity") !== activity) loadActivity();
   if (byId("node") !== panel) {
     (byId("node") ?? tileOf(panel.dataset.key))?.focus({ preventScroll: true });
-    (byId("close") ?? document.activeElement).scrollIntoView({ block: "nearest" });
+    (byId("node") ?? document.activeElement).scrollIntoView({ block: "nearest" });
   } else if (focused && document.activeElement.search !== focused) {
     tileOf(new URLSearchParams(focused).get("node"))?.focus({ preventScroll: true });
   }
 }
 
-const loadActivity = poller("activity", 4000, () => {});
+const loadActivity = poller("activity", 2000, () => {});
 const loadOverview = poller("overview", 1000, (problem) => {
   const state = problem ? "Disconnected" : byId("banners").dataset.connection;
   byId("offline").hidden = !problem;
@@ -84,6 +85,7 @@ function urlWith(name, value) {
   const url = new URL(location);
   if (value) url.searchParams.set(name, value);
   else url.searchParams.delete(name);
+  url.searchParams.delete("page");
   return url;
 }
 
@@ -100,7 +102,16 @@ function neighbour(tile, key) {
   return grid.children[index + moves[key]] ?? (moves[key] < 0 ? adjacent?.lastChild : adjacent?.firstChild);
 }
 
+/** Also selects the command, so that Ctrl-C works if the browser denies access to the clipboard. */
+async function copy(button) {
+  const command = button.previousElementSibling;
+  getSelection().selectAllChildren(command);
+  button.textContent = await navigator.clipboard.writeText(command.textContent).then(() => "Copied", () => "Press Ctrl-C");
+  setTimeout(() => (button.textContent = "Copy"), 2000);
+}
+
 addEventListener("click", (event) => {
+  if (event.target.matches(".copy")) return copy(event.target);
   const link = event.target.closest("a");
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
   event.preventDefault();
@@ -114,7 +125,7 @@ addEventListener("keydown", (event) => {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   let next;
   if (event.target === byId("search")) {
-    if (event.key === "Enter" || event.key === "ArrowDown") next = document.querySelector(".tiles a");
+    if (event.key === "Enter" || event.key === "ArrowDown") next = document.querySelector(".tiles a, .grid a, #findings a");
   } else if (event.key === "/") {
     next = byId("search");
   } else if (event.key === "Escape") {
