@@ -19,6 +19,7 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.Strategy;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Condition;
@@ -239,5 +240,66 @@ class WaitReasonsTest {
                 .filter(each -> each.severity().compareTo(Verdict.Severity.HELD) >= 0)
                 .count()
             <= 64);
+  }
+
+  @Test
+  void aPendingPodOnANotReadyNodeIsReportedAfterAMinute() {
+    fleet
+        .nodeWright(reboot())
+        .settle()
+        .ready("n1", false)
+        .updateJob("n1", "a", job -> job.withAttempts(List.of(pod(Attempt.Phase.PENDING, "", ""))))
+        .settle();
+    assertEquals("POD_PENDING", fleet.waitReason("n1", "a"));
+
+    fleet.wait(Duration.ofMinutes(1));
+    assertReported(
+        Reason.NODE_NOT_READY, "the node is NotReady, and stage apply is waiting for its pod");
+
+    assertEquals(Optional.empty(), fleet.ready("n1", true).settle().condition("nw", "NodesHeld"));
+  }
+
+  @Test
+  void aRunningStageIsReportedOnlyOnceItsNodeIsUnreachable() {
+    fleet
+        .nodeWright(reboot())
+        .settle()
+        .interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "");
+    fleet.ready("n1", false).wait(Duration.ofMinutes(5)).settle();
+    assertEquals("RUNNING", fleet.waitReason("n1", "a"));
+
+    fleet.taint("n1", new Taint("node.kubernetes.io/unreachable", "", "NoExecute")).settle();
+    assertEquals("NODE_NOT_READY", fleet.waitReason("n1", "a"));
+  }
+
+  @Test
+  void aRebootMayTakeItsNodeDown() {
+    fleet.nodeWright(reboot()).settle().complete("n1", "a").settle().complete("n1", "a").settle();
+    fleet
+        .waiting("n1", "a", "ContainerCreating")
+        .ready("n1", false)
+        .wait(Duration.ofMinutes(5))
+        .settle();
+    assertEquals("POD_PENDING", fleet.waitReason("n1", "a"));
+  }
+
+  @Test
+  void aHeldConfigEditHasTheRemedyOfWhatHoldsIt() {
+    Fixtures.PackageBuilder app = aPackage("a", "1.0.0").uninstall(true, false);
+    fleet.nodeWright(aNodeWright("nw").with(app.config("k", "1"))).runToCompletion();
+
+    fleet.edit("nw", aNodeWright("nw").with(app.config("k", "2")).paused()).settle();
+    assertEquals(List.of("run `kubectl nodewright resume nw`"), configRemedies());
+
+    fleet.delete("nw").settle();
+    assertEquals(List.of(""), configRemedies());
+  }
+
+  private List<String> configRemedies() {
+    return fleet.last().verdicts().stream()
+        .filter(wait -> wait.reason() == Reason.CONFIG_CHANGE_HELD && !wait.packageName().isEmpty())
+        .map(Verdict::remedy)
+        .distinct()
+        .toList();
   }
 }

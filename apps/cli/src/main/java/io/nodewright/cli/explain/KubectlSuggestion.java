@@ -42,7 +42,8 @@ public final class KubectlSuggestion {
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";
-      case WAITS_FOR_TAINT -> node.isEmpty() ? resource : "kubectl describe node " + node;
+      case WAITS_FOR_TAINT, NODE_NOT_READY ->
+          node.isEmpty() ? resource : "kubectl describe node " + node;
       case APPROVAL, ROLLED_BACK -> PLUGIN + "rollout history " + nodeWright;
       case MIGRATION_HELD -> PLUGIN + "migrate --check";
 

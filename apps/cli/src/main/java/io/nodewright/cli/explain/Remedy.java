@@ -27,8 +27,7 @@ public final class Remedy {
                   + "package rerun %s --nodewright %s --node %s"
                       .formatted(verdict.packageName(), nodeWright, node)
               : release;
-      case CONFIG_CHANGE_HELD ->
-          release.isEmpty() ? "wait for those nodes to complete the previous config" : release;
+
       case STATE_UNREADABLE ->
           release
               + "; to start over: "

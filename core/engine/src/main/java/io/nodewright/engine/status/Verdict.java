@@ -147,7 +147,8 @@ public record Verdict(
     ROLLED_BACK("RolledBack", Severity.FAILED, Category.SPEC, WaitStartScope.ROLLOUT),
     PREFLIGHT("Preflight", Severity.ROUTINE, Category.STAGE),
     PREFLIGHT_FAILED("PreflightFailed", Severity.BLOCKED, Category.STAGE),
-    INSPECTING("Inspecting", Severity.ROUTINE, Category.STAGE);
+    INSPECTING("Inspecting", Severity.ROUTINE, Category.STAGE),
+    NODE_NOT_READY("NodeNotReady", Severity.BLOCKED, Category.NODE);
 
     private final String word;
     private final Severity severity;

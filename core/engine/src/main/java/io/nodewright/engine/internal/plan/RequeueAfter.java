@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.job.NotReadyWait;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Evidence;
@@ -70,6 +71,7 @@ public final class RequeueAfter {
       if (job.unfinished()) {
         Evidence.settlesAt(job, next.now).ifPresent(next::orAt);
         StuckPods.noPodCheckAt(job).ifPresent(next::orAt);
+        NotReadyWait.dueAt(node, job).ifPresent(next::orAt);
         PullFailure.of(job).map(PullFailure::reportAt).ifPresent(next::orAt);
       }
       if (job.key().stage().isInterrupt()

@@ -33,7 +33,7 @@ final class OncePerGenerationEvents {
     for (PackageSpec spec : context.packages().values()) {
       configDelivery
           .held(spec)
-          .ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why)));
+          .ifPresent(why -> events.add(event(EventType.CONFIG_HELD, spec, why.message())));
       if (context.uninstalls(spec)
           && !context.view().deleting()
           && spec.undo() == PackageSpec.Undo.NONE) {

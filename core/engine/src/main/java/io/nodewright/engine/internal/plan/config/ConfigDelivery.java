@@ -69,11 +69,15 @@ public final class ConfigDelivery {
     }
     if (context.view().paused()) {
       return Optional.of(
-          new ConfigStep.Held("the NodeWright is paused", "remove the pause annotation"));
+          new ConfigStep.Held(
+              "the NodeWright is paused",
+              "run `kubectl nodewright resume " + context.name() + "`"));
     }
     if (context.view().disabled()) {
       return Optional.of(
-          new ConfigStep.Held("the NodeWright is disabled", "remove the disable annotation"));
+          new ConfigStep.Held(
+              "the NodeWright is disabled",
+              "run `kubectl nodewright enable " + context.name() + "`"));
     }
     return context
         .specProblem()
@@ -137,9 +141,9 @@ public final class ConfigDelivery {
   }
 
   /// Why the package's edit is held back; empty if it is not.
-  public Optional<String> held(PackageSpec spec) {
+  public Optional<Verdict> held(PackageSpec spec) {
     return steps.get(spec.name()) instanceof ConfigStep.Held held
-        ? Optional.of(verdict(context.packages().getOrDefault(spec.name(), spec), held).message())
+        ? Optional.of(verdict(context.packages().getOrDefault(spec.name(), spec), held))
         : Optional.empty();
   }
 

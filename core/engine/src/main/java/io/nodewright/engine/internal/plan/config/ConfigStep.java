@@ -23,7 +23,7 @@ sealed interface ConfigStep {
 
   /// The edit has to wait.
   ///
-  /// @param remedy empty if the wait ends by itself
+  /// @param remedy empty if there is nothing to do
   record Held(String cause, String remedy) implements ConfigStep {}
 
   /// The edit is delivered once these nodes have recorded which config they have.
@@ -65,7 +65,9 @@ sealed interface ConfigStep {
         && nodes.values().stream()
             .flatMap(node -> PendingInspections.failures(node).stream())
             .noneMatch(each -> each.spec().ref().equals(delivered.ref()))) {
-      return new Held("the package is not complete on " + Texts.some(unfinished), "");
+      return new Held(
+          "the package is not complete on " + Texts.some(unfinished),
+          "wait for those nodes to complete the previous config");
     }
     // If no node has begun the previous edit, also wait for writes in flight: one of them may start
     // that edit on a node, even on a node that a reset has since removed from the batch.

@@ -32,6 +32,8 @@ public final class PackageWaitReporter {
   public static final String UNREACHABLE_CAUSE =
       "its deadline passed and its pod cannot terminate because the node is unreachable";
 
+  static final String RECOVER_NODE = "recover the node, or delete the Node if it will not return";
+
   private final NodeContext node;
   private final NodePlanBuilder work;
   private final ConfigDelivery configDelivery;
@@ -65,7 +67,9 @@ public final class PackageWaitReporter {
           new Since.At(since),
           "");
     } else {
-      report(spec, JobWaitReason.of(job, "stage " + record.stage().word()));
+      report(
+          spec,
+          NotReadyWait.or(JobWaitReason.of(job, "stage " + record.stage().word()), node, job));
     }
   }
 
@@ -112,7 +116,13 @@ public final class PackageWaitReporter {
     configDelivery
         .held(spec)
         .ifPresentOrElse(
-            why -> report(spec, Reason.CONFIG_CHANGE_HELD, "done; " + why),
+            why ->
+                report(
+                    spec,
+                    Reason.CONFIG_CHANGE_HELD,
+                    "done; " + why.message(),
+                    why.since(),
+                    why.remedy()),
             () ->
                 report(
                     spec,
@@ -166,9 +176,7 @@ public final class PackageWaitReporter {
   }
 
   private String remedyFor(JobFacts job) {
-    return unreachable(job)
-        ? "recover the node, or delete the Node if it will not return"
-        : "fix the cause, then delete Job " + job.name();
+    return unreachable(job) ? RECOVER_NODE : "fix the cause, then delete Job " + job.name();
   }
 
   private void interrupt(PackageSpec spec, PackageRecord record, JobFacts job) {
@@ -190,7 +198,7 @@ public final class PackageWaitReporter {
     } else if (record.state() == StageState.ERRORING) {
       report(spec, Reason.RETRYING, retried(word, record, job), new Since.At(job.created()), "");
     } else {
-      report(spec, JobWaitReason.of(job, "interrupt " + word));
+      report(spec, NotReadyWait.or(JobWaitReason.of(job, "interrupt " + word), node, job));
     }
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -116,7 +117,9 @@ public final class HistoryUpdate {
             .toList()) {
       Instant end = finishedAt(job).truncatedTo(ChronoUnit.SECONDS);
       if (end.isAfter(counted.updated())) {
-        Duration took = uncounted(counted, job.created(), end);
+        // A Job that was suspended by a pause starts over when it resumes.
+        Duration took =
+            uncounted(counted, Collections.max(List.of(job.created(), job.activeSince())), end);
         NodeRunBuilder next = counted.toBuilder().updated(end);
         counted =
             (job.key().stage().isInterrupt()

@@ -1,0 +1,61 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Reports a Job that cannot progress because its node is down. Only a kubelet enforces a stage's
+/// timeout, so nothing else would end or explain that wait.
+public final class NotReadyWait {
+  /// A node is briefly NotReady when it joins the cluster or returns from a reboot.
+  private static final Duration GRACE = Duration.ofMinutes(1);
+
+  private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
+
+  private NotReadyWait() {}
+
+  /// When the Job starts to count as blocked; empty if its node is not the cause. An interrupt is
+  /// expected to take its node down, and its Job has a deadline of its own.
+  public static Optional<Instant> dueAt(NodeContext node, JobFacts job) {
+    if (node.node().ready() || !job.active() || job.key().stage().isInterrupt()) {
+      return Optional.empty();
+    }
+    // A NotReady node can still run package pods, as when the package installs its network plugin.
+    boolean silent =
+        node.node().taints().stream().anyMatch(taint -> taint.key().equals(UNREACHABLE));
+    List<Attempt> pods =
+        job.attempts().stream()
+            .filter(
+                pod ->
+                    pod.phase() != Attempt.Phase.FAILED && pod.phase() != Attempt.Phase.SUCCEEDED)
+            .toList();
+    boolean neverRan =
+        pods.stream()
+            .flatMap(pod -> pod.containers().stream())
+            .allMatch(each -> each.state() instanceof Attempt.ContainerState.Waiting);
+    return !pods.isEmpty() && (silent || neverRan)
+        ? Optional.of(pods.getLast().created().plus(GRACE))
+        : Optional.empty();
+  }
+
+  /// `usual` with the node's state added, if that is what holds the Job.
+  static Verdict or(Verdict usual, NodeContext node, JobFacts job) {
+    boolean due = dueAt(node, job).filter(at -> !at.isAfter(node.context().now())).isPresent();
+    if (!due && (node.node().ready() || usual.reason() != Reason.POD_PENDING)) {
+      return usual;
+    }
+    return new BlockingJob(job)
+        .verdict(
+            "",
+            due ? Reason.NODE_NOT_READY : usual.reason(),
+            "the node is NotReady, and " + usual.message(),
+            due ? PackageWaitReporter.RECOVER_NODE : "");
+  }
+}
