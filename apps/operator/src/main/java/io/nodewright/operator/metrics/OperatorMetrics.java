@@ -31,6 +31,7 @@ public final class OperatorMetrics {
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final PrometheusTextFormatWriter text = PrometheusTextFormatWriter.create();
   private final NodeWrightMetrics nodeWrights;
+  private final DurationMetrics durations;
   private final Map<String, IntSupplier> queues = new ConcurrentSkipListMap<>();
   private final Histogram reconcileDurations =
       Histogram.builder()
@@ -51,6 +52,8 @@ public final class OperatorMetrics {
       RequestCounter requests) {
     nodeWrights = new NodeWrightMetrics(legacy, leads, exists);
     registry.register(nodeWrights);
+    durations = new DurationMetrics(exists);
+    registry.register(durations);
     registry.register(reconcileDurations);
     registry.register(requests.requests());
     registry.register(
@@ -94,6 +97,7 @@ public final class OperatorMetrics {
   /// Updates a NodeWright's metrics from the result of a reconcile.
   public void decided(FleetSnapshot seen, Decision decision) {
     nodeWrights.decided(seen, decision);
+    durations.decided(seen, decision);
   }
 
   /// Drops the series left from an earlier term as leader, which are stale.
