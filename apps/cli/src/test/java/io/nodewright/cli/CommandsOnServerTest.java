@@ -93,6 +93,7 @@ class CommandsOnServerTest {
         NODE  NODEWRIGHT   STATUS       PACKAGES  CORDONED  RUNTIME-REQUIRED-CORDON
         gpu1  kernel-tune  unknown      0/2       true      true
         gpu2  kernel-tune  in_progress  1/2       true      false
+        gpu3  kernel-tune  unknown      0/2       true      false
         """;
     assertEquals(status, cluster.run("node", "status").out());
     assertEquals(status, cluster.run("-n", "other", "node", "status").out());

@@ -56,6 +56,11 @@ public record NodeSummary(
     return names;
   }
 
+  /// Whether the node runs Linux, as packages require. It counts as Linux if it has no OS label.
+  public boolean linux() {
+    return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
+  }
+
   /// Whether the `ignore` label is exactly `true`.
   public boolean ignored() {
     return Keys.ignored(labels);

@@ -89,7 +89,7 @@ final class NodeStatusCommand implements SupportsNameOutput {
       Set<String> names = chosen.choose(byName.keySet()).names();
       byName.keySet().retainAll(names);
     }
-    return NodeRows.ofNodesWithState(byName.values(), known, only);
+    return NodeRows.of(byName.values(), known, only);
   }
 
   private SortedMap<String, NodeWrightView> known(String only) {

@@ -28,6 +28,13 @@ record NodeRow(
     }
     Status published =
         nodeWright == null ? null : nodeWright.status().nodeStatus().get(node.name());
+    if (published == null
+        && nodeWright != null
+        && nodeWright.status().truncated()
+        && selected()
+        && node.linux()) {
+      return Status.WAITING.word(); // a large status omits the nodes that have not started
+    }
     return (published == null ? Status.UNKNOWN : published).word();
   }
 

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,15 +40,19 @@ public final class NodeRows {
     return new NodeRows(rows);
   }
 
-  /// One row for each node and each NodeWright that has state on it.
+  /// One row for each node and each NodeWright that selects it or has state on it.
   ///
   /// @param only the only NodeWright to include; empty for all
-  public static NodeRows ofNodesWithState(
+  public static NodeRows of(
       Collection<NodeSummary> nodes, Map<String, NodeWrightView> nodeWrights, String only) {
     List<NodeRow> rows = new ArrayList<>();
     NodeStateCache states = new NodeStateCache();
     for (NodeSummary node : nodes) {
-      for (String name : node.nodeWrightsWithState()) {
+      SortedSet<String> names = node.nodeWrightsWithState();
+      nodeWrights.values().stream()
+          .filter(each -> node.linux() && each.spec().nodeSelector().matches(node.labels()))
+          .forEach(each -> names.add(each.name()));
+      for (String name : names) {
         if (only.isEmpty() || only.equals(name)) {
           rows.add(NodeRow.of(node, name, nodeWrights.get(name), states));
         }
