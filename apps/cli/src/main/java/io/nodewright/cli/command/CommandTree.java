@@ -67,6 +67,7 @@ public final class CommandTree {
     all.put("history", () -> new CommandLine(new EventsCommand(session)));
     all.put("wait", () -> new CommandLine(new WaitCommand(session)));
     all.put("verify", () -> new CommandLine(new VerifyCommand(session)));
+    all.put("support-bundle", () -> new CommandLine(new SupportBundleCommand(session)));
     all.put("migrate", () -> new CommandLine(new MigrateCommand(session)));
     all.put("completion", () -> new CommandLine(new CompletionCommand(session)));
     all.put("help", () -> new CommandLine(new HelpCommand(session)));

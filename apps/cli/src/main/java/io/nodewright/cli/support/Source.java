@@ -1,0 +1,83 @@
+package io.nodewright.cli.support;
+
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.nodewright.api.Keys;
+import io.nodewright.api.resource.ControllerRevisions;
+import io.nodewright.cli.cluster.ApiClient;
+import java.util.List;
+import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// A collection of objects that becomes one file of the bundle.
+record Source(String name, String path) {
+  private static final String REVISIONS = "controllerrevisions";
+  private static final String OPERATOR = "control-plane=controller-manager";
+
+  /// The collections that hold the values of packages, of the present spec or of earlier ones.
+  static List<Source> withValues(String namespace) {
+    return List.of(
+        custom("nodewrights"),
+        owned("/apis/apps/v1", namespace, REVISIONS),
+        owned("/api/v1", namespace, "configmaps"),
+        owned("/apis/batch/v1", namespace, "jobs"),
+        packagePods(namespace));
+  }
+
+  static List<Source> others(String namespace) {
+    return List.of(
+        custom("deploymentpolicies"),
+        custom("maintenancepolicies"),
+        new Source("nodes", "/api/v1/nodes"),
+        new Source("poddisruptionbudgets", "/apis/policy/v1/poddisruptionbudgets"),
+        new Source(
+            "operator-deployments", labeled("/apis/apps/v1", namespace, "deployments", OPERATOR)),
+        operatorPods(namespace));
+  }
+
+  static Source packagePods(String namespace) {
+    return owned("/api/v1", namespace, "pods");
+  }
+
+  static Source operatorPods(String namespace) {
+    return new Source("operator-pods", labeled("/api/v1", namespace, "pods", OPERATOR));
+  }
+
+  /// Those of cluster-scoped objects, and those of the Jobs and pods in the operator's namespace.
+  static List<Source> events(String namespace) {
+    return List.of(
+        new Source(
+            "cluster",
+            "/api/v1/namespaces/default/events?fieldSelector="
+                + ApiClient.encoded("involvedObject.namespace=")),
+        new Source("operator-namespace", "/api/v1/namespaces/" + namespace + "/events"));
+  }
+
+  private static Source custom(String resource) {
+    return new Source(resource, "/apis/" + Keys.GROUP_VERSION + "/" + resource);
+  }
+
+  private static Source owned(String group, String namespace, String resource) {
+    return new Source(resource, labeled(group, namespace, resource, Keys.NAME));
+  }
+
+  private static String labeled(String group, String namespace, String resource, String selector) {
+    return "%s/namespaces/%s/%s?labelSelector=%s"
+        .formatted(group, namespace, resource, ApiClient.encoded(selector));
+  }
+
+  /// Passes on each object. A revision gets the field `packages` in place of its compressed `data`.
+  void read(ApiClient api, Consumer<JsonNode> each) {
+    api.items(
+        path,
+        item -> {
+          if (name.equals(REVISIONS) && item instanceof ObjectNode object) {
+            ControllerRevision revision = new ControllerRevision();
+            revision.setData(object.remove("data"));
+            ControllerRevisions.packages(revision)
+                .ifPresent(packages -> object.set("packages", packages));
+          }
+          each.accept(item);
+        });
+  }
+}
