@@ -1,6 +1,7 @@
 package io.nodewright.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -10,10 +11,14 @@ import io.nodewright.api.Keys;
 import io.nodewright.sandbox.hollow.HollowStep;
 import io.nodewright.sandbox.kubelet.ContainerRuntime.Reporting;
 import io.nodewright.sandbox.process.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -68,18 +74,18 @@ class ExplainScenariosTest {
           options ->
               options
                   .withNodes(1)
-                  .withHollowNodes(8)
+                  .withHollowNodes(11)
                   .withBackOffScale(0.1)
                   .withHollow(ExplainScenariosTest::run, Reporting.EVERY_CHANGE));
 
-  /// The apply step fails for the NodeWright `fails` and runs for an hour for `held`. All other
-  /// containers succeed.
+  /// The apply step fails for the NodeWright `fails` and runs for an hour for `held` and on
+  /// hollow-8. All other containers succeed.
   private static HollowStep run(Pod pod, Container container, int attempt) {
     String name = pod.getMetadata().getName();
     if (!container.getName().equals("pkg-apply")) {
       return new HollowStep(Duration.ofMillis(50), 0);
     }
-    return name.startsWith("held-")
+    return name.startsWith("held-") || pod.getSpec().getNodeName().equals("hollow-8")
         ? new HollowStep(Duration.ofHours(1), 0)
         : new HollowStep(Duration.ofMillis(50), name.startsWith("fails-") ? 4 : 0);
   }
@@ -234,6 +240,36 @@ class ExplainScenariosTest {
       CommandResult details = cluster.run(command.toArray(String[]::new));
       assertEquals(0, details.code(), () -> command + details.err());
     }
+  }
+
+  @Test
+  void aRolloutHasAnEstimateUnlessItIsHeld(@TempDir Path folder) throws IOException {
+    List.of("hollow-10", "hollow-8", "hollow-9").forEach(node -> label(node, "sit", "slow"));
+    String manifest =
+        NODE_WRIGHT.formatted("slow", "", "slow", "interruptionBudget: {count: 1}", "any", "");
+    String file = Files.writeString(folder.resolve("slow.yaml"), manifest).toString();
+    cluster.apply(manifest);
+    Await.until(
+        "the second node runs",
+        TIMEOUT,
+        () -> cluster.run("explain", "hollow-8").out().contains("stage apply is running"));
+
+    String range = "ime left: \\w+( to \\w+)? \\(based on 1 node in this rollout\\)";
+    assertFound(range, cluster.run("explain", "slow").out());
+    assertFound(range, cluster.run("wait", "slow", "--timeout", "4s").err());
+    assertFound(range, cluster.run("plan", "-f", file).out());
+    assertFound("maxSeconds: [1-9]", cluster.run("explain", "slow", "-o", "yaml").out());
+    assertFound("maxSeconds: [1-9]", cluster.run("plan", "-f", file, "-o", "yaml").out());
+    assertFound("hollow-9 +slow +waiting +0/1", cluster.run("node", "status").out());
+
+    label("hollow-9", Keys.IGNORE, "true");
+    CommandResult held = cluster.run("explain", "slow", "--verbose");
+    assertFound("time left: unknown while hollow-9 is held", held.err());
+    assertFalse((held.out() + cluster.run("plan", "-f", file).out()).contains("ime left"));
+  }
+
+  private static void assertFound(String pattern, String text) {
+    assertTrue(Pattern.compile(pattern).matcher(text).find(), text);
   }
 
   /// The plugin commands that the output suggests on its `details:` lines.

@@ -244,8 +244,11 @@ class PlanReportTest {
   }
 
   private void plan(String title, String manifests, String... flags) throws IOException {
+    CommandResult result = cluster.plan(manifests, flags);
+    // The estimate depends on how fast this machine ran the earlier rollouts.
+    String untimed = result.out().replaceAll("  Time left: .*\n", "");
     golden.add(
-        cluster.plan(manifests, flags),
+        new CommandResult(result.code(), untimed, result.err()),
         Stream.concat(Stream.of("plan", "-f", title + ".yaml"), Stream.of(flags))
             .toArray(String[]::new));
   }

@@ -112,7 +112,7 @@ class ModulesTest {
 
   @ArchTest static final ArchRule CEL = independent("cel", "controller", "operator", "cli");
 
-@ArchTest
+  @ArchTest
   static final ArchRule OPERATOR = independent("operator", "cli", "sandbox", "agent", "simulation");
 
   @ArchTest

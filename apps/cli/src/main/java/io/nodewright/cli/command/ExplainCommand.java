@@ -9,6 +9,7 @@ import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.explain.Explanation.Finding;
+import io.nodewright.cli.explain.TimeLeft;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -23,8 +24,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 @Command(
     name = "explain",
@@ -109,8 +113,15 @@ final class ExplainCommand implements Callable<Integer> {
   private void explainNodeWright(Explanation fleet, String name, Instant now) {
     Explanation.Report report = fleet.of(name, now);
     List<Finding> findings = report.findings();
+    TimeLeft timeLeft = fleet.timeLeft(report, now);
     if (session.format().machineReadable()) {
-      session.printDocument(report.document());
+      ArrayNode document = report.document();
+      timeLeft
+          .summary()
+          .<JsonNode>map(JsonMapper.shared()::valueToTree)
+          .ifPresent(
+              range -> document.forEach(entry -> ((ObjectNode) entry).set("timeLeft", range)));
+      session.printDocument(document);
       return;
     }
     fleet
@@ -121,6 +132,12 @@ final class ExplainCommand implements Callable<Integer> {
       session.console().result("  no node matches spec.nodeSelectors");
       return;
     }
+    // Without a range, the wait reasons below are the answer.
+    timeLeft
+        .text()
+        .map("  time left: "::concat)
+        .ifPresent(
+            timeLeft.range().isPresent() ? session.console()::result : session.console()::detail);
     ExplainRenderer.lines(findings, false, now).forEach(session.console()::result);
     DriftText.lines(report.drift(), now).forEach(session.console()::result);
   }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     name = "wait",
     description = {
       "Wait for a NodeWright, or some of its nodes, to reach a status.",
-      "The status complete refers to the current spec. Progress is printed to stderr.",
+      "The status complete refers to the current spec. Progress and the time left go to stderr.",
       "Exits with 1 at once if the rollout has stopped or was rolled back."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} wait <nodewright> [flags]",
@@ -78,6 +78,7 @@ final class WaitCommand implements Callable<Integer> {
     nodes.replaceAll(ResourceKind.NODE::strip);
     long end = System.nanoTime() + limit.toNanos();
     String lastProgress = "";
+    TimeLeftPrinter timeLeft = new TimeLeftPrinter(session, name);
     while (true) {
       NodeWrightView now = session.nodeWrights().get(name);
       if (status == Status.COMPLETE) {
@@ -93,26 +94,34 @@ final class WaitCommand implements Callable<Integer> {
       if (status == Status.COMPLETE) {
         failIfStopped(now);
       }
-      String progress =
-          "%s: %s, %s nodes complete%s"
-              .formatted(
-                  name,
-                  now.status().status().word(),
-                  now.status().completeNodes(),
-                  current(now, RolloutStatus.AWAITING_APPROVAL)
-                      .map(each -> "; " + each.message())
-                      .orElse(""));
+      String progress = progress(now);
       if (!progress.equals(lastProgress)) {
         session.console().info(progress);
         lastProgress = progress;
       }
-      if (!limit.isZero() && System.nanoTime() - end > 0) {
+      boolean expired = !limit.isZero() && System.nanoTime() - end > 0;
+      if (status == Status.COMPLETE && nodes.isEmpty()) {
+        timeLeft.update();
+      }
+      if (expired) {
         throw new Failure(
             "timed out after %s; for details, run kubectl nodewright explain %s"
                 .formatted(timeout.text(), name));
       }
+
       pause();
     }
+  }
+
+  private static String progress(NodeWrightView now) {
+    return "%s: %s, %s nodes complete%s"
+        .formatted(
+            now.name(),
+            now.status().status().word(),
+            now.status().completeNodes(),
+            current(now, RolloutStatus.AWAITING_APPROVAL)
+                .map(each -> "; " + each.message())
+                .orElse(""));
   }
 
   private void requireNodes(NodeWrightView nodeWright) {
@@ -192,7 +201,7 @@ final class WaitCommand implements Callable<Integer> {
               : nodes.stream().flatMap(name -> session.nodes().find(name).stream());
       return chosen
           .filter(node -> nodeWright.spec().nodeSelector().matches(node.labels()))
-          .filter(node -> node.labels().getOrDefault("kubernetes.io/os", "linux").equals("linux"))
+          .filter(NodeSummary::linux)
           .allMatch(
               node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
     } catch (ApiFailure e) {

@@ -1,24 +1,24 @@
 package io.nodewright.cli.explain;
 
+import io.nodewright.engine.estimate.Estimate;
 import io.nodewright.engine.estimate.Estimator;
 import io.nodewright.engine.snapshot.FleetSnapshot;
-import io.nodewright.engine.estimate.Estimate;
-import java.util.Optional;
-import tools.jackson.databind.node.ObjectNode;
+import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import io.nodewright.engine.status.Verdict;
-import io.nodewright.cli.console.JsonYamlPrinter;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongBinaryOperator;
 
 /// A rollout's [Estimate], in the words and the JSON that all commands use for it.
 public record TimeLeft(Estimate estimate) {
-  /// @param waits the wait reasons that the engine decided for this snapshot
-  public static TimeLeft of(FleetSnapshot snapshot, String nodeWright, List<Verdict> waits, Instant now) {
+  /// Estimates from a snapshot and the wait reasons that the engine decided for it.
+  public static TimeLeft of(
+      FleetSnapshot snapshot, String nodeWright, List<Verdict> waits, Instant now) {
     // The fixed seed keeps the range from jumping between refreshes.
-    return new TimeLeft(Estimator.estimate(snapshot, nodeWright, waits, now, new Random(1)::nextDouble));
+    return new TimeLeft(
+        Estimator.estimate(snapshot, nodeWright, waits, now, new Random(1)::nextDouble));
   }
 
   /// The range alone, such as `20m to 35m, in 1 to 2 maintenance windows`; empty if there is none.
@@ -33,28 +33,46 @@ public record TimeLeft(Estimate estimate) {
       case Estimate.NoHistory _ -> Optional.of("unknown until a node has completed similar work");
       case Estimate.Blocked(String cause) -> Optional.of("unknown while " + cause);
       case Estimate.Range range ->
-          Optional.of("%s (based on %d %s in %s)".formatted(span(range), range.runs(), range.runs() == 1 ? "node" : "nodes",
-              range.earlierRollouts() ? "earlier rollouts" : "this rollout"));
+          Optional.of(
+              "%s (based on %d %s in %s)"
+                  .formatted(
+                      span(range),
+                      range.runs(),
+                      range.runs() == 1 ? "node" : "nodes",
+                      range.earlierRollouts() ? "earlier rollouts" : "this rollout"));
     };
   }
 
-  /// The range for JSON or YAML output; empty if there is none.
-  public Optional<ObjectNode> document() {
+  /// A range in JSON or YAML output. Component names are its keys.
+  public record Summary(
+      long minSeconds, long maxSeconds, int minWindows, int maxWindows, String text) {}
+
+  /// Empty if there is no range.
+  public Optional<Summary> summary() {
     return estimate instanceof Estimate.Range range
-        ? Optional.of(JsonYamlPrinter.object()
-            .put("minSeconds", range.min().toSeconds())
-            .put("maxSeconds", range.max().toSeconds())
-            .put("minWindows", range.minWindows())
-            .put("maxWindows", range.maxWindows())
-            .put("runs", range.runs()))
+        ? text()
+            .map(
+                text ->
+                    new Summary(
+                        range.min().toSeconds(),
+                        range.max().toSeconds(),
+                        range.minWindows(),
+                        range.maxWindows(),
+                        text))
         : Optional.empty();
   }
 
   private static String span(Estimate.Range range) {
-    String time = between(rounded(range.min(), Math::floorDiv), rounded(range.max(), Math::ceilDiv));
-    String windows = ", in %s maintenance window%s".formatted(
-        between(String.valueOf(range.minWindows()), String.valueOf(range.maxWindows())), range.maxWindows() == 1 ? "" : "s");
-    return time + (range.maxWindows() == 0 ? "" : windows) + (range.approvals() ? ", plus the wait for approval" : "");
+    String time =
+        between(rounded(range.min(), Math::floorDiv), rounded(range.max(), Math::ceilDiv));
+    String windows =
+        ", in %s maintenance window%s"
+            .formatted(
+                between(String.valueOf(range.minWindows()), String.valueOf(range.maxWindows())),
+                range.maxWindows() == 1 ? "" : "s");
+    return time
+        + (range.maxWindows() == 0 ? "" : windows)
+        + (range.approvals() ? ", plus the wait for approval" : "");
   }
 
   private static String between(String min, String max) {
@@ -65,8 +83,12 @@ public record TimeLeft(Estimate estimate) {
   private static String rounded(Duration time, LongBinaryOperator divide) {
     long step = step(time).toSeconds();
     Duration shown = Duration.ofSeconds(step * divide.applyAsLong(time.toSeconds(), step));
-    return shown.isZero() ? "0s"
-        : part(shown.toDays(), "d") + part(shown.toHoursPart(), "h") + part(shown.toMinutesPart(), "m") + part(shown.toSecondsPart(), "s");
+    return shown.isZero()
+        ? "0s"
+        : part(shown.toDays(), "d")
+            + part(shown.toHoursPart(), "h")
+            + part(shown.toMinutesPart(), "m")
+            + part(shown.toSecondsPart(), "s");
   }
 
   private static Duration step(Duration time) {

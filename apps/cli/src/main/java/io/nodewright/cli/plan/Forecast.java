@@ -224,6 +224,9 @@ final class Forecast {
     if (latest.put(view.name(), decision) == null) {
       log.driftAtStart(decision.drift());
     }
+    if (!sample.partial()) {
+      log.estimateAtStart(cluster, decision, clock.now());
+    }
     midBatch &= MidBatchFastForward.mayFollow(view, decision);
     boolean changed = cluster.perform(decision.own(), clock.now());
     changed |= performOnNodes(decision);

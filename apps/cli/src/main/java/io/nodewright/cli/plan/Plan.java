@@ -1,9 +1,11 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.cli.explain.TimeLeft;
 import io.nodewright.engine.rollout.Scheduling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The result of `plan`. Component names are the keys of its JSON output.
 ///
@@ -60,6 +62,7 @@ public record Plan(
   ///
   /// @param finishes whether it completes once the pods that block drains are gone
   /// @param batches for a rolling strategy, only the order in which nodes start
+  /// @param timeLeft null if there is no estimate
   public record Rollout(
       String nodeWright,
       boolean finishes,
@@ -69,7 +72,8 @@ public record Plan(
       List<Group> groups,
       List<Batch> batches,
       List<Eviction> evictions,
-      Scheduling scheduling) {}
+      Scheduling scheduling,
+      TimeLeft.@Nullable Summary timeLeft) {}
 
   /// Nodes that run the same stages and interrupts.
   ///

@@ -152,6 +152,9 @@ public final class PlanText {
                 inInput(rollout, plan) ? "" : " (not in the input)",
                 count(rollout.selected(), "node"),
                 rollout.finishes() ? "" : "; does not finish"));
+    if (rollout.timeLeft() != null) {
+      lines.add("  Time left: " + rollout.timeLeft().text());
+    }
     if (!rollout.entering().isEmpty()) {
       lines.add("  Entering scope: " + names(rollout.entering()));
     }

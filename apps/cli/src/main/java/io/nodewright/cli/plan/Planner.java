@@ -102,7 +102,7 @@ public final class Planner {
         continue;
       }
       changes |= scope.concerns(view) && log.ranStages();
-      rollouts.add(rollout(log, !forecast.unfinished().contains(view.name())));
+      rollouts.add(rollout(log, !forecast.unfinished().contains(view.name()), own));
       blockers.addAll(own);
       forecast.waits().of(view.name()).stream()
           .filter(wait -> own.stream().noneMatch(each -> each.reason().equals(wait.reason())))
@@ -145,7 +145,7 @@ public final class Planner {
         && !scope.has(PlanInputKind.DEPLOYMENT_POLICY, policy);
   }
 
-  private Plan.Rollout rollout(RolloutLog log, boolean finishes) {
+  private Plan.Rollout rollout(RolloutLog log, boolean finishes, List<Plan.WaitCause> blockers) {
     String name = log.nodeWright().name();
     Set<String> old = selectedBefore.getOrDefault(name, Set.of());
     Set<String> nodes = selected.getOrDefault(name, Set.of());
@@ -158,7 +158,8 @@ public final class Planner {
         log.groups(),
         log.batches(),
         cluster.pods().evictions(name),
-        log.nodeWright().spec().rollout().scheduling());
+        log.nodeWright().spec().rollout().scheduling(),
+        log.timeLeft().filter(_ -> finishes && blockers.isEmpty()).orElse(null));
   }
 
   private Optional<String> restrictivePodSecurity() {

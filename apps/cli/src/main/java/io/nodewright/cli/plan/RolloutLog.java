@@ -1,5 +1,7 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.cli.explain.TimeLeft;
+import io.nodewright.engine.Decision;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -12,16 +14,20 @@ import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Records what one NodeWright does during a forecast.
 final class RolloutLog {
@@ -32,6 +38,7 @@ final class RolloutLog {
   private final Map<String, List<String>> awaitingWork = new HashMap<>();
   private final WaitReasonLog drift = new WaitReasonLog();
   private boolean assumedInterrupt;
+  private @Nullable TimeLeft timeLeft;
   private PublishedStatus previous = PublishedStatus.NONE;
 
   private record StagesAndInterrupts(
@@ -51,6 +58,22 @@ final class RolloutLog {
                         .assign(labels, ByName.empty()))
             .orElse(ByName.empty());
     addBatches(nodeWright.status(), true);
+  }
+
+  /// Estimates from the first decision that shows the work, before the forecast's own instant runs
+  /// enter the nodes' history.
+  void estimateAtStart(ClusterModel cluster, Decision decision, Instant now) {
+    if (timeLeft == null
+        && !ranStages()
+        && !decision.verdicts().isEmpty()
+        && decision.verdicts().stream()
+            .noneMatch(wait -> wait.reason() == Verdict.Reason.CONFIG_CHANGE_OPENING)) {
+      timeLeft = TimeLeft.of(cluster.snapshot(), nodeWright.name(), decision.verdicts(), now);
+    }
+  }
+
+  Optional<TimeLeft.Summary> timeLeft() {
+    return Optional.ofNullable(timeLeft).flatMap(TimeLeft::summary);
   }
 
   NodeWrightView nodeWright() {

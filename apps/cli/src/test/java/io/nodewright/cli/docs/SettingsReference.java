@@ -15,24 +15,37 @@ final class SettingsReference {
   /// Helm values that are not named after their variable.
   private static final Map<String, String> HELM_KEYS =
       Map.of(
-          "NOTIFICATIONS_CLUSTER_NAME", "clusterName",
-"ENABLE_WEBHOOKS", "webhook.enable",
-          "IMAGE_PULL_SECRET", "imagePullSecret",
-          "KUBERNETES_CLUSTER_DOMAIN", "kubernetesClusterDomain",
-          "LEGACY_ENABLED", "legacy.enabled",
-          "WEBHOOK_SECRET_NAME", "webhook.secretName",
-          "WEBHOOK_SERVICE_NAME", "webhook.serviceName");
+          "NOTIFICATIONS_CLUSTER_NAME",
+          "clusterName",
+          "ENABLE_WEBHOOKS",
+          "webhook.enable",
+          "IMAGE_PULL_SECRET",
+          "imagePullSecret",
+          "KUBERNETES_CLUSTER_DOMAIN",
+          "kubernetesClusterDomain",
+          "LEGACY_ENABLED",
+          "legacy.enabled",
+          "WEBHOOK_SECRET_NAME",
+          "webhook.secretName",
+          "WEBHOOK_SERVICE_NAME",
+          "webhook.serviceName");
 
   /// Variables without a Helm value of their own.
   private static final Map<String, String> DESCRIPTIONS =
       Map.of(
           "AGENT_IMAGE",
           "Agent image. The chart builds it from `controllerManager.manager.agent`.",
-          "ALERTMANAGER_CREDENTIALS_DIR", "Where the chart mounts `env.alertmanagerSecret`.", "DEFAULT_INTERVAL",
+          "ALERTMANAGER_CREDENTIALS_DIR",
+          "Where the chart mounts `env.alertmanagerSecret`.",
+          "DEFAULT_INTERVAL",
           "Resync interval of an idle NodeWright.",
           "NAMESPACE",
           "Namespace of Jobs, ConfigMaps and the Lease.",
-          "NOTIFICATIONS", "Receivers as `SECRET=FORMAT`, separated by commas. The chart builds it from `notifications`.", "NOTIFICATIONS_DIR", "Where the chart mounts each receiver's Secret, in a directory of its name.", "PROMETHEUS_CREDENTIALS_DIR",
+          "NOTIFICATIONS",
+          "Receivers as `SECRET=FORMAT`, separated by commas. The chart builds it from `notifications`.",
+          "NOTIFICATIONS_DIR",
+          "Where the chart mounts each receiver's Secret, in a directory of its name.",
+          "PROMETHEUS_CREDENTIALS_DIR",
           "Where the chart mounts `env.prometheusSecret`.",
           "RECONCILE_STALL_TIMEOUT",
           "How long reconciles may stall before liveness fails.",

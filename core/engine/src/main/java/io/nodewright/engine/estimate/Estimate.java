@@ -1,6 +1,7 @@
 package io.nodewright.engine.estimate;
 
 import java.time.Duration;
+
 /// How long a rollout still needs, or why that cannot be said.
 public sealed interface Estimate {
   /// No node has work left.

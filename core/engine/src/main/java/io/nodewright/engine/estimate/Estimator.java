@@ -1,23 +1,25 @@
 package io.nodewright.engine.estimate;
 
 import io.nodewright.engine.snapshot.FleetSnapshot;
-import java.time.Duration;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
-import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
-import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.time.Instant;
-import io.nodewright.engine.status.Verdict;
 import java.util.function.DoubleSupplier;
 
 /// Estimates the time that a NodeWright's rollout still needs.
 public final class Estimator {
-  /// The share of trials that is left out at each end of the range.
-  private static final double TAIL = 0.05;
+  /// The quantiles of the trials that bound the range. The slowest few would widen it most.
+  private static final double LOW = 0.04;
+
+  private static final double HIGH = 0.92;
 
   /// Large fleets get fewer trials, so that an estimate stays cheap enough for every refresh.
   private static final int NODES_IN_ALL_TRIALS = 100_000;
@@ -27,8 +29,14 @@ public final class Estimator {
 
   /// Holds that end in the ordinary course of a rollout.
   private static final Set<Reason> PREDICTABLE =
-      EnumSet.of(Reason.MAINTENANCE_WINDOW, Reason.MAINTENANCE_BUDGET, Reason.MAINTENANCE_TOPOLOGY,
-          Reason.MAINTENANCE_CONTROL_PLANE, Reason.DRAIN_POSTPONED, Reason.WAITS_FOR_VOLUMES, Reason.ROLLED_BACK);
+      EnumSet.of(
+          Reason.MAINTENANCE_WINDOW,
+          Reason.MAINTENANCE_BUDGET,
+          Reason.MAINTENANCE_TOPOLOGY,
+          Reason.MAINTENANCE_CONTROL_PLANE,
+          Reason.DRAIN_POSTPONED,
+          Reason.WAITS_FOR_VOLUMES,
+          Reason.ROLLED_BACK);
 
   /// Routine waits that depend on another rollout, or are followed by one.
   private static final Set<Reason> UNPREDICTABLE =
@@ -41,7 +49,11 @@ public final class Estimator {
   /// @param waits the wait reasons that the engine decided for this snapshot
   /// @param random uniform from 0 to below 1; with a fixed seed, equal input gives an equal range
   public static Estimate estimate(
-      FleetSnapshot snapshot, String nodeWright, List<Verdict> waits, Instant now, DoubleSupplier random) {
+      FleetSnapshot snapshot,
+      String nodeWright,
+      List<Verdict> waits,
+      Instant now,
+      DoubleSupplier random) {
     NodeWrightView view = snapshot.inEffect().nodeWrights().get(nodeWright);
     if (view == null) {
       return new Estimate.Finished();
@@ -85,11 +97,14 @@ public final class Estimator {
   }
 
   private static Estimate range(RemainingWork work, RecordedRuns runs, DoubleSupplier random) {
-    int trials = Math.clamp(NODES_IN_ALL_TRIALS / (work.size() + runs.seconds().size()), MIN_TRIALS, MAX_TRIALS);
+    int trials =
+        Math.clamp(
+            NODES_IN_ALL_TRIALS / (work.size() + runs.seconds().size()), MIN_TRIALS, MAX_TRIALS);
     double[] seconds = new double[trials];
     int[] windows = new int[trials];
     for (int i = 0; i < trials; i++) {
-      Trial trial = new Trial(work, new RunDurations(runs, work.running(), random), runs.drainShare());
+      Trial trial =
+          new Trial(work, new RunDurations(runs, work.running(), random), runs.drainShare());
       seconds[i] = trial.run();
       windows[i] = trial.windowsUsed();
       if (Double.isInfinite(seconds[i])) {
@@ -98,11 +113,15 @@ public final class Estimator {
     }
     Arrays.sort(seconds);
     Arrays.sort(windows);
-    int low = (int) (TAIL * trials);
-    int high = trials - 1 - low;
+    int low = (int) (LOW * trials);
+    int high = (int) (HIGH * trials);
     return new Estimate.Range(
         Duration.ofSeconds((long) seconds[low]),
         Duration.ofSeconds((long) Math.ceil(seconds[high])),
-        windows[low], windows[high], runs.seconds().size(), runs.earlierRollouts(), work.approvalAhead());
+        windows[low],
+        windows[high],
+        runs.seconds().size(),
+        runs.earlierRollouts(),
+        work.approvalAhead());
   }
 }

@@ -1,19 +1,20 @@
 package io.nodewright.engine.estimate;
 
+import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
-import io.nodewright.engine.snapshot.FleetSnapshot;
-import io.nodewright.engine.rollout.Budget;
-import java.util.List;
-import java.util.Map;
-import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
-import java.util.Optional;
-import java.util.TreeMap;
+import io.nodewright.engine.maintenance.Window;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import io.nodewright.engine.maintenance.Guardrails;
+import java.util.Optional;
+import java.util.TreeMap;
+
 /// What a MaintenancePolicy leaves to one rollout. Times are seconds from now.
 final class PolicyLimits {
   private final MaintenancePolicyView policy;
@@ -27,7 +28,8 @@ final class PolicyLimits {
   /// A time in which the windows are open, or closed. `until` may be infinite.
   record Period(boolean open, double until) {}
 
-  PolicyLimits(MaintenancePolicyView policy, FleetSnapshot snapshot, String nodeWright, Instant now) {
+  PolicyLimits(
+      MaintenancePolicyView policy, FleetSnapshot snapshot, String nodeWright, Instant now) {
     this.policy = policy;
     this.nodeWright = nodeWright;
     this.now = now;
@@ -35,7 +37,10 @@ final class PolicyLimits {
     long lost =
         selected.stream()
             .filter(node -> node.unschedulable() || !node.ready())
-            .filter(node -> !node.record(nodeWright).cordons() && !policy.status().slots().containsKey(node.name()))
+            .filter(
+                node ->
+                    !node.record(nodeWright).cordons()
+                        && !policy.status().slots().containsKey(node.name()))
             .count();
     int allowed =
         spec().maxUnavailable() instanceof Budget.Unset
@@ -67,8 +72,13 @@ final class PolicyLimits {
       return Optional.of("MaintenancePolicy " + name() + " allows no further unavailable node");
     }
     return policy.status().slots().values().stream()
-        .filter(slot -> !slot.nodeWright().equals(nodeWright) && slot.phase() != MaintenanceSlot.Phase.SOAKING)
-        .map(slot -> "NodeWright %s also uses MaintenancePolicy %s".formatted(slot.nodeWright(), name()))
+        .filter(
+            slot ->
+                !slot.nodeWright().equals(nodeWright)
+                    && slot.phase() != MaintenanceSlot.Phase.SOAKING)
+        .map(
+            slot ->
+                "NodeWright %s also uses MaintenancePolicy %s".formatted(slot.nodeWright(), name()))
         .findFirst();
   }
 
@@ -98,13 +108,16 @@ final class PolicyLimits {
     if (known != null && time < known.getValue().until()) {
       return known.getValue();
     }
-    Window.State state = Window.stateOf(spec().windows(), Instant.ofEpochSecond(now.getEpochSecond() + (long) time));
+    Window.State state =
+        Window.stateOf(spec().windows(), Instant.ofEpochSecond(now.getEpochSecond() + (long) time));
     Period period = new Period(state.open(), seconds(state.until()));
     periods.put(time, period);
     return period;
   }
 
   double seconds(Instant time) {
-    return time.equals(Instant.MAX) ? Double.POSITIVE_INFINITY : (double) (time.getEpochSecond() - now.getEpochSecond());
+    return time.equals(Instant.MAX)
+        ? Double.POSITIVE_INFINITY
+        : (double) (time.getEpochSecond() - now.getEpochSecond());
   }
 }

@@ -1,37 +1,43 @@
 package io.nodewright.engine.estimate;
 
+import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.lifecycle.ConfigKeyPattern;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.engine.revision.NodeHistory;
+import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.PublishedStatus;
-import java.util.ArrayList;
+import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.engine.snapshot.NodeRecord;
-import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.engine.drain.DrainStart;
-import io.nodewright.engine.snapshot.NodeView;
-import java.util.SortedMap;
-import io.nodewright.engine.rollout.Compartments;
-import io.nodewright.engine.status.Verdict;
-import io.nodewright.engine.rollout.BatchState;
-import io.nodewright.engine.snapshot.PolicyView;
-import io.nodewright.engine.rollout.CompartmentSpec;
-import io.nodewright.engine.status.Status;
-import java.util.function.Predicate;
-import io.nodewright.engine.status.Verdict.Reason;
-import io.nodewright.engine.maintenance.MaintenanceSlot;
-import io.nodewright.engine.revision.NodeRun;
-import java.util.stream.IntStream;
-import io.nodewright.engine.revision.NodeHistory;
-import io.nodewright.engine.lifecycle.Interrupt;
-import java.util.Comparator;
-import io.nodewright.engine.snapshot.NodeWrightView;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.Set;
-import java.time.Instant;
-import java.util.EnumSet;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
 /// The nodes that a rollout has yet to finish, grouped by the limits that apply to them.
 final class RemainingWork {
   private static final Set<Reason> NO_WORK =
@@ -40,6 +46,7 @@ final class RemainingWork {
   private final FleetSnapshot snapshot;
   private final NodeWrightView view;
   private final Instant now;
+  private final String revision;
   private final List<NodeView> selected;
   private final SortedMap<String, NodeView> pending = new TreeMap<>();
   private final List<NodeRun> completed;
@@ -62,66 +69,97 @@ final class RemainingWork {
   record Running(Limits limits, double elapsed, boolean draining) {}
 
   /// @param together how many of them start together because of `groupBy`
-record Waiting(Limits limits, int nodes, int together) {}
+  record Waiting(Limits limits, int nodes, int together) {}
 
   RemainingWork(FleetSnapshot snapshot, NodeWrightView view, List<Verdict> waits, Instant now) {
     this.snapshot = snapshot;
     this.view = view;
     this.now = now;
-    selected = snapshot.nodes().values().stream()
-        .filter(node -> node.linux() && view.spec().nodeSelector().matches(node.labels())).toList();
+    selected =
+        snapshot.nodes().values().stream()
+            .filter(node -> node.linux() && view.spec().nodeSelector().matches(node.labels()))
+            .toList();
     for (Verdict wait : waits) {
       NodeView node = snapshot.nodes().get(wait.node());
       if (node != null && hasWork(node, wait.reason())) {
         pending.put(node.name(), node);
       }
     }
-    String revision = RevisionId.of(view.spec().packages());
-    completed = selected.stream()
-        .filter(node -> !pending.containsKey(node.name()))
-        .map(node -> history(node).last())
-        .filter(run -> run.revisionId().equals(revision) && succeeded(run))
-        .toList();
-    disruptive = completed.stream().anyMatch(RecordedRuns::interrupted)
-        || pending.values().stream().anyMatch(this::needsDrain)
-        || waits.stream().map(wait -> wait.reason().category())
-            .anyMatch(each -> each == Verdict.Category.MAINTENANCE || each == Verdict.Category.DRAIN);
-    policies = snapshot.maintenancePolicies().values().stream()
-        .map(policy -> new PolicyLimits(policy, snapshot, view.name(), now))
-        .filter(policy -> disruptive && pending.values().stream().anyMatch(policy::selects))
-        .toList();
+    revision = RevisionId.of(view.spec().packages());
+    completed =
+        selected.stream().filter(this::completedThis).map(node -> history(node).last()).toList();
+
+    disruptive =
+        completed.stream().anyMatch(RecordedRuns::interrupted)
+            || pending.values().stream().anyMatch(this::needsDrain)
+            || waits.stream()
+                .map(wait -> wait.reason().category())
+                .anyMatch(
+                    each -> each == Verdict.Category.MAINTENANCE || each == Verdict.Category.DRAIN);
+    policies =
+        snapshot.maintenancePolicies().values().stream()
+            .map(policy -> new PolicyLimits(policy, snapshot, view.name(), now))
+            .filter(policy -> disruptive && pending.values().stream().anyMatch(policy::selects))
+            .toList();
     assignCompartments();
   }
 
-  int size() { return pending.size(); }
+  int size() {
+    return pending.size();
+  }
 
-  List<PolicyLimits> policies() { return policies; }
+  List<PolicyLimits> policies() {
+    return policies;
+  }
 
-  List<Compartment> compartments() { return compartments; }
+  List<Compartment> compartments() {
+    return compartments;
+  }
 
-  List<Running> running() { return running; }
+  List<Running> running() {
+    return running;
+  }
 
-  List<Waiting> waiting() { return waiting; }
+  List<Waiting> waiting() {
+    return waiting;
+  }
 
-  Scheduling scheduling() { return view.spec().rollout().scheduling(); }
+  Scheduling scheduling() {
+    return view.spec().rollout().scheduling();
+  }
 
   boolean approvalAhead() {
     int started = selected.size() - pending.size() + running.size();
-    return !view.rollback().active() && view.spec().rollout().pauseAt().stream()
-        .mapToInt(step -> step.nodes(selected.size()))
-        .anyMatch(nodes -> nodes >= started && nodes < selected.size());
+    return !view.rollback().active()
+        && view.spec().rollout().pauseAt().stream()
+            .mapToInt(step -> step.nodes(selected.size()))
+            .anyMatch(nodes -> nodes >= started && nodes < selected.size());
   }
 
-  /// The completed runs of this rollout. Until there are any, each node's latest run that had an
-  /// interrupt if this rollout has one, and otherwise had none.
+  /// The completed runs of this rollout, and each node's latest earlier run that had an interrupt
+  /// if this rollout has one, and otherwise had none.
   RecordedRuns comparableRuns() {
-    Predicate<NodeRun> comparable = run -> succeeded(run) && RecordedRuns.interrupted(run) == disruptive;
-    if (completed.stream().anyMatch(comparable)) {
-      return RecordedRuns.of(completed, false);
-    }
-    return RecordedRuns.of(
-        selected.stream().flatMap(node -> history(node).runs().reversed().stream().filter(comparable).limit(1)).toList(),
-        true);
+    Predicate<NodeRun> comparable =
+        run -> succeeded(run) && RecordedRuns.interrupted(run) == disruptive;
+    List<NodeRun> earlier =
+        selected.stream()
+            .flatMap(
+                node ->
+                    history(node).runs().reversed().stream()
+                        .skip(completedThis(node) ? 1 : 0)
+                        .filter(comparable)
+                        .limit(1))
+            .toList();
+    return completed.stream().anyMatch(comparable)
+        ? RecordedRuns.of(completed, earlier)
+        : RecordedRuns.of(List.of(), earlier);
+  }
+
+  private boolean completedThis(NodeView node) {
+    NodeRun last = history(node).last();
+    return !pending.containsKey(node.name())
+        && last.revisionId().equals(revision)
+        && succeeded(last);
   }
 
   private static boolean succeeded(NodeRun run) {
@@ -140,32 +178,57 @@ record Waiting(Limits limits, int nodes, int together) {}
   private boolean needsDrain(NodeView node) {
     NodeRecord record = node.record(view.name());
     return record.cordons()
-        || view.spec().packages().values().stream()
-            .filter(spec -> spec.interrupt() instanceof Interrupt.Of && !spec.inspection().optionalInterrupt())
-            .anyMatch(spec -> !spec.uninstallApply() && record.entry(spec.ref()).isEmpty());
+        || view.spec().packages().values().stream().anyMatch(spec -> interrupts(spec, record));
+  }
+
+  /// Interrupts with `when: Required` count only once a node has needed one.
+  private static boolean interrupts(PackageSpec spec, NodeRecord record) {
+    Optional<PackageRecord> installed = record.entry(spec.ref());
+    boolean always =
+        spec.interrupt() instanceof Interrupt.Of && !spec.inspection().optionalInterrupt();
+    if (spec.uninstallApply() || installed.isEmpty()) {
+      return always && spec.uninstallApply() == installed.isPresent();
+    }
+    SortedSet<String> changed = spec.checksum().changedSince(installed.get().configDigest());
+    return spec.configInterrupts().keySet().stream()
+        .filter(pattern -> !spec.inspection().optionalConfigInterrupts().contains(pattern))
+        .anyMatch(
+            pattern -> changed.stream().anyMatch(key -> ConfigKeyPattern.matches(pattern, key)));
   }
 
   private void assignCompartments() {
     PolicyView policy = snapshot.policies().get(view.spec().deploymentPolicy());
-    Compartments all = policy == null
-        ? Compartments.flat(view.spec().budget(), selected.size())
-        : new Compartments(policy.defaults(), policy.compartments());
+    Compartments all =
+        policy == null
+            ? Compartments.flat(view.spec().budget(), selected.size())
+            : new Compartments(policy.defaults(), policy.compartments());
     SortedMap<String, Map<String, String>> labels = new TreeMap<>();
     selected.forEach(node -> labels.put(node.name(), node.labels()));
     SortedMap<String, String> assigned = all.assign(labels, new TreeMap<>());
-    all.byName().forEach((name, spec) ->
-        add(spec, selected.stream().filter(node -> name.equals(assigned.get(node.name()))).toList()));
+    all.byName()
+        .forEach(
+            (name, spec) ->
+                add(
+                    spec,
+                    selected.stream()
+                        .filter(node -> name.equals(assigned.get(node.name())))
+                        .toList()));
   }
 
   private void add(CompartmentSpec spec, List<NodeView> nodes) {
-    
+
     List<NodeView> queued = new ArrayList<>();
-int batchLeft = 0;
+    int batchLeft = 0;
     for (NodeView node : nodes.stream().filter(each -> pending.containsKey(each.name())).toList()) {
-      
+
       NodeRecord record = node.record(view.name());
-      if (history(node).last().running() && (record.cordons() || hasStatus(node, Status.IN_PROGRESS))) {
-        running.add(new Running(new Limits(compartments.size(), claims(node)), elapsed(node), !record.rollout().value().disrupting() && record.cordons()));
+      if (history(node).last().running()
+          && (record.cordons() || hasStatus(node, Status.IN_PROGRESS))) {
+        running.add(
+            new Running(
+                new Limits(compartments.size(), claims(node)),
+                elapsed(node),
+                !record.rollout().value().disrupting() && record.cordons()));
       } else {
         batchLeft += view.status().nodePriority().containsKey(node.name()) ? 1 : 0;
         queued.add(node);
@@ -173,7 +236,9 @@ int batchLeft = 0;
     }
     addWaiting(queued);
     PublishedStatus.CompartmentStatus stored = view.status().compartments().get(spec.name());
-    compartments.add(new Compartment(spec, nodes.size(), stored == null ? BatchState.FIRST : stored.batch(), batchLeft));
+    compartments.add(
+        new Compartment(
+            spec, nodes.size(), stored == null ? BatchState.FIRST : stored.batch(), batchLeft));
   }
 
   private void addWaiting(List<NodeView> nodes) {
@@ -182,8 +247,15 @@ int batchLeft = 0;
     groupSizes.remove("");
     SortedMap<String, Waiting> alike = new TreeMap<>();
     for (NodeView node : nodes) {
-      Waiting one = new Waiting(new Limits(compartments.size(), claims(node)), 1, groupSizes.getOrDefault(group(node), 1));
-      alike.merge(one.toString(), one, (some, _) -> new Waiting(one.limits(), some.nodes() + 1, one.together()));
+      Waiting one =
+          new Waiting(
+              new Limits(compartments.size(), claims(node)),
+              1,
+              groupSizes.getOrDefault(group(node), 1));
+      alike.merge(
+          one.toString(),
+          one,
+          (some, _) -> new Waiting(one.limits(), some.nodes() + 1, one.together()));
     }
     waiting.addAll(alike.values());
   }
@@ -195,20 +267,22 @@ int batchLeft = 0;
   private List<Claim> claims(NodeView node) {
     return IntStream.range(0, policies.size())
         .filter(i -> policies.get(i).selects(node))
-        .mapToObj(i -> new Claim(i, MaintenanceSlot.Location.of(policies.get(i).spec(), node.labels())))
+        .mapToObj(
+            i -> new Claim(i, MaintenanceSlot.Location.of(policies.get(i).spec(), node.labels())))
         .toList();
   }
 
   /// The recorded time plus that of the present Job or drain, which leaves out pauses.
   private double elapsed(NodeView node) {
     NodeRun run = history(node).last();
-    Instant since = snapshot.jobsOn(node.name()).stream()
-        .filter(job -> job.key().nodeWright().equals(view.name()) && !job.processed())
-        .map(JobFacts::activeSince)
-        .min(Comparator.naturalOrder())
-        .or(() -> DrainStart.read(node.record(view.name()).drainStartText()))
-        .map(start -> start.isAfter(run.updated()) ? start : run.updated())
-        .orElse(now);
+    Instant since =
+        snapshot.jobsOn(node.name()).stream()
+            .filter(job -> job.key().nodeWright().equals(view.name()) && !job.processed())
+            .map(JobFacts::activeSince)
+            .min(Comparator.naturalOrder())
+            .or(() -> DrainStart.read(node.record(view.name()).drainStartText()))
+            .map(start -> start.isAfter(run.updated()) ? start : run.updated())
+            .orElse(now);
     return RecordedRuns.busy(run) + Math.max(0, Duration.between(since, now).toSeconds());
   }
 

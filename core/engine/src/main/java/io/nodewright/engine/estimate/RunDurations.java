@@ -1,15 +1,15 @@
 package io.nodewright.engine.estimate;
 
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 
 /// One distribution of run durations that could have produced the recorded ones. Each trial draws
 /// its own, so the fewer runs are known, the more the trials differ.
 ///
-/// It works on logarithms, because durations have a long tail. With few runs it is log-normal; with
-/// many it takes their shape.
+/// It works on logarithms, because durations have a long tail. With few runs it is log-normal with
+/// some stragglers; with many it takes their shape.
 final class RunDurations {
   /// The standard deviation that is assumed until the runs show another, and its weight in runs.
   private static final double PRIOR_SPREAD = 0.35;
@@ -22,10 +22,13 @@ final class RunDurations {
 
   private static final double SHIFT_BETWEEN_ROLLOUTS = 0.35;
 
+  private static final double STRAGGLER_SHARE = 0.15;
+  private static final double STRAGGLER_MEAN = 0.7;
   private static final int REFITS = 2;
   private static final int MAX_DRAWS = 16;
 
   private final DoubleSupplier random;
+  private final double[] otherDeviations;
   private double[] deviations = {};
   private double center;
   private double spread;
@@ -33,11 +36,14 @@ final class RunDurations {
 
   RunDurations(RecordedRuns runs, List<RemainingWork.Running> running, DoubleSupplier random) {
     this.random = random;
+    otherDeviations =
+        centered(runs.otherSeconds().stream().mapToDouble(StrictMath::log).toArray()).toArray();
     double[] logs = runs.seconds().stream().mapToDouble(StrictMath::log).toArray();
     fit(logs);
     // The quickest nodes finish first, so the completed runs alone would be too optimistic.
     for (int i = 0; i < REFITS && !running.isEmpty(); i++) {
-      DoubleStream unfinished = running.stream().mapToDouble(each -> StrictMath.log(longerThan(each.elapsed())));
+      DoubleStream unfinished =
+          running.stream().mapToDouble(each -> StrictMath.log(longerThan(each.elapsed())));
       fit(DoubleStream.concat(Arrays.stream(logs), unfinished).toArray());
     }
     center += normal() * (runs.earlierRollouts() ? SHIFT_BETWEEN_ROLLOUTS : SHIFT_WITHIN_ROLLOUT);
@@ -48,24 +54,39 @@ final class RunDurations {
     for (int i = 0; i < MAX_DRAWS; i++) {
       int pick = (int) (random.getAsDouble() * (deviations.length + PRIOR_RUNS));
       double seconds =
-          StrictMath.exp(center + (pick < deviations.length ? stretch * deviations[pick] : spread * normal()));
+          StrictMath.exp(
+              center + (pick < deviations.length ? stretch * deviations[pick] : unseen()));
       if (seconds > elapsed) {
         return seconds;
       }
     }
     // The run has outlasted almost all others, so only its own age gives a scale.
-    return elapsed * (1 - PRIOR_SPREAD * StrictMath.log(1 - random.getAsDouble()));
+    return elapsed * (1 + straggling());
+  }
+
+  /// A deviation unlike the recorded ones. Nodes are far more often very slow than very fast.
+  private double unseen() {
+    return spread * normal() + (random.getAsDouble() < STRAGGLER_SHARE ? straggling() : 0);
+  }
+
+  private double straggling() {
+    return -STRAGGLER_MEAN * StrictMath.log(1 - random.getAsDouble());
   }
 
   /// Draws a mean and a standard deviation within the standard errors of those of `logs`.
   private void fit(double[] logs) {
     double mean = Arrays.stream(logs).average().orElseThrow();
-    deviations = Arrays.stream(logs).map(each -> each - mean).toArray();
+    deviations = DoubleStream.concat(centered(logs), Arrays.stream(otherDeviations)).toArray();
     double squares = Arrays.stream(deviations).map(each -> each * each).sum();
-    int freedom = PRIOR_RUNS + logs.length - 1;
+    int freedom = PRIOR_RUNS + deviations.length - 1;
     stretch = StrictMath.exp(normal() / Math.sqrt(2.0 * freedom));
     spread = stretch * Math.sqrt((squares + PRIOR_RUNS * PRIOR_SPREAD * PRIOR_SPREAD) / freedom);
     center = mean + normal() * spread / Math.sqrt(logs.length);
+  }
+
+  private static DoubleStream centered(double[] logs) {
+    double mean = Arrays.stream(logs).average().orElse(0);
+    return Arrays.stream(logs).map(each -> each - mean);
   }
 
   /// A standard normal value, by the Box-Muller transform.

@@ -1,13 +1,13 @@
 package io.nodewright.engine.estimate;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.nodewright.engine.maintenance.MaintenanceSlot;
-import java.util.PriorityQueue;
-import java.util.Arrays;
-import java.util.Comparator;
 import io.nodewright.engine.estimate.RemainingWork.Claim;
 import io.nodewright.engine.estimate.RemainingWork.Limits;
+import io.nodewright.engine.maintenance.MaintenanceSlot;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
 
 /// One possible course of the rest of a rollout. It counts slots instead of running the engine,
 /// which would be far too slow to repeat. Times are seconds from now.
@@ -26,7 +26,8 @@ final class Trial {
   private final List<TrialBatches> batches = new ArrayList<>();
   private final List<TrialSlots> slots;
   private final int[] waiting;
-  private final PriorityQueue<Release> releases = new PriorityQueue<>(Comparator.comparingDouble(Release::time));
+  private final PriorityQueue<Release> releases =
+      new PriorityQueue<>(Comparator.comparingDouble(Release::time));
   private double now;
   private double end;
 
@@ -48,12 +49,18 @@ final class Trial {
   /// When the last node completes; infinite if some node can never start.
   double run() {
     for (TrialSlots each : slots) {
-      each.policy().soaking().forEach(slot -> hold(each, slot.location(), each.policy().seconds(slot.since())));
+      each.policy()
+          .soaking()
+          .forEach(slot -> hold(each, slot.location(), each.policy().seconds(slot.since())));
     }
     for (RemainingWork.Running node : work.running()) {
       double total = durations.longerThan(node.elapsed());
       double left = total - node.elapsed();
-      occupy(node.limits(), node.draining() ? afterDrain(node.limits(), Math.max(0, drainShare * total - node.elapsed()), left) : left);
+      occupy(
+          node.limits(),
+          node.draining()
+              ? afterDrain(node.limits(), Math.max(0, drainShare * total - node.elapsed()), left)
+              : left);
     }
     while (now < NEVER) {
       while (!releases.isEmpty() && releases.element().time() <= now) {
@@ -89,13 +96,13 @@ final class Trial {
   }
 
   /// Nodes that start together wait until all fit, unless no more room will come.
-private int roomNeeded(int group) {
-  RemainingWork.Waiting nodes = work.waiting().get(group);
-  boolean begun = waiting[group] % nodes.together() != 0;
-  return begun || batches.get(nodes.limits().compartment()).idle() ? 1 : nodes.together();
-}
+  private int roomNeeded(int group) {
+    RemainingWork.Waiting nodes = work.waiting().get(group);
+    boolean begun = waiting[group] % nodes.together() != 0;
+    return begun || batches.get(nodes.limits().compartment()).idle() ? 1 : nodes.together();
+  }
 
-private boolean admits(Limits limits, int nodes) {
+  private boolean admits(Limits limits, int nodes) {
     boolean admitted = batches.get(limits.compartment()).admits(nodes);
     for (Claim claim : limits.claims()) {
       admitted = admitted && slots.get(claim.policy()).admits(claim.location(), nodes, now);
@@ -128,7 +135,10 @@ private boolean admits(Limits limits, int nodes) {
 
   private void hold(TrialSlots policySlots, MaintenanceSlot.Location location, double soakStart) {
     policySlots.take(location);
-    releases.add(new Release(policySlots.policy().afterSoak(soakStart) + HANDOVER, () -> policySlots.release(location)));
+    releases.add(
+        new Release(
+            policySlots.policy().afterSoak(soakStart) + HANDOVER,
+            () -> policySlots.release(location)));
   }
 
   /// The first time from `from` on at which all of the node's policies have an open window.

@@ -1,10 +1,11 @@
 package io.nodewright.engine.estimate;
 
-import io.nodewright.engine.rollout.Scheduling;
-import io.nodewright.engine.rollout.BatchState;
-import java.util.Collections;
-import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.BatchGrowth;
+import io.nodewright.engine.rollout.BatchState;
+import io.nodewright.engine.rollout.CompartmentSpec;
+import io.nodewright.engine.rollout.Scheduling;
+import java.util.Collections;
+
 /// The batches of one compartment during a [Trial], in which every batch succeeds.
 final class TrialBatches {
   private final RemainingWork.Compartment compartment;
@@ -12,7 +13,6 @@ final class TrialBatches {
   private int size;
   private int running;
   private int toStart;
-  
 
   TrialBatches(RemainingWork.Compartment compartment, int running, Scheduling scheduling) {
     this.compartment = compartment;
@@ -22,9 +22,13 @@ final class TrialBatches {
     toStart = running + compartment.batchLeft() == 0 ? size : compartment.batchLeft();
   }
 
-  boolean admits(int nodes) { return running + nodes <= size && (scheduling.rolling() || toStart >= nodes); }
+  boolean admits(int nodes) {
+    return running + nodes <= size && (scheduling.rolling() || toStart >= nodes);
+  }
 
-boolean idle() { return running == 0; }
+  boolean idle() {
+    return running == 0;
+  }
 
   void start() {
     running++;
@@ -33,11 +37,10 @@ boolean idle() { return running == 0; }
 
   void finish() {
     running--;
-    
-    if ( idle() && (toStart == 0 || !scheduling.groupBy().isEmpty())) {
+
+    if (idle() && (toStart == 0 || !scheduling.groupBy().isEmpty())) {
       size = sizeAfter(size);
       toStart = size;
-      
     }
   }
 
@@ -45,6 +48,8 @@ boolean idle() { return running == 0; }
     CompartmentSpec spec = compartment.spec();
     int ceiling = spec.budget().ceiling(compartment.population());
     BatchState state = new BatchState(1, 0, 0, 0, last, false, false, Collections.emptySortedSet());
-    return ceiling == 0 ? 0 : BatchGrowth.nextSize(spec.strategy(), ceiling, state, 0, compartment.population());
+    return ceiling == 0
+        ? 0
+        : BatchGrowth.nextSize(spec.strategy(), ceiling, state, 0, compartment.population());
   }
 }

@@ -1,10 +1,11 @@
 package io.nodewright.engine.estimate;
 
-import java.util.TreeSet;
-import java.util.TreeMap;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 /// The slots of one MaintenancePolicy during a [Trial].
 final class TrialSlots {
   private final PolicyLimits policy;
@@ -22,10 +23,14 @@ final class TrialSlots {
   }
 
   boolean admits(MaintenanceSlot.Location location, int nodes, double time) {
-    boolean domainAllowed = policy.spec().topologyKey().isEmpty()
-        || byDomain.containsKey(location.domain()) || byDomain.size() < policy.spec().maxDomains();
+    boolean domainAllowed =
+        policy.spec().topologyKey().isEmpty()
+            || byDomain.containsKey(location.domain())
+            || byDomain.size() < policy.spec().maxDomains();
     return !policy.limitsApply(time)
-        || (taken + nodes <= policy.slots() && domainAllowed && (controlPlane == 0 || !location.controlPlane()));
+        || (taken + nodes <= policy.slots()
+            && domainAllowed
+            && (controlPlane == 0 || !location.controlPlane()));
   }
 
   void take(MaintenanceSlot.Location location) {

@@ -1,11 +1,12 @@
 package io.nodewright.simulation.operator;
 
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Instant;
 
 /// Receives the decision of every reconcile.
 @FunctionalInterface
 public interface DecisionListener {
 
-  void decided(Instant at, Decision decision);
+  void decided(Instant at, FleetSnapshot snapshot, Decision decision);
 }

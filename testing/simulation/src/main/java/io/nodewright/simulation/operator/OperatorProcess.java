@@ -122,7 +122,7 @@ final class OperatorProcess implements ReconcileHooks {
   @Override
   public void decided(FleetSnapshot snapshot, Decision decision) {
     network.decided(decision.nodeWright());
-    listener.decided(queue.now(), decision);
+    listener.decided(queue.now(), snapshot, decision);
   }
 
   /// In production the controller would recover, but here an internal error must fail the run.

@@ -65,7 +65,9 @@ public final class ScenarioRun {
     this.scenario = scenario;
     this.plan = plan;
     this.observer = observer;
-    this.system = new SimulatedSystem(scenario, safeguards, plan, this::decided, this::ran);
+    this.system =
+        new SimulatedSystem(
+            scenario, safeguards, plan, (at, _, decision) -> decided(at, decision), this::ran);
     Function<String, Optional<Host>> hosts =
         node -> Optional.ofNullable(system.cluster().machines().get(node)).map(Machine::host);
     this.invariants =

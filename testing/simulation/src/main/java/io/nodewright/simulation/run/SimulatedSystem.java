@@ -185,7 +185,7 @@ public final class SimulatedSystem {
     machine.host().listen((milestone, run) -> hosts.happened(machine.name(), milestone, run));
   }
 
-  private static OperatorSettings settings(Scenario.Settings of, Safeguards safeguards) {
+  static OperatorSettings settings(Scenario.Settings of, Safeguards safeguards) {
     return new OperatorSettings(
         new EngineSettings(
             AGENT_IMAGE,
