@@ -57,13 +57,26 @@ final class YamlEditor {
       new Compose(settings).composeAllFromString(withoutSeparatingTabs()).forEach(action);
     } catch (MarkedYamlEngineException e) {
       int line = e.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-      String hint = text.contains("{{") ? "; a Helm template must be edited by hand" : "";
-      throw new Failure("%s:%d: invalid YAML: %s%s".formatted(name, line, e.getProblem(), hint));
+
+      throw new Failure(
+          "%s:%d: invalid YAML: %s%s".formatted(name, line, e.getProblem(), hint(line)));
     } catch (YamlEngineException e) {
       throw new Failure("%s: invalid YAML: %s".formatted(name, e.getMessage()));
     } catch (StackOverflowError e) {
       throw new Failure(name + ": invalid YAML: nested too deeply");
     }
+  }
+
+  /// A likely cause that the parser's message does not reveal. It notices a broken key one line
+  /// late.
+  private String hint(int line) {
+    if (text.lines()
+        .limit(line)
+        .skip(Math.max(0, line - 2))
+        .anyMatch(each -> each.contains("\u00a0"))) {
+      return "; replace the non-breaking space on this or the previous line with a space";
+    }
+    return text.contains("{{") ? "; a Helm template must be edited by hand" : "";
   }
 
   void requireUniqueKeys(MappingNode mapping) {

@@ -58,6 +58,7 @@ final class Forecast {
   private final WaitReview waits;
   private final ForecastClock clock;
   private final NodeSample sample;
+  private final StageReplay stages;
   private boolean midBatch;
   private int maxNodesDown;
   private int roundsWithoutJob;
@@ -78,6 +79,7 @@ final class Forecast {
     this.clock = new ForecastClock(cluster, now);
     this.waits = new WaitReview(cluster);
     this.sample = new NodeSample(cluster);
+    this.stages = new StageReplay(cluster);
     cluster.jobs().removeInspections();
     cluster.nodeWrights().all().values().stream()
         .sorted(Comparator.comparing(NodeWrightView::place))
@@ -147,6 +149,11 @@ final class Forecast {
     MidBatchFastForward shortcut = new MidBatchFastForward(cluster);
     Collection<Decision> decisions = midBatch ? latest.values() : List.of();
     while (!decisions.isEmpty()) {
+      List<JobFacts> replayed = stages.replay(decisions, clock.now());
+      if (!replayed.isEmpty()) {
+        replayed.forEach(this::jobCompleted);
+        break;
+      }
       decisions = shortcut.next(decisions, clock.now());
       boolean changed = false;
       for (Decision decision : decisions) {
@@ -154,9 +161,10 @@ final class Forecast {
       }
       completeJobs();
       if (!changed) {
-        return;
+        break;
       }
     }
+    stages.endRecording(clock.now());
   }
 
   private boolean performOnNodes(Decision decision) {
@@ -249,6 +257,7 @@ final class Forecast {
   }
 
   private void jobCompleted(JobFacts job) {
+    stages.jobCompleted(job);
     JobKey key = job.key();
     if (key.inspects()) {
       Optional.ofNullable(logs.get(key.nodeWright())).ifPresent(log -> log.inspected(key));

@@ -104,6 +104,26 @@ final class NodeModel {
     refresh(node);
   }
 
+  /// Stores the annotations of `source` that stages change.
+  void putProgress(String name, String nodeWright, NodeRecord source) {
+    Node node = object(name);
+    Map.of(
+            Keys.nodeState(nodeWright),
+            source.stateText(),
+            Keys.managed(nodeWright),
+            source.managed().text(),
+            Keys.rollout(nodeWright),
+            source.rollout().text(),
+            Keys.drainStart(nodeWright),
+            source.drainStartText())
+        .forEach(
+            (key, text) ->
+                node.getMetadata()
+                    .getAnnotations()
+                    .compute(key, (_, _) -> text.equals(NodeRecord.ABSENT) ? null : text));
+    refresh(node);
+  }
+
   void setConditions(Action.SetNodeConditions action) {
     Node node = object(action.seen().name());
     String notReady = Keys.notReady(action.nodeWright());

@@ -2,6 +2,7 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.api.pod.ExhaustedBudget;
 import io.nodewright.engine.drain.DrainBlocker;
+import io.nodewright.engine.drain.PodClass;
 import io.nodewright.engine.drain.PodRef;
 import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.ProtectedPods;
@@ -9,6 +10,7 @@ import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.PodsSeen;
 import io.nodewright.engine.status.Verdict;
@@ -94,6 +96,16 @@ final class PodModel {
     return watched.values().stream()
         .flatMap(Set::stream)
         .anyMatch(node -> on(node).stream().anyMatch(PodView::ofOperator));
+  }
+
+  /// Whether a drain would still evict or wait for one of the pods that were read.
+  boolean anyToDrain(String node, NodeWrightSpec spec) {
+    return !ProtectedPods.holding(spec.protectedPods(), on(node)).isEmpty()
+        || on(node).stream()
+            .anyMatch(
+                pod ->
+                    pod.workload()
+                        || !(PodClass.of(pod, spec.drain()) instanceof PodClass.Ignored));
   }
 
   /// The pods that were evicted with their budget's consent.

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.nodewright.api.pod.PodViews;
 import io.nodewright.api.resource.PolicyViews;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.engine.drain.PodView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Showing the engine a sample of the nodes changes the cost of a forecast, but not its result.
+/// Sampling nodes and replaying stages change the cost of a forecast, but not its result.
 class NodeSampleTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
   private static final String POLICY =
@@ -33,6 +36,7 @@ class NodeSampleTest {
       textBlock =
           """
           interruptionBudget: {count: 2} | interruptionBudget: {count: 1} | ''
+          interruptionBudget: {count: 2} | interruptionBudget: {count: 3}, serial: true, nodeSelectors: {matchLabels: {zone: z0}} | ''
           interruptionBudget: {count: 1} | interruptionBudget: {count: 3} | maxUnavailable: 20%, soak: 1h
           interruptionBudget: {count: 3}, rollout: {strategy: Rolling} | interruptionBudget: {count: 2}, rollout: {strategy: Rolling} | maxUnavailable: 4
           interruptionBudget: {count: 4}, rollout: {strategy: Rolling, groupBy: zone} | interruptionBudget: {count: 2}, rollout: {nodeOrder: LeastDisruptive} | ''
@@ -59,6 +63,7 @@ class NodeSampleTest {
           outcome(new Forecast(whole, now).runWithoutFastForward()),
           outcome(new Forecast(sampled, now).run()),
           step);
+      assertEquals(whole.pods().evictions("first"), sampled.pods().evictions("first"), step);
     }
   }
 
@@ -86,10 +91,18 @@ class NodeSampleTest {
 
   /// Has nodes that cannot run, or that use up a policy's budget, among those that can.
   private static ClusterModel mixedCluster(String maintenance) {
-    ClusterModel cluster = ForecastTest.cluster(maintenance, 18, _ -> List.of());
+    ClusterModel cluster = ForecastTest.cluster(maintenance, 18, NodeSampleTest::pods);
     cluster.policies().put("fixed", PolicyViews.of(parse(POLICY, DeploymentPolicy.class)));
     putNewNodes(cluster, "NoSchedule");
     return cluster;
+  }
+
+  /// A pod on every third node, so that drains differ within a batch and between batches.
+  private static List<PodView> pods(String node) {
+    String pod =
+        "{metadata: {name: %1$s, namespace: prod}, spec: {nodeName: %1$s}}".formatted(node);
+    return new PodViews("nodewright")
+        .of(parse(pod, Pod.class)).stream().filter(_ -> node.hashCode() % 3 == 0).toList();
   }
 
   private static void putNewNodes(ClusterModel cluster, String taintEffect) {

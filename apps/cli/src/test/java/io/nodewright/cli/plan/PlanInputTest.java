@@ -77,6 +77,7 @@ class PlanInputTest {
         Arguments.of("", "nothing to plan"),
         Arguments.of("text", "a.yaml:1: not a Kubernetes object"),
         Arguments.of(HEAD + "spec: [", "a.yaml:4: invalid YAML"),
+        Arguments.of(HEAD.replace("apiVersion: ", "apiVersion:\u00a0"), "non-breaking space"),
         Arguments.of(HEAD + HEAD, "a.yaml:4: duplicate key \"apiVersion\""),
         Arguments.of(HEAD + "---\n" + HEAD, "a.yaml:5: NodeWright a also appears in"),
         Arguments.of(HEAD.replace("name: a", "name: deleted"), "also appears in --delete"),
