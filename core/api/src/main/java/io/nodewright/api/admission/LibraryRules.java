@@ -134,9 +134,12 @@ final class LibraryRules {
                     && each.getValue() != null
                     && "Required".equals(each.getValue().when()))
         .map(Map.Entry::getKey)
-        .filter(
+        .flatMap(
             pattern ->
-                withReader.stream().noneMatch(word -> ConfigKeyPattern.matches(pattern, word)))
+                NullDefaults.map(stored.configMap()).keySet().stream()
+                    .filter(key -> ConfigKeyPattern.matches(pattern, key)))
+        .filter(key -> !withReader.contains(key))
+        .distinct()
         .sorted()
         .toList();
   }

@@ -5,14 +5,12 @@ import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.library.Catalog;
-import io.nodewright.library.ConfigKey;
 import io.nodewright.library.LibraryPackage;
 import io.nodewright.library.Problem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /// The rules for entries of `spec.packages` that use the standard library.
 public final class LibrarySpecs {
@@ -55,22 +53,8 @@ public final class LibrarySpecs {
       return declared;
     }
     InterruptDefinition implied = new InterruptDefinition(own.type(), own.services(), "Required");
-    if (declared.isEmpty()) {
-      return Map.of("*", implied);
-    }
     Map<String, InterruptDefinition> all = new TreeMap<>(declared);
-    Predicate<String> covered =
-        key ->
-            declared.keySet().stream().anyMatch(pattern -> ConfigKeyPattern.matches(pattern, key));
-    for (ConfigKey family : found.get().keys()) {
-      List<String> present =
-          NullDefaults.map(stored.configMap()).keySet().stream().filter(family::matches).toList();
-      if (present.stream().anyMatch(covered)) {
-        present.stream().filter(covered.negate()).forEach(key -> all.put(key, implied));
-      } else {
-        all.putIfAbsent(family.glob(), implied);
-      }
-    }
+    all.put(ConfigKeyPattern.allExcept(declared.keySet()), implied);
     return all;
   }
 }

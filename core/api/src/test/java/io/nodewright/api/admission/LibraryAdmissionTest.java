@@ -97,7 +97,9 @@ class LibraryAdmissionTest {
                 + "interrupt: {type: reboot}, configMap: {service_a.conf: '', service_b.conf: ''}, configInterrupts: {service_a.conf: {type: service, services: [a]}}")
             .inspection()
             .optionalConfigInterrupts();
-    assertTrue(implied.containsAll(Set.of("grub.conf", "service_b.conf")), implied::toString);
+    for (String key : List.of("grub.conf", "service_b.conf", "service_removed.conf")) {
+      assertTrue(implied.stream().anyMatch(pattern -> ConfigKeyPattern.matches(pattern, key)), key);
+    }
     assertTrue(
         implied.stream().noneMatch(pattern -> ConfigKeyPattern.matches(pattern, "service_a.conf")));
   }
@@ -115,4 +117,9 @@ class LibraryAdmissionTest {
         "",
         NodeWrightRules.onCreate(with(fields + " restart=kubelet}"), Surroundings.NONE).refusal());
   }
+
+@Test void everyFileThatAnOptionalInterruptMatchesNeedsItsReader() {
+ NodeWright two = with(HOST + "configMap: {file_a: '', file_b: '', files.conf: 'file_a /etc/a restart=a'}, configInterrupts: {'file_*': {type: reboot, when: Required}}");
+ String found = NodeWrightRules.onCreate(two, Surroundings.NONE).violations().toString();
+ assertTrue(found.contains("the interrupt for file_b would never be required"), found); }
 }

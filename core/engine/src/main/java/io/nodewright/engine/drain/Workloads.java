@@ -38,13 +38,13 @@ public record Workloads(
       if (!pod.workload()) {
         return Optional.empty();
       }
-      Map<String, String> labels = new TreeMap<>();
+      SortedMap<String, String> labels = new TreeMap<>();
       pod.labels().forEach((key, value) -> labels.put(key.intern(), value.intern()));
       return Optional.of(
           new Member(
               pod.node().intern(),
               pod.ref().namespace().intern(),
-              Map.copyOf(labels),
+              ByName.copyOf(labels),
               pod.controller() == PodView.Controller.NONE,
               pod.emptyDir()));
     }

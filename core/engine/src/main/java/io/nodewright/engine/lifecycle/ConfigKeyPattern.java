@@ -1,5 +1,9 @@
 package io.nodewright.engine.lifecycle;
 
+import java.util.Collection;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /// Matches the keys of `configInterrupts` against `configMap` keys. The only wildcard is `*`, which
 /// matches any sequence of characters.
 public final class ConfigKeyPattern {
@@ -7,7 +11,14 @@ public final class ConfigKeyPattern {
   /// No ConfigMap key can start with this, because of the colon.
   private static final String VERSION_PREFIX = "version:";
 
+  private static final String EXCEPT_PREFIX = "except:";
+
   private ConfigKeyPattern() {}
+
+  /// A pattern for every key that none of `patterns` matches.
+  public static String allExcept(Collection<String> patterns) {
+    return patterns.isEmpty() ? "*" : EXCEPT_PREFIX + String.join(",", new TreeSet<>(patterns));
+  }
 
   /// The key that counts as changed when a rollback takes this version off a host. The version's
   /// interrupt is then owed like a config interrupt. No wildcard matches the key.
@@ -20,6 +31,14 @@ public final class ConfigKeyPattern {
   }
 
   public static boolean matches(String pattern, String key) {
+    if (pattern.startsWith(EXCEPT_PREFIX) && !isOfVersion(key)) {
+      return Stream.of(pattern.substring(EXCEPT_PREFIX.length()).split(",", -1))
+          .noneMatch(each -> matchesGlob(each, key));
+    }
+    return matchesGlob(pattern, key);
+  }
+
+  private static boolean matchesGlob(String pattern, String key) {
     String[] parts = pattern.split("\\*", -1);
     if (parts.length == 1 || isOfVersion(key)) {
       return pattern.equals(key);
