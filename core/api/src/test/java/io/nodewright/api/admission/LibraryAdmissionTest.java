@@ -118,8 +118,13 @@ class LibraryAdmissionTest {
         NodeWrightRules.onCreate(with(fields + " restart=kubelet}"), Surroundings.NONE).refusal());
   }
 
-@Test void everyFileThatAnOptionalInterruptMatchesNeedsItsReader() {
- NodeWright two = with(HOST + "configMap: {file_a: '', file_b: '', files.conf: 'file_a /etc/a restart=a'}, configInterrupts: {'file_*': {type: reboot, when: Required}}");
- String found = NodeWrightRules.onCreate(two, Surroundings.NONE).violations().toString();
- assertTrue(found.contains("the interrupt for file_b would never be required"), found); }
+  @Test
+  void everyFileThatAnOptionalInterruptMatchesNeedsItsReader() {
+    NodeWright two =
+        with(
+            HOST
+                + "configMap: {file_a: '', file_b: '', files.conf: 'file_a /etc/a restart=a'}, configInterrupts: {'file_*': {type: reboot, when: Required}}");
+    String found = NodeWrightRules.onCreate(two, Surroundings.NONE).violations().toString();
+    assertTrue(found.contains("the interrupt for file_b would never be required"), found);
+  }
 }
