@@ -31,7 +31,11 @@ final class AuditedRequests {
   }
 
   private static void count(JsonNode request, SortedMap<String, Integer> counts) {
-    if (!request.path("userAgent").asString("").startsWith(OPERATOR)) {
+    // A watch is logged both when it starts and when it ends.
+    boolean watchEnds =
+        request.path("verb").asString("").equals("watch")
+            && !request.path("stage").asString("").equals("ResponseStarted");
+    if (watchEnds || !request.path("userAgent").asString("").startsWith(OPERATOR)) {
       return;
     }
     JsonNode object = request.path("objectRef");

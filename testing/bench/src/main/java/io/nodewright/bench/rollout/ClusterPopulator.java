@@ -21,19 +21,21 @@ record ClusterPopulator(KubernetesClient client) {
   }
 
   void create(Scenario scenario) {
+    List<Double> drainTimes = LongTail.of(scenario.nodes).seconds();
     IntStream.range(0, scenario.nodes)
         .boxed()
         .gather(Gatherers.mapConcurrent(CONCURRENCY, this::describe))
         .forEach(
-            node -> {
+            number -> {
               if (scenario.drain) {
-                createPod(node + "-a", node);
-                createPod(node + "-b", node);
+                String node = node(number);
+                createPod(node + "-a", node, 0);
+                createPod(node + "-b", node, scenario.longTail ? drainTimes.get(number) : 0);
               }
             });
   }
 
-  private String describe(int number) {
+  private int describe(int number) {
     Map<String, String> labels = new TreeMap<>();
     labels.put("node.kubernetes.io/instance-type", "gpu.48xlarge");
     labels.put("topology.kubernetes.io/region", "region-1");
@@ -59,7 +61,7 @@ record ClusterPopulator(KubernetesClient client) {
     if (!answer.successful()) {
       throw new IllegalStateException("cannot update " + node(number) + ": " + answer.problem());
     }
-    return node(number);
+    return number;
   }
 
   private static Map<String, Object> image(int number) {
@@ -71,16 +73,19 @@ record ClusterPopulator(KubernetesClient client) {
         250_000_000);
   }
 
-  private void createPod(String name, String node) {
+  private void createPod(String name, String node, double secondsToEnd) {
     client
         .resource(
             """
         apiVersion: v1
         kind: Pod
-        metadata: {name: %s, namespace: default}
-        spec: {nodeName: %s, containers: [{name: app, image: nodewright.local/workload}]}
+        metadata: {name: %s, namespace: default, annotations: {sandbox.nodewright.local/ends-after: "%s"}}
+        spec:
+          nodeName: %s
+          terminationGracePeriodSeconds: %d
+          containers: [{name: app, image: nodewright.local/workload}]
         """
-                .formatted(name, node))
+                .formatted(name, secondsToEnd, node, LongTail.MAX_SECONDS))
         .create();
   }
 }

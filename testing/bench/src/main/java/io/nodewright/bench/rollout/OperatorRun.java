@@ -57,6 +57,11 @@ final class OperatorRun {
       StatusStaleness staleness = awaitCompletion(build, operator, token);
       record.run();
 
+      if (scenario.longTail) {
+        results.put(
+            "ideal schedule (s)",
+            LongTail.of(scenario.nodes).idealSeconds(scenario.batchSize(), scenario.stagesPerNode()));
+      }
       results.put("peak resident memory (MiB)", (double) peakMemory(operator));
       results.put("memory limit (MiB)", memoryLimit);
       results.put(
@@ -73,8 +78,11 @@ final class OperatorRun {
       }
     }
     if (scenario.requests) {
-      AuditedRequests.ofOperator(sandbox.folder().resolve("logs/audit.log"))
-          .forEach((request, count) -> results.put(request, count));
+      Map<String, Integer> requests =
+          AuditedRequests.ofOperator(sandbox.folder().resolve("logs/audit.log"));
+      int total = requests.values().stream().mapToInt(count -> count).sum();
+      results.put("requests per node", (double) total / scenario.nodes);
+      requests.forEach((request, count) -> results.put(request, count));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.nodewright.bench.rollout;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,9 @@ final class Scenario {
       description = "NodeWrights to run in sequence.")
   int nodeWrights = 1;
 
+  @Option(names = "--packages", paramLabel = "N", description = "Packages in each NodeWright.")
+  int packages = 1;
+
   @Option(
       names = "--budget",
       paramLabel = "PERCENT",
@@ -25,6 +30,17 @@ final class Scenario {
 
   @Option(names = "--drain", description = "Evict two pods from each node and restart a service.")
   boolean drain;
+
+  @Option(
+      names = "--long-tail",
+      description = "With --drain: most pods end in seconds, and a few take minutes.")
+  boolean longTail;
+
+  @Option(names = "--rolling", description = "Use the Rolling strategy instead of batches.")
+  boolean rolling;
+
+  @Option(names = "--least-disruptive", description = "Order the nodes by their workloads.")
+  boolean leastDisruptive;
 
   @Option(names = "--policy", description = "Add a MaintenancePolicy that selects every node.")
   boolean policy;
@@ -52,17 +68,20 @@ final class Scenario {
   boolean requests;
 
   Optional<String> problem() {
-    if (nodes < 1 || nodeWrights < 1) {
-      return Optional.of("--nodes and --nodewrights must be at least 1");
+    if (nodes < 1 || nodeWrights < 1 || packages < 1) {
+      return Optional.of("--nodes, --nodewrights and --packages must be at least 1");
+    }
+    if (longTail && (!drain || nodeWrights > 1 || packages > 1)) {
+      return Optional.of("--long-tail needs --drain, one NodeWright and one package");
     }
     return budget < 1 || budget > 100
         ? Optional.of("--budget must be from 1 to 100")
         : Optional.empty();
   }
 
-  /// Each NodeWright runs apply and config, plus interrupt and post-interrupt with `--drain`.
+  /// Each package runs apply and config. `--drain` adds post-interrupt, and one shared interrupt.
   int stagesPerNode() {
-    return nodeWrights * (drain ? 4 : 2);
+    return nodeWrights * (drain ? 3 * packages + 1 : 2 * packages);
   }
 
   String lastNodeWright() {
@@ -81,19 +100,26 @@ final class Scenario {
         spec:
           priority: %d
           %s
-          packages:
-            pkg:
-              version: 1.0.0
-              image: nodewright.local/p
-              %s
-              %s
+          %s
+          packages: {%s}
         """
         .formatted(
             number,
             number,
             budget == 100 ? "" : "interruptionBudget: {percent: %d}".formatted(budget),
-            drain ? "interrupt: {type: service, services: [containerd]}" : "",
-            recheck ? "recheck: {every: 24h}" : "");
+            rolling || leastDisruptive
+                ? "rollout: {strategy: %s, nodeOrder: %s}"
+                    .formatted(rolling ? "Rolling" : "Batches", leastDisruptive ? "LeastDisruptive" : "Name")
+                : "",
+            IntStream.rangeClosed(1, packages).mapToObj(this::pkg).collect(Collectors.joining(", ")));
+  }
+
+  private String pkg(int number) {
+    return "p%d-pkg: {version: 1.0.0, image: nodewright.local/p%s%s}"
+        .formatted(
+            number,
+            drain ? ", interrupt: {type: service, services: [containerd]}" : "",
+            recheck ? ", recheck: {every: 24h}" : "");
   }
 
   /// A MaintenancePolicy that never delays a node, so that only the cost of its checks is measured.
