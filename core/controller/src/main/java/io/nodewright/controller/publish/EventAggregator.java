@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 /// Combines floods of similar Normal events into periodic summaries on their NodeWright.
 final class EventAggregator {
 
-  static final int BURST = 100;
+  static final int BURST = 25;
   static final Duration PERIOD = Duration.ofSeconds(30);
-  private static final double PER_SECOND = 1;
+  private static final double PER_SECOND = 0.1;
   private static final int MAX_GROUPS = 4_096;
 
   private final Scheduler scheduler;

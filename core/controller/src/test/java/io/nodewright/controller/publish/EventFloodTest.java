@@ -54,7 +54,7 @@ class EventFloodTest {
 
     assertEquals(EventAggregator.BURST + 1, sent.size());
     assertTrue(
-        sent.getLast().contains("Combined 900 similar events. Latest on node n999: note"),
+        sent.getLast().contains("Combined 975 similar events. Latest on node n999: note"),
         sent.getLast());
   }
 
