@@ -21,6 +21,7 @@ final class CompartmentBatcher {
   private final CompartmentBudget slots;
   private final Tally tally;
   private final Rollout.Controls controls;
+  private final boolean rolling;
   private final SortedSet<String> running = new TreeSet<>();
   private final SortedSet<String> picked = new TreeSet<>();
   private final List<BatchNews> events = new ArrayList<>();
@@ -43,7 +44,9 @@ final class CompartmentBatcher {
       BitSet population,
       MutableMembership members,
       CompartmentBudget slots,
-      Rollout.Controls controls) {
+      Rollout.Controls controls,
+      boolean rolling) {
+    this.rolling = rolling;
     this.controls = controls;
     this.spec = spec;
     this.scope = scope;
@@ -64,7 +67,7 @@ final class CompartmentBatcher {
     if (ended) {
       state = evaluate(current, state);
     }
-    if ((ended || allAtOnce || controls.rolling()) && controls.admits().test(spec.name(), state)) {
+    if ((ended || allAtOnce || rolling) && controls.admits().test(spec.name(), state)) {
       state = admit(state, maxJoining);
     }
     boolean held = waiting && progressing.isEmpty() && picked.isEmpty();
@@ -104,7 +107,7 @@ final class CompartmentBatcher {
   private void resume(BitSet current, int size) {
     // If the batch size has shrunk, the running batch still finishes, but new cordons must fit the
     // new size.
-    int limit = Math.max(size, controls.rolling() ? slots.taken() : members.countIn(current));
+    int limit = Math.max(size, rolling ? slots.taken() : members.countIn(current));
     List<Integer> eligible =
         population.stream()
             .filter(node -> members.contains(node) && scope.value(node).eligible())
@@ -170,7 +173,7 @@ final class CompartmentBatcher {
     next(Math.min(maxJoining, slots.free(size(state) - strayPods()))).stream()
         .takeWhile(members::reserve)
         .forEach(node -> picked.add(scope.name(node)));
-    if (picked.isEmpty() || controls.rolling()) {
+    if (picked.isEmpty() || rolling) {
       return state;
     }
     events.add(new BatchNews.Started(spec.name(), state.currentBatch(), List.copyOf(picked)));
@@ -201,7 +204,7 @@ final class CompartmentBatcher {
 
   /// With no batch to keep open, a node with a stray pod takes a slot instead.
   private int strayPods() {
-    return controls.rolling()
+    return rolling
         ? (int)
             population.stream()
                 .filter(node -> !members.contains(node) && keepsBatchOpen(node))

@@ -17,15 +17,18 @@ public final class Compartments {
   private final SortedMap<String, CompartmentSpec> byName = new TreeMap<>();
   private final List<CompartmentSpec> named;
   private final boolean allAtOnce;
+  private final boolean rolling;
 
   /// The compartments of a DeploymentPolicy.
   ///
   /// @param defaults the compartment for nodes that none of `named` selects
   public Compartments(CompartmentSpec defaults, List<CompartmentSpec> named) {
-    this(defaults, named, false);
+    this(defaults, named, false, false);
   }
 
-  private Compartments(CompartmentSpec defaults, List<CompartmentSpec> named, boolean allAtOnce) {
+  private Compartments(
+      CompartmentSpec defaults, List<CompartmentSpec> named, boolean allAtOnce, boolean rolling) {
+    this.rolling = rolling;
     this.allAtOnce = allAtOnce;
     this.named = List.copyOf(named);
     byName.put(CompartmentSpec.DEFAULT, defaults);
@@ -43,7 +46,8 @@ public final class Compartments {
             budget,
             new Strategy.Fixed(size, Strategy.Thresholds.DEFAULTS)),
         List.of(),
-        size >= population);
+        size >= population,
+        false);
   }
 
   /// The single compartment of `strategy: Rolling`, which has no batches.
@@ -51,7 +55,14 @@ public final class Compartments {
     return new Compartments(
         new CompartmentSpec(
             CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, budget, new Strategy.None()),
-        List.of());
+        List.of(),
+        false,
+        true);
+  }
+
+  /// Whether a free slot is filled at once, instead of when the batch has ended.
+  public boolean rolling() {
+    return rolling;
   }
 
   /// Whether all nodes may run at once, so that a new node need not wait for the running batch.

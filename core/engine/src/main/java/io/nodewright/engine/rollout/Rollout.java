@@ -50,7 +50,7 @@ public final class Rollout {
     this.selection = selection;
     this.ignoreStops = ignoreStops;
     this.members =
-        new MutableMembership(membership, scope, maxMemberBytes, controls.rolling(), now);
+        new MutableMembership(membership, scope, maxMemberBytes, compartments.rolling(), now);
   }
 
   /// Runs the algorithm once.
@@ -113,7 +113,6 @@ public final class Rollout {
             (_, batch) -> ignoreStops || !batch.shouldStop(),
             Integer.MAX_VALUE,
             false,
-            false,
             NodePicker.BY_NAME),
         now);
   }
@@ -124,12 +123,10 @@ public final class Rollout {
   /// @param maxJoining how many nodes may join in all compartments together
   /// @param safetyLimitAtStart whether a failed batch stops its compartment if it began below the
   ///   `safetyLimit`, rather than only if it ends below it
-  /// @param rolling whether a free slot is filled at once, instead of when the batch has ended
   public record Controls(
       BiPredicate<String, BatchState> admits,
       int maxJoining,
       boolean safetyLimitAtStart,
-      boolean rolling,
       NodePicker picker) {}
 
   /// Runs the algorithm once, with the caller's restrictions.
@@ -193,7 +190,8 @@ public final class Rollout {
         !ignoreStops && Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0;
     CompartmentBudget slots = new CompartmentBudget(scope, population, departed, thresholdDecides);
     CompartmentBatcher.Result result =
-        new CompartmentBatcher(spec, scope, population, members, slots, controls)
+        new CompartmentBatcher(
+                spec, scope, population, members, slots, controls, compartments.rolling())
             .run(stored, compartments.allAtOnce(), maxJoining);
 
     running.addAll(result.running());

@@ -48,7 +48,7 @@ final class BatchStateRecovery {
               .filter(i -> compartmentOf.value(i).equals(spec.name()) && failed.started(i))
               .boxed()
               .toList();
-      if ((spec.hasBatches() || Batches.rolling(scope.context()))
+      if ((spec.hasBatches() || compartments.rolling())
           && started.stream().anyMatch(i -> failed.outcome(i) != Outcome.COMPLETE)) {
         states.putIfAbsent(
             spec.name(), failed.state(started, Strategy.Thresholds.of(spec.strategy())));

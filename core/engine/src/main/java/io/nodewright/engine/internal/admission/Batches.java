@@ -99,7 +99,6 @@ public final class Batches {
             .min()
             .orElse(Integer.MAX_VALUE),
         OnFailureCheck.applies(context),
-        rolling(context),
         queue);
   }
 
@@ -179,7 +178,7 @@ public final class Batches {
   static Compartments compartments(ReconcileContext context, int population) {
     if (context.view().spec().deploymentPolicy().isEmpty()) {
       Budget budget = context.view().spec().budget();
-      return rolling(context)
+      return context.view().spec().rollout().scheduling().rolling()
           ? Compartments.rolling(budget)
           : Compartments.flat(budget, population);
     }
@@ -238,10 +237,5 @@ public final class Batches {
   public Membership membership(boolean everyNodeSettled) {
     boolean over = everyNodeSettled && step.membership().pickedAt().isEmpty();
     return over && resets(context) ? step.membership().withBatchesReset() : step.membership();
-  }
-
-  static boolean rolling(ReconcileContext context) {
-    return context.view().spec().rollout().scheduling().rolling()
-        && context.view().spec().deploymentPolicy().isEmpty();
   }
 }
