@@ -416,7 +416,7 @@ class CordonAndDrainTest {
             () -> {
               TestFleet fleet = new TestFleet().nodes("n1").nodeWright(reboot()).settle();
               fleet.complete("n1", "p").settle().complete("n1", "p");
-              fleet.reconcile("nw");
+              fleet.recordResults("nw");
               fleet.cordon("n1", false);
               fleet.pods().add(aPod("late"));
               fleet.settle();

@@ -70,7 +70,7 @@ class InterruptFlowTest {
             "a completed interrupt clears interruptPending",
             () -> {
               TestFleet fleet = atInterrupt(reboot("a")).complete("n1", "a");
-              fleet.reconcile("nw");
+              fleet.recordResults("nw");
               assertEquals("interrupt/complete", fleet.at("n1", "nw", A));
               assertFalse(fleet.record("n1", "nw", A).interruptPending());
               assertEquals(
@@ -938,7 +938,7 @@ class InterruptFlowTest {
       if (stage == 0) {
         fleet.settle();
       } else {
-        fleet.reconcile("nw");
+        fleet.recordResults("nw");
       }
     }
     return fleet;

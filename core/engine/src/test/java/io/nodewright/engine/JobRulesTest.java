@@ -274,7 +274,7 @@ class JobRulesTest {
               TestFleet fleet = oneNodeFleet().settle();
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false);
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false).settle();
-              fleet.complete("n1", "p").reconcile("nw");
+              fleet.complete("n1", "p").recordResults("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
               assertEquals(0, fleet.restarts("n1", "nw", P));
             }),
@@ -284,7 +284,7 @@ class JobRulesTest {
               TestFleet fleet = oneNodeFleet().runToCompletion();
               fleet.edit("nw", aNodeWright("nw").with(aPackage("p", "2.0.0"))).settle();
               fleet.attempt("n1", "p", -1, "OutOfcpu", false, false).failAttempt("n1", "p");
-              fleet.complete("n1", "p").reconcile("nw");
+              fleet.complete("n1", "p").recordResults("nw");
               assertEquals("upgrade/complete", fleet.at("n1", "nw", "p|2.0.0"));
               assertEquals(1, fleet.restarts("n1", "nw", "p|2.0.0"));
             }),

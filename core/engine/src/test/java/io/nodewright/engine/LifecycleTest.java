@@ -59,7 +59,7 @@ class LifecycleTest {
             "apply completes",
             () -> {
               TestFleet fleet = oneNodeFleet("1.0.0").settle().complete("n1", "p");
-              fleet.reconcile("nw");
+              fleet.recordResults("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
             }),
         row(
@@ -145,7 +145,7 @@ class LifecycleTest {
             () -> {
               TestFleet fleet =
                   oneNodeFleet("1.0.0").runToCompletion().edit("nw", nw("2.0.0")).settle();
-              fleet.complete("n1", "p").reconcile("nw");
+              fleet.complete("n1", "p").recordResults("nw");
               assertEquals("upgrade/complete", fleet.at("n1", "nw", P2));
               assertEquals("none", fleet.at("n1", "nw", P));
             }),
@@ -439,7 +439,7 @@ class LifecycleTest {
             "a successful retry completes the stage and keeps the restart count",
             () -> {
               TestFleet fleet = oneNodeFleet("1.0.0").settle().failAttempt("n1", "p").settle();
-              fleet.complete("n1", "p").reconcile("nw");
+              fleet.complete("n1", "p").recordResults("nw");
               assertEquals("apply/complete", fleet.at("n1", "nw", P));
               assertEquals(1, fleet.restarts("n1", "nw", P));
             }),

@@ -157,10 +157,8 @@ class LostStatusTest {
   void aCanaryBetweenTwoStagesStaysTheOnlyNodeOfItsBatch() {
     fleet.ignore("n1", true);
     stopAfter(1, 1);
-    fleet
-        .ignore("n1", false)
-        .complete("n2", "p")
-        .settleUntil(() -> fleet.at("n2", "nw", "p|1.0.0").equals("apply/complete"));
+    fleet.ignore("n1", false).complete("n2", "p").recordResults("nw");
+    assertEquals("apply/complete", fleet.at("n2", "nw", "p|1.0.0"));
     assertEquals(List.of("n2"), fleet.loseStatus("nw").settle().nodesWithRunningJobs());
   }
 }

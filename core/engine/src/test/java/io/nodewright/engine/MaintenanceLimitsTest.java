@@ -45,7 +45,7 @@ class MaintenanceLimitsTest extends MaintenancePolicyFixture {
         .complete("n1", "kernel")
         .settle()
         .complete("n1", "kernel");
-    fleet.settleUntil(() -> fleet.at("n1", "nw", "kernel|1.0.0").equals("config/complete"));
+    assertEquals("config/complete", fleet.recordResults("nw").at("n1", "nw", "kernel|1.0.0"));
     fleet.remove("n1", "nw", NodeEdit.Key.ROLLOUT).wait(HOUR).settle();
     assertEquals("interrupt", fleet.running("n1", "kernel"));
   }

@@ -98,7 +98,7 @@ class RecordRulesTest {
             "a new stage records the current image and resets the restart count",
             () -> {
               TestFleet fleet = oneNodeFleet().settle().failAttempt("n1", "p").settle();
-              fleet.complete("n1", "p").reconcile("nw");
+              fleet.complete("n1", "p").recordResults("nw");
               fleet.edit("nw", nw(aPackage("p", "1.0.0").image("other/p"))).settle();
               assertEquals("config/in_progress", fleet.at("n1", "nw", P));
               assertEquals(0, fleet.restarts("n1", "nw", P));

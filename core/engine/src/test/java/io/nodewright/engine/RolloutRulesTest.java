@@ -68,7 +68,7 @@ class RolloutRulesTest {
                       .node(aNode("n1").label("gpu", "yes"))
                       .nodeWright(nw().selecting("gpu", "yes"))
                       .settle();
-              fleet.complete("n1", "p").reconcile("nw");
+              fleet.complete("n1", "p").recordResults("nw");
               fleet.relabel("n1", "gpu", "no").settle();
               assertFalse(fleet.published("nw").nodePriority().containsKey("n1"));
               assertEquals(1, fleet.published("nw").nodeOrderOffset());

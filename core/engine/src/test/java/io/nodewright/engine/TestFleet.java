@@ -8,6 +8,7 @@ import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
@@ -104,7 +105,7 @@ public final class TestFleet {
   private final SortedMap<String, MaintenancePolicyView> maintenance = new TreeMap<>();
   private final SortedMap<String, List<String>> slotsWanted = new TreeMap<>();
   private final SortedMap<String, HealthFacts> health = new TreeMap<>();
-  private final DecisionCache decisionCache = new DecisionCache();
+  private DecisionCache decisionCache = new DecisionCache();
   private Instant now = Fixtures.START;
   private EngineSettings settings = Fixtures.settings();
   private boolean slowDeletes;
@@ -229,6 +230,17 @@ public final class TestFleet {
       applyAction(action);
     }
     return last;
+  }
+
+  /// Reconciles once with every node on hold, so that a node stops between two stages.
+  TestFleet recordResults(String nodeWright) {
+    Engine usual = engine;
+    check(_ -> new Admission.Held(Admission.Effect.DELAY, Verdict.Reason.WAITS_FOR_WRITE, "", ""));
+    decisionCache = new DecisionCache();
+    reconcile(nodeWright);
+    engine = usual;
+    decisionCache = new DecisionCache();
+    return this;
   }
 
   private void assertCachingChangesNothing(String nodeWright) {

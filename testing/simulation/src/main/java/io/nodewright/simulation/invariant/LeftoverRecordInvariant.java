@@ -1,5 +1,6 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -74,16 +75,23 @@ final class LeftoverRecordInvariant implements Invariant {
                 other ->
                     other.ref().name().equals(entry.ref().name())
                         && (other.sequence() > entry.before().getFirst().sequence()
-                            || other.at(Stage.UPGRADE, StageState.COMPLETE)));
+                            || other.at(Stage.UPGRADE, StageState.COMPLETE)
+                            || (other.at(Stage.CONFIG, StageState.IN_PROGRESS)
+                                && succeeded(state, entry, other.ref(), Stage.UPGRADE))));
   }
 
   private static boolean removedByUninstall(ClusterState state, PackageRecordChange entry) {
-    return entry.removed()
-        && state.jobs().stream()
+    return entry.removed() && succeeded(state, entry, entry.ref(), Stage.UNINSTALL);
+  }
+
+  /// Whether the stage's Job has succeeded on the entry's node.
+  private static boolean succeeded(
+      ClusterState state, PackageRecordChange entry, PackageRef ref, Stage stage) {
+    return state.jobs().stream()
             .anyMatch(
                 job ->
-                    job.key().stage() == Stage.UNINSTALL
-                        && job.key().ref().equals(entry.ref())
+                    job.key().stage() == stage
+                        && job.key().ref().equals(ref)
                         && job.key().nodeWright().equals(entry.nodeWright())
                         && job.key().node().equals(entry.nodeName())
                         && job.phase() instanceof JobPhase.Complete);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Whether a node has to be cordoned and drained, and how far that has got. Only observed state
@@ -48,6 +49,19 @@ public final class DrainReadiness {
         context.mayInterrupt() && !node.settled() && node.unreadable().isEmpty()
             ? node.packages().values().stream().filter(this::needsDrain).toList()
             : List.of();
+  }
+
+  private DrainReadiness(NodeContext node, List<PackageSpec> waitingPackages) {
+    this.node = node;
+    this.context = node.context();
+    this.waitingPackages = waitingPackages;
+  }
+
+  /// The readiness if this package needed the drain too, as it will once its finished stage is
+  /// recorded.
+  public DrainReadiness including(PackageSpec spec) {
+    return new DrainReadiness(
+        node, Stream.concat(waitingPackages.stream(), Stream.of(spec)).toList());
   }
 
   /// Whether any package needs a drained node now.

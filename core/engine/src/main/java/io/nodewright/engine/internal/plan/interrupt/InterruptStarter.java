@@ -14,6 +14,7 @@ import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.RebootReset;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.plan.work.StageHandover;
 import io.nodewright.engine.interrupt.InterruptGroup;
 import io.nodewright.engine.interrupt.InterruptMembers;
 import io.nodewright.engine.interrupt.InterruptResult;
@@ -122,7 +123,8 @@ public final class InterruptStarter {
       report(group.covers(), hold.get());
       return;
     }
-    if (group.covers().stream().anyMatch(work::hasUnstoredResult)) {
+    if (group.covers().stream()
+        .anyMatch(ref -> StageHandover.awaitsWrite(node, work, specOf(ref), stage))) {
       nodeClaimed = true;
       report(group.covers(), Reason.WAITS_FOR_WRITE, "recording the last stage's result");
       return;

@@ -9,6 +9,7 @@ import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.internal.plan.work.StageHandover;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -65,7 +66,7 @@ final class StageHolds {
     if (nodeHeld(spec)) {
       return true;
     }
-    if (work.hasUnstoredResult(spec.ref())) {
+    if (StageHandover.awaitsWrite(node, work, spec, record.stage())) {
       turnTaken = true;
       return waits.report(spec, Reason.WAITS_FOR_WRITE, "recording the last stage's result");
     }

@@ -148,8 +148,8 @@ public final class NodePlanBuilder {
     return retryAt;
   }
 
-  /// Records that a Job's result was applied to the package in this reconcile. The package's next
-  /// stage waits until a later reconcile reads that result back from the Node.
+  /// Records that a Job's result was applied to the package in this reconcile. Unless
+  /// [StageHandover] allows it, the package's next stage waits until that result is read back.
   public void resultApplied(PackageRef ref) {
     resultApplied.add(ref.name());
   }
