@@ -39,6 +39,11 @@ public final class CordonClaims {
         .toList();
   }
 
+  /// Whether the action ends a NodeWright's cordon but leaves the node unschedulable.
+  public static boolean handsOver(Action.PatchNode action) {
+    return action.edits().contains(new NodeEdit.ReleaseCordon(false));
+  }
+
   /// If `patch` ends a NodeWright's cordon but leaves the node unschedulable, extends the patch to
   /// give up our ownership of `spec.unschedulable`. Otherwise the node would stay cordoned after
   /// the other field manager uncordons it. If this operator still needs the cordon for another
@@ -47,7 +52,7 @@ public final class CordonClaims {
   /// @param node the version of the node that `patch` is conditional on
   public static JsonPatch handOver(JsonPatch patch, Action.PatchNode action, Node node) {
     CordonFacts cordon = action.seen().cordon(action.nodeWright());
-    if (!action.edits().contains(new NodeEdit.ReleaseCordon(false))) {
+    if (!handsOver(action)) {
       return patch;
     }
     List<PatchOperation> operations = new ArrayList<>(patch.operations());

@@ -112,7 +112,7 @@ public final class NodePatches {
 
   /// Whether the patch releases a cordon or allows scale-down. Both are safe only if no other
   /// NodeWright has added a cordon annotation, so such a patch tests the node's resourceVersion.
-  /// Reread the node first: a heartbeat may have made the cached version stale.
+  /// Use the latest one: a heartbeat does not update the view's.
   public static boolean restsOnAbsentKeys(PatchNode action) {
     return action.edits().stream()
         .anyMatch(

@@ -48,6 +48,17 @@ final class NodeWrites {
     if (!NodePatches.restsOnAbsentKeys(decided)) {
       return patch(decided, NodePatches.of(decided), context);
     }
+    NodeView seen = decided.seen();
+    Optional<String> version = caches.nodes().latestVersion(seen.name(), seen);
+    // A handover edits managedFields, which are not cached.
+    if (version.isPresent() && !CordonClaims.handsOver(decided)) {
+      Action.PatchNode action =
+          new Action.PatchNode(
+              seen.toBuilder().resourceVersion(version.get()).build(),
+              decided.nodeWright(),
+              decided.edits());
+      return patch(action, NodePatches.of(action), context);
+    }
     Node now =
         reread(decided.seen())
             .orElseThrow(() -> new KubernetesClientException("the node was deleted", 404, null));

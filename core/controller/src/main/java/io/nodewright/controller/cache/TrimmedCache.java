@@ -79,6 +79,15 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
   }
 
+  /// The latest resourceVersion of the object with this view, which an irrelevant change does not
+  /// update; empty if the cache has another view by now.
+  public synchronized Optional<String> latestVersion(String name, V view) {
+    CacheEntry<V> entry = entries.get(name);
+    return entry != null && view.equals(entry.view())
+        ? Optional.of(Long.toString(entry.version()))
+        : Optional.empty();
+  }
+
   /// Stores an API response, unless something newer is cached.
   public void putResponse(T object) {
     storeResponse(object);
