@@ -39,6 +39,7 @@ public final class Connection {
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withKubernetesSerialization(new LeanSerialization())
+        .withTaskExecutor(Thread::startVirtualThread)
         .withHttpClientFactory(new Transport.ClientFactory(watchIdleTimeout));
   }
 
