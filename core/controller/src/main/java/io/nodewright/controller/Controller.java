@@ -52,6 +52,7 @@ public final class Controller {
   private final WorkQueue queue;
   private final Caches caches;
   private final InitialSync initialSync;
+  private final PodCaches podCaches;
   private final WatchedPods pods;
   private final WorkloadCache workloads;
   private final EventWriter events;
@@ -82,9 +83,10 @@ public final class Controller {
     caches = new Caches(queue, new DeletionVerifier(api, namespace, liveReads, this::caches));
     initialSync =
         new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
-    pods = new WatchedPods(new PodCaches(api, namespace), queue, scheduler);
+    podCaches = new PodCaches(api, namespace, queue::enqueueAll);
+    pods = new WatchedPods(podCaches, queue, scheduler);
     workloads = new WorkloadCache(api, namespace, scheduler, queue::enqueueAll);
-    queue.onRound(() -> workloads.retain(caches.nodeWrights().views().keySet()));
+    queue.onRound(this::stopUnusedWatches);
     events = new EventWriter(api, scheduler, settings.instance());
     RejectedCreates refusals =
         new RejectedCreates(scheduler, new RejectedCreateEvents(events, caches));
@@ -201,6 +203,14 @@ public final class Controller {
     stopping = true;
     runner.stop(timeout);
     pods.close();
+    podCaches.close();
     workloads.retain(Set.of());
+  }
+
+  /// Only a reconcile asks for pod watches, and none follows a deletion or the loss of the lease.
+  private void stopUnusedWatches() {
+    Set<String> nodeWrights = active() ? caches.nodeWrights().views().keySet() : Set.of();
+    pods.retain(nodeWrights);
+    workloads.retain(nodeWrights);
   }
 }

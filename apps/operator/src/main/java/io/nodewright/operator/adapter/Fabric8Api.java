@@ -101,7 +101,11 @@ public final class Fabric8Api implements KubeApi {
     var all = client.resources(query.type());
     var scope =
         query.namespace().isEmpty() ? all.inAnyNamespace() : all.inNamespace(query.namespace());
-    return scope.withLabelSelector(Selectors.write(query.labels())).withFields(query.fields());
+    var selected =
+        scope.withLabelSelector(Selectors.write(query.labels())).withFields(query.fields());
+    return query.excludedNamespace().isEmpty()
+        ? selected
+        : selected.withoutField("metadata.namespace", query.excludedNamespace());
   }
 
   /// Passes on the resourceVersion of each completed list. The informer stores the objects itself.

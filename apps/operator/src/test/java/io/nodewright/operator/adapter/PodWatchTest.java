@@ -1,5 +1,6 @@
 package io.nodewright.operator.adapter;
 
+import io.nodewright.api.Keys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -32,7 +33,7 @@ class PodWatchTest {
 
   private final FakeApiServer server = new FakeApiServer();
   private final PodWatches watches =
-      new PodCaches(new Fabric8Api(server.client(), server.leaderClient()), "nodewright");
+      new PodCaches(new Fabric8Api(server.client(), server.leaderClient()), "nodewright", this::onChange);
   private final BlockingQueue<String> notifications = new LinkedBlockingQueue<>();
   private final AtomicInteger count = new AtomicInteger();
 
@@ -44,13 +45,13 @@ class PodWatchTest {
   @Test
   @DisplayName("a watch is synced only after its initial list")
   void syncedAfterTheInitialList() throws InterruptedException {
-    PodWatch unanswered = watches.ofNode("n1", this::onChange);
+    PodWatch unanswered = watches.ofSelector(LabelSelector.EVERYTHING, this::onChange);
     server.awaitRequest(request -> request.line().equals(PODS));
     assertFalse(unanswered.known());
     unanswered.close();
 
     list(pod("web", "1"), pod("db", "2"));
-    PodWatch watch = watches.ofNode("n1", this::onChange);
+    PodWatch watch = watches.ofSelector(LabelSelector.EVERYTHING, this::onChange);
     until(watch::known);
     until(() -> names(watch).equals(List.of("db", "web")));
     watch.close();
@@ -62,7 +63,8 @@ class PodWatchTest {
     list();
     watches.ofNode("n1", this::onChange).close();
 
-    String query = server.awaitRequest(request -> request.line().equals(PODS)).query();
+    String query = server.awaitRequest(request -> request.query().contains("nodeName")).query();
+    assertTrue(query.contains("labelSelector=!" + Keys.PACKAGE), query);
     assertTrue(query.contains("fieldSelector=spec.nodeName=n1"), query);
     assertTrue(query.contains("limit=" + KubeApi.PAGE_SIZE), query);
   }
@@ -83,7 +85,7 @@ class PodWatchTest {
   @DisplayName("only relevant changes notify the listener; a new pod IP does not")
   void changes() throws InterruptedException {
     list(pod("web", "1"));
-    PodWatch watch = watches.ofNode("n1", this::onChange);
+    PodWatch watch = watches.ofSelector(LabelSelector.EVERYTHING, this::onChange);
     until(() -> watch.known() && count.get() == 2); // the pod and the end of the list
 
     Pod moved = pod("web", "3");
@@ -104,7 +106,7 @@ class PodWatchTest {
     Pod pending = pod("pending", "1");
     pending.getSpec().setNodeName(null);
     list(pending, pod("web", "2"));
-    PodWatch watch = watches.ofNode("n1", this::onChange);
+    PodWatch watch = watches.ofSelector(LabelSelector.EVERYTHING, this::onChange);
 
     until(() -> watch.known() && names(watch).equals(List.of("web")));
     watch.close();
@@ -155,9 +157,9 @@ class PodWatchTest {
   }
 
   @Test
-  void anEmptyListMakesTheNodeKnown() throws InterruptedException {
+  void anEmptyListMakesTheWatchKnown() throws InterruptedException {
     list();
-    PodWatch watch = watches.ofNode("n1", this::onChange);
+    PodWatch watch = watches.ofSelector(LabelSelector.EVERYTHING, this::onChange);
     until(watch::known);
     assertEquals(List.of(), watch.pods());
     watch.close();

@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// Watches the pods that the engine needs: all pods on draining nodes, and those that match each
 /// NodeWright's `podNonInterruptLabels`. It also remembers which evictions were accepted or denied.
@@ -65,6 +66,24 @@ public final class WatchedPods implements AutoCloseable {
     } else {
       wanted.put(nodeWright, new TreeSet<>(nodes));
     }
+    updateNodeWatches();
+  }
+
+  /// Stops the watches that none of these NodeWrights needs.
+  public synchronized void retain(Set<String> nodeWrights) {
+    if (wanted.keySet().retainAll(nodeWrights)) {
+      updateNodeWatches();
+    }
+    protectedPodWatches.forEach(
+        (name, guard) -> {
+          if (!nodeWrights.contains(name)) {
+            guard.watch().close();
+          }
+        });
+    protectedPodWatches.keySet().retainAll(nodeWrights);
+  }
+
+  private void updateNodeWatches() {
     SortedSet<String> all = new TreeSet<>();
     wanted.values().forEach(all::addAll);
     recreated.keySet().retainAll(all);
@@ -108,9 +127,7 @@ public final class WatchedPods implements AutoCloseable {
                 nodeWright ->
                     new ProtectedPodWatch(
                         selector, watches.ofSelector(selector, () -> queue.enqueue(nodeWright)))));
-    wanted
-        .keySet()
-        .removeIf(name -> nodeWrights.stream().noneMatch(each -> each.name().equals(name)));
+    retain(nodeWrights.stream().map(NodeWrightView::name).collect(Collectors.toSet()));
   }
 
   /// Records an accepted eviction or deletion. Until the watch shows the change, or for at most 15

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.pod.Evictions;
 import io.nodewright.api.pod.PodViews;
 import io.nodewright.api.seen.WatchedPods;
+import io.nodewright.controller.cache.PodCaches;
 import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
@@ -31,6 +32,7 @@ final class PodWrites {
   private static final Logger LOG = LoggerFactory.getLogger(PodWrites.class);
 
   private final KubeApi api;
+  private final String namespace;
   private final PodViews views;
   private final WatchedPods pods;
   private final EventWriter events;
@@ -39,6 +41,7 @@ final class PodWrites {
   PodWrites(
       KubeApi api, String namespace, WatchedPods pods, EventWriter events, InstantSource clock) {
     this.api = api;
+    this.namespace = namespace;
     this.views = new PodViews(namespace);
     this.pods = pods;
     this.events = events;
@@ -50,6 +53,7 @@ final class PodWrites {
     List<PodView> listed =
         api.list(Query.all(Pod.class).withField("spec.nodeName", confirm.node())).stream()
             .flatMap(pod -> views.of(pod).stream())
+            .filter(pod -> PodCaches.shows(pod, namespace))
             .toList();
     return pods.sawAll(confirm.node(), confirm.podsSeen(), listed)
         ? Outcome.UNCHANGED

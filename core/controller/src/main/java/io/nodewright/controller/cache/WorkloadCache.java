@@ -11,7 +11,6 @@ import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.names.ByName;
-import io.nodewright.engine.rollout.LabelSelector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +30,6 @@ public final class WorkloadCache {
   /// How long to wait for the PodDisruptionBudgets, which an outdated ClusterRole cannot list.
   private static final Duration BUDGETS_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final LabelSelector NOT_PACKAGE_PODS =
-      new LabelSelector(
-          new TreeMap<>(),
-          List.of(
-              new LabelSelector.Requirement(
-                  Keys.PACKAGE, LabelSelector.Operator.DOES_NOT_EXIST, List.of())));
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadCache.class);
 
   private final KubeApi api;
@@ -85,7 +77,8 @@ public final class WorkloadCache {
   }
 
   private final class Watches {
-    private final SortedMap<String, List<Workloads.Member>> onNodes = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, List<Workloads.Member>> onNodes = new TreeMap<>();
+    private @Nullable SortedMap<String, List<Workloads.Member>> sharedCopy;
     private final TrimmedCache<PodDisruptionBudget, ExhaustedBudget> budgets =
         new TrimmedCache<>(
             new UidMapper<>(PodDisruptionBudget::new, ExhaustedBudget::of), (_, _) -> {});
@@ -102,7 +95,7 @@ public final class WorkloadCache {
       running =
           List.of(
               api.watch(
-                  Query.all(Pod.class).matching(NOT_PACKAGE_PODS), pods, _ -> endWait(awaitsPods)),
+                  Query.all(Pod.class).withoutLabel(Keys.PACKAGE), pods, _ -> endWait(awaitsPods)),
               api.watch(
                   Query.all(PodDisruptionBudget.class), budgets, _ -> endWait(awaitsBudgets)));
       scheduler.after(
@@ -131,21 +124,25 @@ public final class WorkloadCache {
     }
 
     /// Replaces the node's list, because snapshots share it.
-    private void edit(String node, Consumer<List<Workloads.Member>> edit) {
+    private synchronized void edit(String node, Consumer<List<Workloads.Member>> edit) {
       List<Workloads.Member> pods = new ArrayList<>(onNodes.getOrDefault(node, List.of()));
       edit.accept(pods);
       onNodes.compute(node, (_, _) -> pods.isEmpty() ? null : List.copyOf(pods));
+      sharedCopy = null;
+    }
+
+    private synchronized SortedMap<String, List<Workloads.Member>> pods() {
+      if (sharedCopy == null) {
+        sharedCopy = ByName.copyOf(onNodes);
+      }
+      return sharedCopy;
     }
 
     Workloads snapshot() {
       if (awaitsPods.get() || awaitsBudgets.get()) {
         return Workloads.UNKNOWN;
       }
-      // A copy constructor would fail if the map shrank during the copy.
-      ByName.Builder<List<Workloads.Member>> copy = new ByName.Builder<>(onNodes.size());
-      onNodes.forEach(copy::add);
-      return new Workloads(
-          true, copy.build(), ExhaustedBudget.byNamespace(budgets.views().values()));
+      return new Workloads(true, pods(), ExhaustedBudget.byNamespace(budgets.views().values()));
     }
 
     void stop() {

@@ -53,6 +53,8 @@ record Informer<T extends HasMetadata>(
   static boolean matches(Query<?> query, HasMetadata object) {
     ObjectMeta meta = object.getMetadata();
     return (query.namespace().isEmpty() || query.namespace().equals(meta.getNamespace()))
+        && (query.excludedNamespace().isEmpty()
+            || !query.excludedNamespace().equals(meta.getNamespace()))
         && query.labels().matches(NullDefaults.map(meta.getLabels()))
         && (query.fields().isEmpty()
             || query.fields().entrySet().stream()
