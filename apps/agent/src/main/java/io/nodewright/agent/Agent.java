@@ -103,8 +103,8 @@ public record Agent(ContainerPaths container, InstantSource clock, StopSignal st
         .execute();
   }
 
-  /// Only an invalid package fails the container. Any other result is an answer, which running
-  /// again would not change.
+  /// Exits with a failure only if the package is invalid. Any other result exits with 0, because a
+  /// retry of the container would not change it.
   private int inspect(
       Invocation.Inspect inspect,
       Map<String, String> environment,

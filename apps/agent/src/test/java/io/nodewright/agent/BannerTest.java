@@ -11,7 +11,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The exact format of the banner and the step headers.
 class BannerTest {
 
   @TempDir Path directory;

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The version history file, and the state that an uninstall leaves behind.
 class HistoryTest {
 
   private static final String HISTORY_FILE = TestHost.STATE + "/history/tuning.json";

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The files that a run installs or checks on the host before its steps.
 class HostPreparationTest {
 
   private static final String ROOT_DIR = TestHost.COPY + "/root_dir";

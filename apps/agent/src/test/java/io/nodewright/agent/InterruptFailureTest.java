@@ -14,7 +14,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Failing interrupts and their error messages.
 class InterruptFailureTest {
 
   @TempDir Path directory;

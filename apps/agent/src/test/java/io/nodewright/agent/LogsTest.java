@@ -23,7 +23,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Step output and log files.
 class LogsTest {
 
   private static final String DIRECTORY = TestHost.LOGS + "/tuning/1.1.6";

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Completion markers, and how they decide whether a step runs.
 class MarkersTest {
 
   // The legacy marker of `a.sh` with no arguments and return code 0.

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Copying a package's `root_dir` to the host.
 class OverlayTest {
 
   private static final String ROOT_DIR = TestHost.COPY + "/root_dir";

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The order of steps and checks, and the files that a run writes.
 class RunOrderTest {
 
   private static final String FLAGS = TestHost.STATE + "/flags";

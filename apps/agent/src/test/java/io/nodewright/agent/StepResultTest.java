@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Step exit codes, signals and failures to start.
 class StepResultTest {
   @TempDir Path directory;
   private TestHost host;

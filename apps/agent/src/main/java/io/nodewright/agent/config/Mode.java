@@ -73,8 +73,7 @@ public enum Mode {
     };
   }
 
-  /// Whether released agents and upstream's reject the mode, so that it belongs in
-  /// `optional_modes`.
+  /// Whether the mode belongs in `optional_modes`, because older agents reject it in `modes`.
   public boolean optional() {
     return this == NEEDS_INTERRUPT || this == RECHECK;
   }

@@ -1,6 +1,5 @@
 package io.nodewright.agent.config;
 
-/// Validates the relative paths in config.json.
 public final class RelativePaths {
 
   private RelativePaths() {}

@@ -19,7 +19,7 @@ final class SchemaV1 {
       List.of(
           "schema_version", "package_name", "package_version", "expected_config_files", "modes");
 
-  /// Holds the modes that an agent need not know. Earlier agents ignore the whole field.
+  /// The field for modes that older agents reject in `modes`. They ignore this field.
   static final String OPTIONAL_MODES = "optional_modes";
 
   // Packaging tools write root_dir; the agent ignores it.

@@ -4,7 +4,8 @@ import io.nodewright.agent.config.Mode;
 import java.util.List;
 import java.util.Optional;
 
-/// A question about a package on a host.
+/// A read-only check of a package on a host: whether it can run there (`preflight`), needs its
+/// interrupt, or has drifted (`recheck`).
 public enum Inspection {
   PREFLIGHT("preflight"),
   NEEDS_INTERRUPT("needs-interrupt"),

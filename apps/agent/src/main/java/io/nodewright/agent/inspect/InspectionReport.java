@@ -14,14 +14,14 @@ public record InspectionReport(Result result, List<String> details, boolean fail
   private static final String PREFIX = "result=";
   private static final String FAILED = " error=true";
 
-  /// Details are indented, so that a step's output cannot pass for a result.
+  /// Details are indented, so that step output in them is never parsed as the `result=` line.
   private static final String INDENT = "  ";
 
   public InspectionReport {
     details = List.copyOf(details);
   }
 
-  /// The answers of `needs-interrupt` are in order of increasing disruption.
+  /// The results of `needs-interrupt` are declared in order of increasing disruption.
   public enum Result {
     VALID,
     INVALID,

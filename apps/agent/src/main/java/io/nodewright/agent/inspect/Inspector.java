@@ -78,7 +78,8 @@ public record Inspector(
     return InspectionReport.of(strongest, details);
   }
 
-  /// The last line of a successful step's stdout, explained by the rest of its output.
+  /// Takes the result from the last line of the step's stdout, and the details from its other
+  /// output.
   private static InspectionReport answerOf(
       Inspection inspection, CapturedStep ran, List<Result> possible) {
     if (!ran.succeeded()) {
@@ -151,7 +152,7 @@ public record Inspector(
     return found;
   }
 
-  /// Drift that one check has found stands, even if another could not run.
+  /// Merges the reports of all checks. Drift takes precedence over a check that could not run.
   private static InspectionReport worst(SequencedSet<InspectionReport> found) {
     List<InspectionReport> problems =
         Stream.of(Result.DRIFTED, Result.OUTDATED, Result.UNKNOWN)
@@ -178,7 +179,7 @@ public record Inspector(
     ExpectedFiles.require(context.root(), context.copy(), config.expectedConfigFiles());
   }
 
-  /// A step that fails while the pod terminates may have failed for that reason.
+  /// Runs the step. Discards its result after a stop signal, which may have made the step fail.
   private CapturedStep capture(Mode mode, Step step) throws AgentFailure {
     requireNotStopped(step);
     CapturedStep ran = CapturedStep.run(mode, step, context, messages);

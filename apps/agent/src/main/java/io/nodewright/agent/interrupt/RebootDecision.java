@@ -18,7 +18,6 @@ public enum RebootDecision {
   /// rewritten, a shutdown in between would lose it and the host would reboot twice.
   REQUEST_AGAIN;
 
-  /// Supplies the host's current boot ID.
   @FunctionalInterface
   public interface BootIdSupplier {
     String id() throws AgentFailure;

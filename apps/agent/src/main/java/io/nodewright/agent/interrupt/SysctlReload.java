@@ -22,7 +22,7 @@ final class SysctlReload {
     if (installed.test("systemctl") && hasUnit(root, "systemd-sysctl")) {
       return HostCommand.restartOf("systemd-sysctl");
     }
-    // Like procps and systemd-sysctl above, -e ignores settings that this kernel lacks.
+    // With -e, sysctl ignores settings that this kernel lacks, as the commands above do.
     return installed.test("sysctl") ? HostCommand.of("sysctl", "-e", "--system") : DEBIAN;
   }
 

@@ -42,7 +42,7 @@ public final class AgentFailure extends Exception {
     return details;
   }
 
-  /// The fields that the termination message has too.
+  /// The log fields that are also written to the termination message.
   List<LogField> essentials() {
     return essentials;
   }

@@ -43,7 +43,7 @@ public final class AgentOutput implements OutputSink {
     stderrMask.write(bytes, count);
   }
 
-  /// Forwards what the masks have held back. Call once the child has ended.
+  /// Forwards the output that each [SecretMask] still buffers. Call once the child has exited.
   void finish() throws IOException {
     stdoutMask.finish();
     stderrMask.finish();
@@ -61,18 +61,19 @@ public final class AgentOutput implements OutputSink {
     stream.flush();
   }
 
-  /// Not masked, because a secret may happen to be part of a step's answer. Never show it.
+  /// The last line of stdout, which is an inspection's result. It is unmasked, because masking
+  /// could corrupt that result, so never print it.
   String lastStdoutLine() {
     List<String> lines = unmaskedStdout.lines();
     return lines.isEmpty() ? "" : lines.getLast();
   }
 
-  /// The last lines of both streams; empty if the step must not be quoted.
+  /// The last lines of both streams; empty if [#QUOTE] is `false`.
   List<String> lastLines(Step step) {
     return quotable(step) ? both.lines() : List.of();
   }
 
-  /// The last line of stderr, or else of stdout; empty if the step must not be quoted.
+  /// The last line of stderr, or else of stdout; empty if [#QUOTE] is `false`.
   Optional<String> errorLine(Step step) {
     return quotable(step) ? lastMessage(errors).or(() -> lastMessage(both)) : Optional.empty();
   }

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A step that has run without a completion marker or a host log, and the end of its output.
+/// The result of a step that an inspection ran, without a completion marker or a log file.
 ///
-/// @param lastStdoutLine the last line that is not blank, or empty; not masked, so never show it
-/// @param output the last lines of stdout and stderr that may be quoted
+/// @param lastStdoutLine the last line that is not blank, or empty; may contain secrets
+/// @param output the last lines of stdout and stderr, for use in messages
 public record CapturedStep(
     Step step, StepOutcome outcome, String lastStdoutLine, List<String> output) {
 

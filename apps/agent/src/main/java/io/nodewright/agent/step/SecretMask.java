@@ -13,7 +13,7 @@ final class SecretMask {
   /// Set by the operator: the comma-separated names of the variables that have a `secretKeyRef`.
   private static final String NAMES = "NODEWRIGHT_SECRET_ENV";
 
-  /// Anything shorter, such as a brace of a JSON document, would match unrelated output.
+  /// Shorter secrets, such as a line with only `{`, are not masked: they would match other output.
   private static final int MIN_LENGTH = 4;
 
   private static final byte[] MASK = "*****".getBytes(StandardCharsets.US_ASCII);
@@ -27,7 +27,6 @@ final class SecretMask {
   private final byte[] buffer = new byte[16 * 1024];
   private boolean inSecret;
 
-  /// Receives the masked output.
   @FunctionalInterface
   interface Sink {
     void write(byte[] bytes, int count) throws IOException;
@@ -36,7 +35,7 @@ final class SecretMask {
   SecretMask(Map<String, String> environment, Sink sink) {
     this.sink = sink;
     for (String name : environment.getOrDefault(NAMES, "").split(",", -1)) {
-      // Each line counts alone, because a step may indent a value or print a part of it.
+      // Mask each line of a secret separately, because a step may indent it or print only part.
       for (String line : environment.getOrDefault(name, "").split("\n", -1)) {
         byte[] bytes = line.strip().getBytes(StandardCharsets.UTF_8);
         if (bytes.length >= MIN_LENGTH) {
@@ -46,7 +45,7 @@ final class SecretMask {
     }
   }
 
-  /// Passes the output on, except for an end that may be the start of a secret.
+  /// Forwards masked output, but buffers trailing bytes that may be the start of a secret.
   void write(byte[] bytes, int count) throws IOException {
     if (secrets.isEmpty()) {
       sink.write(bytes, count);
@@ -65,7 +64,7 @@ final class SecretMask {
     release(safe);
   }
 
-  /// Passes on what is left once the stream has ended.
+  /// Forwards the buffered bytes. Call at the end of the stream.
   void finish() throws IOException {
     release(pending.length());
   }

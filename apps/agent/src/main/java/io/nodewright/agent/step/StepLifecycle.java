@@ -18,7 +18,7 @@ import java.util.List;
 /// deletes old logs.
 record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog messages) {
 
-  /// Leaves room for the name of the step in conditions and events.
+  /// Limits a step's error line, so that conditions and events have room for the step's name.
   private static final int MAX_QUOTED = 300;
 
   /// Check steps write no completion marker.
@@ -77,7 +77,7 @@ record StepLifecycle(Mode mode, StepRun stepRun, StepLogs logs, AgentLog message
     }
   }
 
-  /// Leads with the step's own error line, unless something else ended the step.
+  /// The failure message. If the step exited by itself, it starts with the step's last error line.
   private static String message(Step step, StepOutcome outcome, AgentOutput output) {
     String ending = outcome.describe(step);
     return output
