@@ -55,7 +55,7 @@ final class CelEvaluationMonitor implements CelEvaluationListener {
   private final Map<Long, Object> results = new HashMap<>();
   private final Map<String, Object> variables = new HashMap<>();
 
-  /// The values of each loop's variables in its latest iteration, keyed by the ID of its step.
+  /// The latest values of each loop's variables, keyed by the expression ID of the loop's body.
   private final Map<Long, Map<String, Object>> iterations = new HashMap<>();
 
   private long cost;

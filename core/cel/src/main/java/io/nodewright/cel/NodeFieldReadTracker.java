@@ -128,7 +128,7 @@ final class NodeFieldReadTracker {
         .orElse("");
   }
 
-  /// One field of each element. Avoids `Map.get`, which would record the field as read.
+  /// The string value of `field` in each element. Avoids `Map.get`, which would record a read.
   private static List<Object> column(List<?> list, String field) {
     return list.stream()
         .flatMap(item -> item instanceof Map<?, ?> map ? map.entrySet().stream() : Stream.empty())

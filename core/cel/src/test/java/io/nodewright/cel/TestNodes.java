@@ -3,7 +3,6 @@ package io.nodewright.cel;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
-/// The node that expressions are tested on.
 final class TestNodes {
   private TestNodes() {}
 
