@@ -8,7 +8,7 @@ import java.util.Optional;
 /// The packages of the standard library.
 public final class Catalog {
 
-  /// The prefix of their images. No public registry can have this domain.
+  /// The image prefix of library packages. No public registry can have this domain.
   public static final String REGISTRY = "nodewright.internal/";
 
   /// Where the agent image has each package, as `NAME/VERSION`.
@@ -17,7 +17,7 @@ public final class Catalog {
   private Catalog() {}
 
   /// Loads the schemas on first use, because most commands only call [#isLibraryImage].
-  private static final class Lazy {
+  private static final class LoadedPackages {
     static final List<LibraryPackage> ALL =
         BundledFiles.text("catalog")
             .lines()
@@ -28,7 +28,7 @@ public final class Catalog {
 
   /// Every version of every package. A package's latest version comes last.
   public static List<LibraryPackage> all() {
-    return Lazy.ALL;
+    return LoadedPackages.ALL;
   }
 
   public static List<String> names() {
@@ -69,7 +69,7 @@ public final class Catalog {
         .orElseThrow(() -> new IllegalArgumentException(notFound(parts[0], version).message()));
   }
 
-  /// Why [#find] finds nothing, with the choices.
+  /// The error for a package that [#find] does not find. It lists the valid names or versions.
   public static Problem notFound(String name, String version) {
     List<String> versions = versions(bare(name));
     return versions.isEmpty()

@@ -28,7 +28,7 @@ public final class ConfigKey {
     this.format = Format.valueOf(schema.get("Format").toUpperCase(Locale.ROOT));
   }
 
-  /// The key, with `NAME` for its variable part.
+  /// The key's name. In a family of keys, `NAME` stands for the variable part.
   public String title() {
     return schema.get("Key");
   }

@@ -102,7 +102,7 @@ final class ConfigValidator {
     return lines;
   }
 
-  /// The lines that have more than a comment, with single spaces.
+  /// The key's non-blank lines, with comments removed and whitespace collapsed.
   private List<Line> statements(String key) {
     List<Line> statements = new ArrayList<>();
     for (Line line : lines(key)) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /// One version of a package in the standard library.
 ///
-/// @param base the directory of shared files; empty if it uses none
+/// @param base a library directory whose files the package also includes; may be empty
 /// @param judgesEdits whether its `needs-interrupt` step can tell which config edits need the
 ///   interrupt
 public record LibraryPackage(
@@ -69,7 +69,7 @@ public record LibraryPackage(
     return files;
   }
 
-  /// Writes the package's files. A jar stores no modes, so those that start with `#!` become
+  /// Writes the package's files. Jars store no permissions, so files that start with `#!` are made
   /// executable.
   public void writeTo(Path directory) throws IOException {
     for (Map.Entry<String, String> each : files().entrySet()) {
