@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writing images as OCI layouts and archives.
 class ImageLayoutTest {
   private static final JsonMapper JSON = new JsonMapper();
 

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Reading credentials from Docker's `config.json`.
 class DockerConfigTest {
   private static final String PACKED =
       Base64.getEncoder().encodeToString("ann:a:b".getBytes(StandardCharsets.UTF_8));
