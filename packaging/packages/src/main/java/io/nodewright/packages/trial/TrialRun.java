@@ -95,7 +95,7 @@ public final class TrialRun {
         || runStage("needs-interrupt", on.inspect(name, Inspection.NEEDS_INTERRUPT));
   }
 
-  /// Only on request, because the checks of other packages may have side effects.
+  /// Runs `recheck`, but only if the plan asks for it: a package's checks may have side effects.
   private boolean rechecked(TrialStages on) throws IOException {
     if (!plan.recheck()) {
       return true;

@@ -41,7 +41,6 @@ class BrokenPackagesTest {
     assertEquals(List.of(), Lint.of(folder.resolve("config.json")));
   }
 
-  /// An edit that breaks a package.
   interface Defect {
     void in(Path folder) throws IOException;
   }

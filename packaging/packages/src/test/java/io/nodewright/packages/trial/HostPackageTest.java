@@ -91,7 +91,7 @@ class HostPackageTest {
     String text = "|/bin/x $(touch /etc/a) `touch /etc/b` * \\n %p 'é\"";
     try (LibraryHost host = new LibraryHost("host")) {
       HostSnapshot before = host.snapshot();
-      LibraryHost.Copy copy =
+      LibraryHost.PackageCopy copy =
           host.with(
                   Map.of(
                       "sysctl.conf",
@@ -112,7 +112,7 @@ class HostPackageTest {
     try (LibraryHost host = new LibraryHost("host")) {
       Files.delete(host.file("/boot/grub/grub.cfg"));
       HostSnapshot before = host.snapshot();
-      LibraryHost.Copy typo =
+      LibraryHost.PackageCopy typo =
           host.with(Map.of("sysctl.conf", "vm.swappiness = 11\nvm.swapiness = 1"));
       assertTrue(typo.inspect("needs-interrupt").startsWith("live"));
       typo.assertRejected("sysctl.conf, line 2: this kernel has no setting vm.swapiness");
@@ -126,7 +126,7 @@ class HostPackageTest {
       host.with(TUNED).assertRejected("kernel arguments are not supported on this host");
       host.with(Map.of("ulimit.conf", "nofile: 99999999999"))
           .assertRejected("nofile exceeds fs.nr_open");
-      LibraryHost.Copy applied =
+      LibraryHost.PackageCopy applied =
           host.with(Map.of("files.conf", "/etc/a file_a", "file_a", "")).stage("config");
       Files.delete(host.file("/etc/a"));
       Files.createDirectory(host.file("/etc/a"));
@@ -142,13 +142,13 @@ class HostPackageTest {
     Map<String, String> eleven = Map.of("sysctl.conf", "vm.swappiness = 11");
     try (LibraryHost host = new LibraryHost("host")) {
       HostSnapshot before = host.snapshot();
-      LibraryHost.Copy first = host.with("first", eleven).stage("config");
+      LibraryHost.PackageCopy first = host.with("first", eleven).stage("config");
       host.with("second", eleven).stage("config");
       first.stage("uninstall");
       assertEquals("11", host.read(SWAPPINESS));
       host.with("third", Map.of("sysctl.conf", "vm.swappiness = 12"))
           .assertRejected("test/second has set vm.swappiness differently");
-      LibraryHost.Copy third =
+      LibraryHost.PackageCopy third =
           host.with("third", Map.of("sysctl.conf", "vm.swappiness = 12", "replaces", "test/second"))
               .stage("config");
       assertEquals("12", host.read(SWAPPINESS));
@@ -157,8 +157,8 @@ class HostPackageTest {
     }
   }
 
-  /// Debian has no grubby, so a stub follows its manual: `--args` replaces the arguments of that
-  /// name.
+  /// Debian lacks grubby, so this uses a stub. As in the real tool, `--args` replaces kernel
+  /// arguments of the same name.
   @Test
   void grubbyGetsTheReplacedArgumentsBack() throws IOException {
     stub(
@@ -178,7 +178,7 @@ done
     try (LibraryHost host = new LibraryHost("host", seed)) {
       Files.delete(host.file("/boot/grub/grub.cfg"));
       Files.writeString(host.file("/boot/args"), "ro\nconsole=tty0\niommu=off\n");
-      LibraryHost.Copy copy =
+      LibraryHost.PackageCopy copy =
           host.with(Map.of("grub.conf", "console=ttyS0 iommu=pt")).stage("config");
       assertEquals("ro\nconsole=tty0\nconsole=ttyS0\niommu=pt", host.read("/boot/args"));
       copy.stage("uninstall");
@@ -197,7 +197,7 @@ done
       int writes = 0;
       for (boolean killed = true; killed; ) {
         String countdown = "\n".repeat(++writes);
-        LibraryHost.Copy copy = host.with(TUNED);
+        LibraryHost.PackageCopy copy = host.with(TUNED);
         Files.writeString(host.file("/run/countdown"), countdown);
         killed = copy.run("config").code() != 0;
         Files.delete(host.file("/run/countdown"));

@@ -27,12 +27,12 @@ final class LibraryHost implements AutoCloseable {
     this.host = TrialHost.start(work.path(), List.of(seeds));
   }
 
-  /// One config of the package, under a key of `spec.packages`.
-  final class Copy {
+  /// A copy of the package on the host, with its own config and `spec.packages` key.
+  final class PackageCopy {
     private final String key;
     private final String directory = InstalledPackage.STATE + "/test/" + ++generation;
 
-    private Copy(String key) {
+    private PackageCopy(String key) {
       this.key = key;
     }
 
@@ -54,7 +54,7 @@ final class LibraryHost implements AutoCloseable {
     }
 
     /// Runs a stage and its check, which must succeed.
-    Copy stage(String stage) throws IOException {
+    PackageCopy stage(String stage) throws IOException {
       for (String mode : List.of(stage, stage + "-check")) {
         TrialHost.CommandResult result = run(mode);
         assertEquals(0, result.code(), result::toString);
@@ -73,7 +73,7 @@ final class LibraryHost implements AutoCloseable {
       return (report.result().word() + " " + String.join("; ", report.details())).strip();
     }
 
-    Copy reboot() throws IOException {
+    PackageCopy reboot() throws IOException {
       assertEquals(
           0,
           run(
@@ -86,12 +86,12 @@ final class LibraryHost implements AutoCloseable {
     }
   }
 
-  Copy with(Map<String, String> config) throws IOException {
+  PackageCopy with(Map<String, String> config) throws IOException {
     return with("tuning", config);
   }
 
-  Copy with(String key, Map<String, String> config) throws IOException {
-    Copy copy = new Copy(key);
+  PackageCopy with(String key, Map<String, String> config) throws IOException {
+    PackageCopy copy = new PackageCopy(key);
     Catalog.resolve(name).writeTo(file(copy.directory));
     for (Map.Entry<String, String> each : config.entrySet()) {
       Files.writeString(

@@ -9,7 +9,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The library's `script` package.
 @Tag("sandbox")
 class ScriptPackageTest {
 
@@ -21,7 +20,7 @@ class ScriptPackageTest {
           .assertRejected("broken");
       host.with(Map.of("apply.sh", "\uFEFF#!/bin/sh\r\n[[ a ]] && echo a >>/etc/log\r\n"))
           .stage("config");
-      LibraryHost.Copy edited =
+      LibraryHost.PackageCopy edited =
           host.with(
               Map.of(
                   "apply.sh",
@@ -54,7 +53,7 @@ class ScriptPackageTest {
       assertTrue(
           host.with(Map.of()).inspect("recheck").startsWith("unknown there is nothing to check"));
       assertTrue(host.with(Map.of()).inspect("needs-interrupt").startsWith("interrupt"));
-      LibraryHost.Copy copy =
+      LibraryHost.PackageCopy copy =
           host.with(
               Map.of("apply_check.sh", "test -e /etc/flag", "needs_interrupt.sh", "echo live"));
       assertEquals("live", copy.inspect("needs-interrupt"));
