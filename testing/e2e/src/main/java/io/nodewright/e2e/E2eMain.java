@@ -74,7 +74,7 @@ public final class E2eMain implements Callable<Integer> {
       description =
           "Run only these parts: ${COMPLETION-CANDIDATES}. The default runs all of them and also"
               + " checks for unused RBAC permissions.")
-  private List<Part> parts = List.of();
+  private List<OptionalScenario> parts = List.of();
 
   @Option(
       names = "--published",
@@ -90,7 +90,7 @@ public final class E2eMain implements Callable<Integer> {
   private E2eMain() {}
 
   /// The optional scenarios, which run in this order between the install and the uninstall.
-  enum Part {
+  enum OptionalScenario {
     SAMPLES,
     REBOOTS,
     PREFLIGHT,
@@ -139,10 +139,11 @@ public final class E2eMain implements Callable<Integer> {
 
   private void runSuite() throws Exception {
     PhaseTimer phases = new PhaseTimer(System.out);
-    EnumSet<Part> selected = parts.isEmpty() ? EnumSet.allOf(Part.class) : EnumSet.copyOf(parts);
+    EnumSet<OptionalScenario> selected =
+        parts.isEmpty() ? EnumSet.allOf(OptionalScenario.class) : EnumSet.copyOf(parts);
     Path project = Path.of(System.getProperty("project.root", ".")).toAbsolutePath().normalize();
     Path images = project.resolve("target/images");
-    Path binaries = RealCluster.programs(selected.contains(Part.ALERTS));
+    Path binaries = RealCluster.programs(selected.contains(OptionalScenario.ALERTS));
     phases.run("images built", () -> images(images));
     phases.run("archives built", () -> archives(project));
     ImageLayout agent = new ImageLayout(images.resolve("agent"));
@@ -209,7 +210,7 @@ public final class E2eMain implements Callable<Integer> {
       Path project,
       Distribution release,
       PhaseTimer phases,
-      EnumSet<Part> parts) {
+      EnumSet<OptionalScenario> parts) {
     void run() throws Exception {
       HelmRelease install = new HelmRelease(cluster, release);
       phases.run(
@@ -218,7 +219,7 @@ public final class E2eMain implements Callable<Integer> {
             install.install(FIRST);
             return "";
           });
-      for (Part part : parts) {
+      for (OptionalScenario part : parts) {
         run(part, install);
       }
       RbacAudit permissions =
@@ -227,12 +228,12 @@ public final class E2eMain implements Callable<Integer> {
       SortedSet<RbacPermission> granted = permissions.granted();
       permissions.nothingRefused();
       phases.run("chart uninstalled", () -> new UninstallScenario(cluster, install).run());
-      if (parts.size() == Part.values().length) {
+      if (parts.size() == OptionalScenario.values().length) {
         phases.run("permissions", () -> permissions.check(granted));
       }
     }
 
-    private void run(Part part, HelmRelease install) throws Exception {
+    private void run(OptionalScenario part, HelmRelease install) throws Exception {
       switch (part) {
         case SAMPLES ->
             phases.run(

@@ -33,9 +33,9 @@ public record AlertsScenario(RealCluster cluster, HelmRelease install, Path char
   private static final String DOWN = "NodeWrightOperatorDown";
 
   /// NodeWrights that provoke the alerts: one fails and stops its rollout, one selects only an
-  /// ignored node, one has an unreadable state annotation, and one hangs. The failing one selects
-  /// all nodes to stay below the default `safetyLimit`: once half of the nodes have finished,
-  /// failures no longer stop a rollout. Two more complete, and then drift or cannot be checked.
+  /// ignored node, one has an unreadable state annotation, one hangs, one drifts, and one cannot be
+  /// rechecked. The failing one selects all nodes, because failures no longer stop a rollout once
+  /// half of its nodes have finished (the default `safetyLimit`).
   private static final String SITUATIONS =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1

@@ -14,8 +14,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks that `os-updates` with a recheck reboots only the node that asks for it, and only inside
-/// a maintenance window.
+/// Checks that the `os-updates` package reboots only the node that has `/var/run/reboot-required`,
+/// and only inside a maintenance window.
 public record OsUpdatesScenario(RealCluster cluster) {
   private static final String NAME = "os-updates";
   private static final Duration TIMEOUT = Duration.ofMinutes(8);
@@ -91,7 +91,8 @@ public record OsUpdatesScenario(RealCluster cluster) {
         .formatted(time.getMinute(), time.getHour(), WINDOW.toMinutes());
   }
 
-  /// Uses a pod, because the node's `/var/run` is only visible in its mount namespace.
+  /// Creates `/var/run/reboot-required` from a pod, because that directory is only visible in the
+  /// node's mount namespace.
   private void flag(RealNode node) {
     cluster.apply(
         """

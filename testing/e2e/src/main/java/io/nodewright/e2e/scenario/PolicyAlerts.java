@@ -6,8 +6,8 @@ import io.nodewright.e2e.machine.RealNode;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Provokes the alerts for a MaintenancePolicy's hold and for an automatic rollback. Their
-/// NodeWrights would hold later ones, so they are deleted afterwards.
+/// Provokes the alerts for a rollout that a MaintenancePolicy blocks, and for an automatic
+/// rollback. Then deletes its NodeWrights, which would block later ones.
 record PolicyAlerts(RealCluster cluster) {
   private static final String POLICY =
       """

@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 
-/// Checks that a package that cannot run evicts nothing, and that a node that has passed its
-/// preflight is drained, rebooted and released without a registry.
+/// Checks that a package that fails its preflight causes no eviction, and that after a successful
+/// preflight the node is drained, rebooted and uncordoned even if the registry is down.
 public record PreflightScenario(RealCluster cluster, TestImages images) {
   private static final String NAME = "preflight";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -33,7 +33,7 @@ public record PreflightScenario(RealCluster cluster, TestImages images) {
         "{name: T, valueFrom: {secretKeyRef: {name: absent, key: t}}}",
         "secret \"absent\" not found");
 
-    // The protected pod holds the node between its cordon and its first stage.
+    // The protected pod blocks the drain, so the registry can be stopped before the first stage.
     createPod(node, "protected");
     apply(node, "kernel-modules", "1.0.0", "");
     cluster.until("the node is cordoned", TIMEOUT, () -> cordoned(node));
@@ -51,7 +51,7 @@ public record PreflightScenario(RealCluster cluster, TestImages images) {
             && Files.exists(node.written("etc/modules-load.d/50-nodewright-pulled.conf")),
         "the node was not drained, changed, rebooted and uncordoned");
     requireDigests();
-    // An evicted operator replica could not pull its image either.
+    // The drain may have evicted an operator pod, whose replacement had to wait for the registry.
     cluster.until(
         "every operator replica is ready",
         TIMEOUT,
@@ -80,7 +80,7 @@ public record PreflightScenario(RealCluster cluster, TestImages images) {
         "the node was drained despite " + cause);
   }
 
-  /// The kernel refuses its shell, as it does a binary for another architecture.
+  /// Pushes an image whose `sh` cannot be executed, as if it were built for another architecture.
   private void pushUnrunnableImage() throws IOException {
     Path shell =
         Files.write(cluster.folder().resolve("foreign-shell"), new byte[] {0x7f, 'E', 'L', 'F', 0});

@@ -25,7 +25,8 @@ public record SamplePackagesScenario(RealCluster cluster, Path samples) {
     rollOutLibrary(all);
   }
 
-  /// The nodes share this machine's kernel, so only a sysctl of their own network namespace is set.
+  /// Rolls out the library's `host` package. It sets only a per-namespace network sysctl, because
+  /// the nodes share this machine's kernel.
   private void rollOutLibrary(NodeWrightClient all) throws IOException {
     all.apply(
 """

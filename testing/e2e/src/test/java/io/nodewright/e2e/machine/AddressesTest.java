@@ -10,7 +10,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The cluster's address plan, and its use in the nodes' configuration files.
 class AddressesTest {
   @TempDir private Path folder;
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Extracting one user's requests from an audit log.
 class AuditLogTest {
   private static final String USER = "system:serviceaccount:nodewright:manager";
 
