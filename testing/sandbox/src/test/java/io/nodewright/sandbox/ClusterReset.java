@@ -36,7 +36,8 @@ final class ClusterReset implements AutoCloseable {
 
   private final KubernetesClient client;
 
-  /// Detects changes to the original objects: a CRD's generation or any other's labels, by UID.
+  /// The initial objects by UID, each with a value that reveals edits: the generation of a CRD, or
+  /// the labels of any other object.
   private final Map<String, String> original = new HashMap<>();
 
   private record Entry(ResourceDefinitionContext type, GenericKubernetesResource object) {

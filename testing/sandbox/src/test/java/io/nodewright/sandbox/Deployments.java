@@ -1,6 +1,5 @@
 package io.nodewright.sandbox;
 
-/// Builds Deployments of simulated workload pods.
 public final class Deployments {
 
   private Deployments() {}

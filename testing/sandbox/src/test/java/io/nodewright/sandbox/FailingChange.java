@@ -30,7 +30,7 @@ public final class FailingChange implements AutoCloseable {
   private static final List<String> MODES =
       List.of("apply", "upgrade", "config", "post-interrupt", "uninstall");
 
-  /// Version 2.0.0 has a file that only its own uninstall removes.
+  /// The script of every step. Each version creates a file that only its own uninstall removes.
   private static final String SCRIPT =
       """
       #!/bin/bash
@@ -84,9 +84,9 @@ public final class FailingChange implements AutoCloseable {
     sandbox.apply(POLICY);
   }
 
-  /// The NodeWright. A change to its config reboots the node.
+  /// The NodeWright's YAML. A change to its config reboots the node.
   ///
-  /// @param bad whether it has the config that fails the health check, in a key of its own
+  /// @param bad whether to add the key `bad.conf`, which makes nodes fail the health check
   /// @param fields further fields of the package, in YAML flow style
   public static String manifest(String version, boolean bad, String rollout, String fields) {
     return """

@@ -3,7 +3,6 @@ package io.nodewright.sandbox.controlplane;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/// Generates a kubeconfig with one cluster and one user.
 final class Kubeconfig {
   private Kubeconfig() {}
 

@@ -38,7 +38,7 @@ public final class HollowRuntime implements ContainerRuntime {
     return true;
   }
 
-  /// A hollow node has no files, so it never drifts.
+  /// The container's termination message. A `recheck` always reports that there is no drift.
   private static String report(Container container) {
     return container.getArgs() != null && container.getArgs().indexOf("recheck") == 0
         ? "result=clean"

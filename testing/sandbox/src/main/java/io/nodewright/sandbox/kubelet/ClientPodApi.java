@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends the kubelet's pod requests to the API server.
 final class ClientPodApi implements PodApi {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPodApi.class);
   private static final int NOT_FOUND = 404;

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Computes the pod conditions that the kubelet owns.
 final class PodConditions {
   private final Pod pod;
   private final PodStatusInputs facts;

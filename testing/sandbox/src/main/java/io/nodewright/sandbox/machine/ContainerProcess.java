@@ -77,7 +77,8 @@ public final class ContainerProcess {
     if (!problem.isEmpty()) {
       return CompletableFuture.completedFuture(new Termination.NotStarted(problem));
     }
-    // A shutdown clears `up()` before killing containers, so if it is true, this is a real exit.
+    // A shutdown clears `up()` before killing containers, so the shutdown did not cause this exit
+    // if the machine is still up.
     if (machine.up()) {
       return CompletableFuture.completedFuture(new Termination.Exited(code));
     }

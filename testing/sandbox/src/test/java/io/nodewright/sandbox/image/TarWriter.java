@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
-/// Builds small tar archives for tests.
 public final class TarWriter {
   private static final int BLOCK = 512;
 
@@ -26,7 +25,6 @@ public final class TarWriter {
     return member(path + "/", '5', 0755, "", new byte[0]);
   }
 
-  /// Adds a symbolic link.
   public TarWriter link(String path, String target) {
     return member(path, '2', 0777, target, new byte[0]);
   }
