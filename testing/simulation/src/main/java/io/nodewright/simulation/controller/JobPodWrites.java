@@ -12,7 +12,6 @@ import io.nodewright.simulation.server.Metadata;
 import io.nodewright.simulation.server.ObjectPart;
 import java.util.Optional;
 
-/// The Job controller's Pod writes during one sync.
 final class JobPodWrites {
 
   private final ApiClient client;

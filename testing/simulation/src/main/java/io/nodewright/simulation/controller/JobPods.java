@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Builds Pods from a Job's template.
 final class JobPods {
 
   /// The API server's limit for `generateName`: 63 characters minus the random suffix.

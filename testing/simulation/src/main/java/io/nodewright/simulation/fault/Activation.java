@@ -2,15 +2,15 @@ package io.nodewright.simulation.fault;
 
 /// What a host needs before a package's new files take effect.
 public enum Activation {
-  /// The package's interrupt. This is the default.
+  /// The package's reboot or service restart. This is the default.
   INTERRUPT,
-  /// Nothing: `config` reloads them.
+  /// Nothing: the `config` stage reloads the files.
   LIVE,
-  /// A `config` that runs without workloads.
+  /// A drain, so that the `config` stage runs without workloads.
   DRAIN,
-  /// Like [#INTERRUPT], but the host can tell only once it has the files.
+  /// Like [#INTERRUPT], but `needs-interrupt` reports it only after the files are written.
   LATE_INTERRUPT,
-  /// Like [#DRAIN], but the host can tell only once it has the files.
+  /// Like [#DRAIN], but `needs-interrupt` reports it only after the files are written.
   LATE_DRAIN,
   /// Any of the above, depending on the version and config.
   VARYING

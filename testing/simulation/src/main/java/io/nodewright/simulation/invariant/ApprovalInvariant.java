@@ -77,7 +77,7 @@ final class ApprovalInvariant implements Invariant {
     context.createdJob(change).ifPresent(job -> created(context, job, findings));
   }
 
-  /// A canary that is deleted, deselected or ignored is replaced by another.
+  /// Stops counting a node that is deleted, deselected or ignored, since another may replace it.
   private void nodeChanged(CheckContext context, Change<?> change, NodeWrightView view) {
     Rollout rollout = rollouts.get(view.uid());
     boolean stays =

@@ -54,8 +54,8 @@ record CheckContext(
     return ClientNames.isOperator(change.who());
   }
 
-  /// Whether the change can alter what the hosts should have: a user made it, or it is the
-  /// operator's record of a rollback.
+  /// Whether the change can alter the hosts' desired state: another client made it, or the operator
+  /// recorded a rollback.
   static boolean setsGoal(Change<?> change) {
     return !byOperator(change)
         || (change.before() instanceof NodeWright before

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /// cordon or other temporary state is left over.
 public final class ConvergenceCheck {
 
-  /// Rechecks never stop, so one that is younger than this does not count as a leftover.
+  /// Rechecks run periodically forever, so a recheck Job younger than this is not a leftover.
   private static final Duration RECHECK_TIME = Duration.ofSeconds(30);
 
   private final ClusterState state;

@@ -28,8 +28,8 @@ final class DrainPastWindowInvariant implements Invariant {
     private final List<PodTermination> departures = new ArrayList<>();
     private boolean hadJob;
 
-    /// The time at which the last Pod that blocked the interrupt terminated. It is `MAX` unless the
-    /// windows stayed closed from then until the node's first Job.
+    /// When the last Pod that blocked the interrupt terminated, if no maintenance window opened
+    /// between then and the node's first Job. Otherwise `MAX`.
     private Instant endedOutside = Instant.MAX;
 
     Drain(Instant cordoned) {

@@ -16,8 +16,9 @@ import io.nodewright.simulation.scenario.UserAction;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Invariant `V-drift`: in the end, what is reported for a package with `recheck` is true of its
-/// hosts, and with `onDrift: Repair` no hand edit remains. No request of `verify` is left pending.
+/// Invariant `V-drift`: at the end of a run, the reported drift of each package with `recheck`
+/// matches its hosts, `onDrift: Repair` has undone every manual edit, and no `kubectl nodewright
+/// verify` request is pending.
 public final class DriftCheck {
 
   public static final String ID = "V-drift";
@@ -32,7 +33,7 @@ public final class DriftCheck {
     this.scenario = scenario;
   }
 
-  /// Describes the first difference from that state; empty if there is none.
+  /// Describes the first violation; empty if there is none.
   public Optional<String> missing() {
     for (NodeWrightView view : state.nodeWrights().values()) {
       for (Node node : state.selected(view)) {

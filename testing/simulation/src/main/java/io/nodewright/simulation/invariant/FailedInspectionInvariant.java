@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /// Invariant `V-invalid`: a package is reported as unable to run on a node only if an inspection
-/// was tried there and has not passed. `V-budget` and `V-configmap` make an exception for such a
-/// node.
+/// Job, such as a preflight, was created there and has not succeeded.
 final class FailedInspectionInvariant implements Invariant {
   /// When the Pod of each inspection's latest Job succeeded; [Instant#MAX] if it has not, or is
   /// gone.

@@ -129,7 +129,8 @@ final class HostAudit {
     return installed.version().equals(version) && installed.configured().equals(version);
   }
 
-  /// A version that was rolled back must not be running, even if only it declared an interrupt.
+  /// Reports rolled-back versions that are still in effect on the host. Uses the interrupt that
+  /// such a version declared, because the restored version may declare none.
   private List<String> stillLoaded(PackageOnHost of) {
     List<String> found = new ArrayList<>();
     for (PackageSpec undone : of.view().rollback().abandoned()) {

@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Invariant `V-opt-in`: no inspection Job is created unless a field of the spec, or `verify`, has
-/// asked for it.
+/// Invariant `V-opt-in`: the operator creates a preflight, `needs-interrupt` or recheck Job only if
+/// the spec or `kubectl nodewright verify` asks for it.
 final class InspectionOptInInvariant implements Invariant {
 
   private final Set<Request> requests = new HashSet<>();

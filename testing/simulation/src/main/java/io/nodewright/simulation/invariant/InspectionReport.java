@@ -44,7 +44,7 @@ record InspectionReport(JobFacts job, String message) {
     return message.startsWith("result=" + result);
   }
 
-  /// Whether it has found drift in a package with `onDrift: Repair`.
+  /// Whether the report shows drift in a package with `onDrift: Repair`.
   boolean callsForRepair(ClusterState state) {
     return says("drifted")
         && Optional.ofNullable(state.nodeWrights().get(key().nodeWright()))

@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.Set;
 
 /// Invariant `V-needless`: a NodeWright whose interrupts all have `when: Required` does not cordon
-/// a host that has answered `live` to every question. Uninstalls and rollbacks always drain.
+/// a node if every `needs-interrupt` Job there reported `live` (no disruption needed). Uninstalls
+/// and rollbacks are exempt.
 final class NeedlessCordonInvariant implements Invariant {
 
-  /// The `needs-interrupt` Jobs that have not answered `live`, by UID.
+  /// The `needs-interrupt` Jobs that have not reported `live`, by UID.
   private final Map<String, JobKey> notLive = new HashMap<>();
 
-  /// The NodeWrights that have had a reason to drain without asking.
+  /// The exempt NodeWrights: those that ever had a rollback, uninstall or unconditional interrupt.
   private final Set<String> unconditional = new HashSet<>();
 
   @Override

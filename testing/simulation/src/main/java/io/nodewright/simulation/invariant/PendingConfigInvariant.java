@@ -56,7 +56,7 @@ final class PendingConfigInvariant implements Invariant {
 
   private void begins(CheckContext context, PackageRecordChange entry, Findings findings) {
     NodeWrightView subject = context.state().nodeWrights().get(entry.nodeWright());
-    // Started work may continue: an earlier NodeWright may be waiting for the node's slot.
+    // Exempt work in progress: an earlier NodeWright may be waiting for its maintenance slot.
     if (subject == null || PriorityOrderInvariant.passesBarriers(context, subject, entry.node())) {
       return;
     }

@@ -20,20 +20,20 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Invariant `V-preflight`: with `rollout.preflight`, a node is cordoned only once each package
-/// version that its host lacks has passed a preflight there. Invariant `V-registry`: the Jobs under
-/// that cordon need no registry, unless their work arose later or a stage has failed.
+/// Invariant `V-preflight`: with `rollout.preflight`, a node is cordoned only after each package
+/// version to install has passed a preflight there. Invariant `V-registry`: Jobs then pull no image
+/// while the node is cordoned, unless work was added after the cordon or a stage failed.
 final class PreflightInvariant implements Invariant {
 
   private final Function<String, Optional<Host>> hosts;
   private final boolean reapplyOnReboot;
 
-  /// The packages that have passed a preflight, or began under an earlier cordon.
+  /// The packages that need no further preflight: they passed one, or have already started.
   private final Set<PackageOnNode> cleared = new HashSet<>();
 
   private final Set<PackageOnNode> failed = new HashSet<>();
 
-  /// The cordons since which no new work has arisen.
+  /// The current cordons, except on nodes that were given more work after the cordon.
   private final Set<Cordon> unchanged = new HashSet<>();
 
   private record PackageOnNode(String nodeWright, PackageRef ref, String node) {
@@ -103,7 +103,7 @@ final class PreflightInvariant implements Invariant {
     };
   }
 
-  /// The operator cannot have seen any spec before the first.
+  /// Whether the operator must have seen the current spec. Generation 1 has no older one to see.
   private static boolean knewSpec(CheckContext context, NodeWrightView view) {
     return (view.generation() == 1 && !view.deleting())
         || context.knewLatest("NodeWright", view.name());

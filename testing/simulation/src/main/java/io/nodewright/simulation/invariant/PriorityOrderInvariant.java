@@ -114,7 +114,8 @@ final class PriorityOrderInvariant implements Invariant {
     if (other.disabled()) {
       return Optional.empty();
     }
-    // Started work need not wait for `other`'s config edit, which may be waiting for other nodes.
+    // Work in progress may overtake a config edit of `other`, which could be waiting for other
+    // nodes.
     boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
     return waitsFor(context, other, subject, node)
         .filter(name -> context.known(TrackedFlag.holdsBack(other.name(), name)))

@@ -15,17 +15,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Invariant `V-approval`, for repairs: if several nodes of a Ready NodeWright are found to have
-/// drifted at once, only as many as its first `pauseAt` step are repaired before a user acts.
+/// Invariant `V-approval`, for drift repairs: if several nodes of a Ready NodeWright drift at once,
+/// the operator repairs no more than the first `pauseAt` step allows until a user acts.
 final class RepairApprovalInvariant implements Invariant {
 
-  /// Well within the recheck interval of any scenario, which is what a round covers.
+  /// Drift reports within this time count as simultaneous. Shorter than any recheck interval.
   private static final Duration AT_ONCE = Duration.ofSeconds(30);
 
-  /// Each NodeWright's first round of repairs. Its approval may cover drift that is found later.
-  private final Map<String, Round> rounds = new HashMap<>();
+  /// Only each NodeWright's first round of repairs is checked, because approving it may also
+  /// approve later ones.
+  private final Map<String, RepairRound> rounds = new HashMap<>();
 
-  private record Round(Instant since, boolean wasReady, Set<String> drifted, Set<String> started) {}
+  private record RepairRound(
+      Instant since, boolean wasReady, Set<String> drifted, Set<String> started) {}
 
   @Override
   public String id() {
@@ -47,11 +49,11 @@ final class RepairApprovalInvariant implements Invariant {
   private void drifted(CheckContext context, JobKey key) {
     NodeWrightView view =
         Objects.requireNonNull(context.state().nodeWrights().get(key.nodeWright()));
-    Round round =
+    RepairRound round =
         rounds.computeIfAbsent(
             view.name(),
             _ ->
-                new Round(
+                new RepairRound(
                     context.at(),
                     ReadyConditionInvariant.ready(view),
                     new HashSet<>(),
@@ -73,7 +75,7 @@ final class RepairApprovalInvariant implements Invariant {
   }
 
   private void applied(CheckContext context, JobKey key, Findings findings) {
-    Round round = rounds.get(key.nodeWright());
+    RepairRound round = rounds.get(key.nodeWright());
     NodeWrightView view = context.state().nodeWrights().get(key.nodeWright());
     if (round == null
         || view == null

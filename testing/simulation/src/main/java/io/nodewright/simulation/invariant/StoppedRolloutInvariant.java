@@ -28,7 +28,7 @@ final class StoppedRolloutInvariant implements Invariant {
 
   private static final String CONDITION = "RolloutStopped";
 
-  private final Map<String, Stop> stops = new HashMap<>();
+  private final Map<String, SpecAtStop> stops = new HashMap<>();
 
   @Override
   public String id() {
@@ -56,7 +56,7 @@ final class StoppedRolloutInvariant implements Invariant {
     for (String compartment : now) {
       stops.putIfAbsent(
           uid + " " + compartment,
-          new Stop(
+          new SpecAtStop(
               PackageVersions.of(after), NullDefaults.text(after.getSpec().deploymentPolicy())));
     }
   }
@@ -161,7 +161,7 @@ final class StoppedRolloutInvariant implements Invariant {
       ExpectedCompartments compartments,
       String compartment,
       NodeWright after) {
-    Stop stop = stops.get(after.getMetadata().getUid() + " " + compartment);
+    SpecAtStop stop = stops.get(after.getMetadata().getUid() + " " + compartment);
     if (stop == null
         || !stop.policy.equals(NullDefaults.text(after.getSpec().deploymentPolicy()))
         || !compartments.names().contains(compartment)
@@ -227,5 +227,5 @@ final class StoppedRolloutInvariant implements Invariant {
   }
 
   /// The package versions and the policy name at the time when a compartment stopped.
-  private record Stop(PackageVersions versions, String policy) {}
+  private record SpecAtStop(PackageVersions versions, String policy) {}
 }

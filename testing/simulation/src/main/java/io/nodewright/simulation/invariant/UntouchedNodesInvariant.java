@@ -23,10 +23,11 @@ import java.util.TreeMap;
 /// Invariant `V-rollback`: a rollback starts no stage on a node that has had the earlier revision
 /// all along.
 final class UntouchedNodesInvariant implements Invariant {
-  /// The revision that a node had when its NodeWright was last Ready, until its records change.
+  /// The revision that each node had when its NodeWright was last Ready. An entry is removed when
+  /// the node's package records change.
   private final Map<NodeWrightOnNode, String> unchanged = new HashMap<>();
 
-  /// The rechecks whose last answer from the host was drift.
+  /// The rechecks whose latest result was drift.
   private final Set<JobKey> drifted = new HashSet<>();
 
   private record NodeWrightOnNode(String nodeWright, String node) {}
@@ -109,7 +110,7 @@ final class UntouchedNodesInvariant implements Invariant {
     }
   }
 
-  /// Drift excuses only the `apply` of the package that has it.
+  /// Whether the write starts only repairs: the `apply` stage of packages that have drifted.
   private boolean startsOnlyRepairs(
       ClusterState state, NodeWrightView view, Node before, Node after) {
     SortedMap<PackageRef, PackageRecord> old = state.entries(before, view.name());

@@ -108,7 +108,7 @@ final class InspectionMutations {
     return seen.toBuilder().jobs(jobs).build();
   }
 
-  /// A preflight fails if its Pod's result never arrives.
+  /// Hides a preflight Job's Pods, so that the engine sees no result and reports a failure.
   private static JobFacts withoutPreflightPods(JobFacts job) {
     return job.key().inspection() == Inspection.PREFLIGHT
         ? job.toBuilder().attempts(List.of()).build()

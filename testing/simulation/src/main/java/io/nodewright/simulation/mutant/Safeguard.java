@@ -21,7 +21,8 @@ public enum Safeguard {
   FOREGROUND_DELETION("foreground-deletion"),
   /// The operator does not retry a stage while a Pod of the stage's deleted Job remains.
   LOST_PODS("lost-pods"),
-  /// The operator keeps a deleted, unfinished Job cached until the Job's remaining Pods are cached.
+  /// A deleted, unfinished Job stays in the operator's cache until the Pods that it left behind are
+  /// cached too, so that its stage is not started twice.
   LEFT_PODS("left-pods"),
   /// A new leader lists the previous leader's Jobs from the API server.
   INITIAL_SYNC("first-look"),
@@ -97,17 +98,17 @@ public enum Safeguard {
   STALE_MARKERS("stale-markers"),
   /// With `rollout.preflight`, a node is cordoned only after its preflights.
   PREFLIGHT("preflight"),
-  /// Without that field, no preflight runs.
+  /// Without `rollout.preflight`, no preflight runs.
   PREFLIGHT_OPT_IN("preflight-opt-in"),
   /// A preflight that has passed is not reported as failed.
   PREFLIGHT_RESULT("preflight-result"),
   /// Stages run the images that the preflight has pulled.
   PINNED_IMAGES("pinned-images"),
-  /// A host that answers `live` is not drained.
+  /// A node is not drained if `needs-interrupt` reports `live` (no disruption needed).
   FIRST_ANSWER("first-answer"),
-  /// A host that asks for a drain or an interrupt only after `config` gets it.
+  /// A node is drained or interrupted even if `needs-interrupt` asks for that only after `config`.
   SECOND_ANSWER("second-answer"),
-  /// A recheck waits for the Jobs of other NodeWrights, and they wait for it.
+  /// A recheck never runs on a node at the same time as another NodeWright's Job.
   RECHECK_ALONE("recheck-alone"),
   /// A repair also runs the steps that are marked as done.
   REPAIR_ALL_STEPS("repair-all-steps"),

@@ -90,18 +90,18 @@ public final class Host {
     activation = needed;
   }
 
-  /// Edits one of the package's files, if it has any. Only a recheck notices.
+  /// Simulates drift: a manual edit of one of the package's files, if it has any.
   public void editByHand(PackageInstallKey installation) {
     Optional.ofNullable(packages.get(installation)).ifPresent(PackageFiles::editByHand);
   }
 
-  /// Whether a check of the package against `wanted` fails.
+  /// Whether the package's files are missing, were edited, or differ from `wanted`.
   public boolean drifted(PackageInstallKey installation, InstalledFiles wanted) {
     PackageFiles files = packages.get(installation);
     return files == null || files.edited() || !files.contents().equals(wanted);
   }
 
-  /// What these files need. Never [Activation#VARYING].
+  /// What the host needs to put these files into effect. Never [Activation#VARYING].
   Activation activation(InstalledFiles files) {
     return activation == Activation.VARYING
         ? new SeededRandom(0)
@@ -203,7 +203,6 @@ public final class Host {
     CHECKED
   }
 
-  /// Observes the stage runs on a host.
   @FunctionalInterface
   public interface Listener {
     void happened(Milestone milestone, StageRun run);

@@ -99,7 +99,8 @@ final class PackageFiles {
     return removers.isEmpty() || file.equals(PARTIAL + version) || file.equals(version);
   }
 
-  /// Edits the payload, whose step the agent skips unless it is told to run every step.
+  /// Simulates a manual edit of the file that [PackageStep#INSTALL_PAYLOAD] writes. The agent
+  /// normally skips that step on a rerun, so only a forced rerun repairs it.
   void editByHand() {
     edited = !payload.isEmpty();
   }

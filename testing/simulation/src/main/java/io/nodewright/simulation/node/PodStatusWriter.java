@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes one Pod's status to the API server.
 final class PodStatusWriter {
 
   private static final String DISRUPTION = "DisruptionTarget";

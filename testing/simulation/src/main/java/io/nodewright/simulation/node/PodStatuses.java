@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Builds a Pod's status from the state of its containers.
 final class PodStatuses {
 
   private PodStatuses() {}

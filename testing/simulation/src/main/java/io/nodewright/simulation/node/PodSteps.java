@@ -115,7 +115,7 @@ final class PodSteps {
         .orElse("");
   }
 
-  /// Whether no replica has been running here since before this Pod.
+  /// Whether the node is drained: it has no unfinished ReplicaSet Pod that is older than this Pod.
   private boolean drained() {
     return kubelet.server().list(Kind.POD).stream()
         .noneMatch(

@@ -4,7 +4,6 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Instant;
 
-/// Receives the decision of every reconcile.
 @FunctionalInterface
 public interface DecisionListener {
 

@@ -35,7 +35,7 @@ final class QuietPeriod {
   private static final Duration LENGTH = Duration.ofMinutes(25);
   private static final int RECHECK_INTERVALS = 3;
 
-  /// The node's metadata, the Job, its result and its deletion.
+  /// A recheck writes the Node's metadata, creates a Job, stores the result and deletes the Job.
   private static final int WRITES_PER_RECHECK = 4;
 
   private final ApiServer server;
@@ -85,7 +85,7 @@ final class QuietPeriod {
     return Optional.empty();
   }
 
-  /// The period may end between the first writes of a recheck.
+  /// Allows for one recheck that has made its first write, but has no Job yet when the period ends.
   private int starting() {
     return intervals.isEmpty() ? 0 : 1;
   }
@@ -138,8 +138,8 @@ final class QuietPeriod {
     return List.of(annotations, node.getMetadata().getLabels(), node.getSpec(), node.getStatus());
   }
 
-  /// A recheck of an unchanged host may renew its result and reset the repair count, but nothing
-  /// else.
+  /// The record without the fields that a recheck of an unchanged host may update: its latest
+  /// result and the repair count.
   private static String withoutRecheckDetails(RolloutRecord record) {
     var packages = new TreeMap<>(record.inspections().packages());
     packages.replaceAll(

@@ -210,7 +210,6 @@ public final class SimulatedSystem {
         safeguards);
   }
 
-  /// Observes the stage runs on all hosts.
   @FunctionalInterface
   interface HostListener {
     void happened(String node, Host.Milestone milestone, Host.StageRun run);

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Copies and inspects object metadata.
 public final class Metadata {
 
   private Metadata() {}

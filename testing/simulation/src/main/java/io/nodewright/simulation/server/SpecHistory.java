@@ -16,13 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The `spec.packages` that users have stored, from which the invariants derive the revision in
-/// effect. It does not read the operator's ControllerRevisions, so that it can catch errors in
-/// them.
+/// The history of each NodeWright's `spec.packages`, from which the invariants derive the revision
+/// in effect. It is independent of the operator's ControllerRevisions, to catch errors in those.
 final class SpecHistory {
-  private final Map<String, History> byUid = new HashMap<>();
+  private final Map<String, RevisionHistory> byUid = new HashMap<>();
 
-  private static final class History {
+  private static final class RevisionHistory {
     private final Map<String, SortedMap<String, PackageSpec>> known = new HashMap<>();
 
     /// The IDs of the revisions that have been in effect, latest first.
@@ -46,7 +45,7 @@ final class SpecHistory {
   /// The NodeWright with the packages that its hosts should end up with. From the first rollback
   /// on, those include an uninstall of each package that only an abandoned revision has.
   NodeWrightView inEffect(NodeWrightView stored) {
-    History history = byUid.computeIfAbsent(stored.uid(), _ -> new History());
+    RevisionHistory history = byUid.computeIfAbsent(stored.uid(), _ -> new RevisionHistory());
     String declared = RevisionId.of(stored.spec().packages());
     history.known.putIfAbsent(declared, stored.spec().packages());
     boolean automatic = stored.annotations().automatic().from().equals(declared);
@@ -82,10 +81,10 @@ final class SpecHistory {
         .build();
   }
 
-  /// The packages and higher versions that left the spec with an uninstall that was never
-  /// requested. No later edit cancels it.
+  /// The packages that were removed or downgraded without being uninstalled, although their
+  /// uninstall is enabled. They still need it, however many edits have followed.
   private static Stream<PackageSpec> owedUninstalls(
-      History history, SortedMap<String, PackageSpec> wanted) {
+      RevisionHistory history, SortedMap<String, PackageSpec> wanted) {
     Map<String, PackageSpec> latest = new LinkedHashMap<>();
     history
         .earlierPackages(Long.MAX_VALUE)

@@ -187,7 +187,6 @@ public final class WatchStream<T extends HasMetadata> {
     }
   }
 
-  /// Receives the lists and events of a watch.
   public interface Listener<T extends HasMetadata> {
     boolean selects(T object);
 

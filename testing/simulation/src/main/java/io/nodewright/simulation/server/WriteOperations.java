@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/// Implements the API server's create, update, patch and delete operations.
 final class WriteOperations {
 
   /// The finalizer that keeps an object until its dependents are deleted.

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Taint;
 import java.util.List;
 import java.util.Map;
 
-/// Adds machines to the cluster.
 @FunctionalInterface
 public interface MachineFactory {
 

@@ -24,7 +24,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Performs the user actions on nodes and machines.
 final class NodeUserActions {
 
   private static final String TAINT = "example.com/maintenance";

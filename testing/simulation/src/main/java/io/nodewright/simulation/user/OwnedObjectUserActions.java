@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Performs the user actions on the operator's Jobs, Pods and ConfigMaps.
 final class OwnedObjectUserActions {
 
   private static final Duration STUCK = Duration.ofSeconds(45);

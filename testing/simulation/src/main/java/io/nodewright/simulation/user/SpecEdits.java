@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Edits of specs and policies.
 final class SpecEdits {
 
   private final Scenario scenario;
@@ -40,7 +39,8 @@ final class SpecEdits {
     changeVersion(edit.nodeWright(), edit.name(), edit.version(), draft -> draft);
   }
 
-  /// An uninstalled package keeps its interrupt, because the hosts are audited against it.
+  /// Changes the version and the interrupt. A package with `uninstall.apply` keeps its interrupt,
+  /// because the invariants use it to check that the uninstall took effect.
   void upgradeWithInterrupt(UserAction.UpgradeWithInterrupt edit) {
     changeVersion(
         edit.nodeWright(),

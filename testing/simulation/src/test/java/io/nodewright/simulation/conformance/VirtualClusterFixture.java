@@ -38,7 +38,7 @@ final class VirtualClusterFixture implements ClusterFixture {
   private final Map<String, Integer> runs = new HashMap<>();
   private final Map<String, String> refusals = new HashMap<>();
   private final VirtualCluster cluster =
-      new VirtualCluster(queue, new Scripts(), new FaultCounts(), Admission.OPEN);
+      new VirtualCluster(queue, new ScriptedFaultPlan(), new FaultCounts(), Admission.OPEN);
   private final ApiClient client = cluster.server().as("kubectl");
 
   VirtualClusterFixture() {
@@ -165,7 +165,7 @@ final class VirtualClusterFixture implements ClusterFixture {
         .orElseThrow(() -> new IllegalArgumentException("no such kind: " + type));
   }
 
-  private final class Scripts implements FaultPlan {
+  private final class ScriptedFaultPlan implements FaultPlan {
 
     @Override
     public PodAdmission pod(PodInfo pod) {

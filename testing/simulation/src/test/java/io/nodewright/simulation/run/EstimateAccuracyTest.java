@@ -44,7 +44,8 @@ class EstimateAccuracyTest {
         .toList();
   }
 
-  /// Once any node has completed a run, a sample without a range counts as a miss.
+  /// Skips samples taken before any node had timing history. Any other sample without an estimated
+  /// range counts as a miss.
   private static void assertAccurate(String when, List<Sample> all) {
     List<Sample> samples = all.stream().filter(Sample::anyHistory).toList();
     List<Double> widths = new ArrayList<>();

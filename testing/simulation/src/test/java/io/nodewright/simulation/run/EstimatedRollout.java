@@ -63,16 +63,16 @@ final class EstimatedRollout implements FaultPlan {
 
   private final SeededRandom random;
   private final EventQueue queue = new EventQueue(BEGIN);
-  private final NavigableMap<Instant, Seen> seen = new TreeMap<>();
+  private final NavigableMap<Instant, SnapshotAndDecision> seen = new TreeMap<>();
   private final VirtualCluster cluster;
   private final OperatorProcesses operators;
   private final ApiClient admin;
   private final NavigableMap<Instant, Long> windowOfStarts = new TreeMap<>();
   private boolean complete;
 
-  private record Seen(FleetSnapshot snapshot, Decision decision) {}
+  private record SnapshotAndDecision(FleetSnapshot snapshot, Decision decision) {}
 
-  /// An estimate, and the time and windows that were really left.
+  /// An estimate, with the actual remaining time and number of maintenance windows.
   record Sample(Estimate estimate, Duration left, long windows, boolean anyHistory) {}
 
   private EstimatedRollout(long seed) {
@@ -142,7 +142,7 @@ final class EstimatedRollout implements FaultPlan {
   }
 
   private Sample sample(Instant at) {
-    Seen then = Objects.requireNonNull(seen.floorEntry(at)).getValue();
+    SnapshotAndDecision then = Objects.requireNonNull(seen.floorEntry(at)).getValue();
     return new Sample(
         Estimator.estimate(
             then.snapshot(), "alpha", then.decision().verdicts(), at, new Random(1)::nextDouble),
@@ -161,7 +161,7 @@ final class EstimatedRollout implements FaultPlan {
   }
 
   private void decided(Instant at, FleetSnapshot snapshot, Decision decision) {
-    seen.put(at, new Seen(snapshot, decision));
+    seen.put(at, new SnapshotAndDecision(snapshot, decision));
     complete =
         decision.status().nodeStatus().size() == cluster.machines().size()
             && decision.status().status() == Status.COMPLETE
@@ -246,8 +246,8 @@ final class EstimatedRollout implements FaultPlan {
     return policy;
   }
 
-  /// A version's steps take up to twice as long as another's. A slow run is slow in all its steps,
-  /// so that the tail does not average out.
+  /// Step durations vary up to twofold between versions. A slow node is slow in all steps of a
+  /// version, so that outliers do not average out.
   @Override
   public StepOutcome step(StepInfo step) {
     double seconds =
@@ -263,8 +263,8 @@ final class EstimatedRollout implements FaultPlan {
     return Duration.ofSeconds((long) (15 * slowness(pod.uid())));
   }
 
-  /// Uniform, exponential, Pareto, or with one straggler in ten. None is log-normal, which the
-  /// estimator assumes at first.
+  /// A random duration factor: uniform, exponential, Pareto, or with one straggler in ten. Never
+  /// log-normal, which would favor the estimator's initial assumption.
   private double slowness(String key) {
     double draw = uniform("slowness", key);
     return switch (random.roll(4, "distribution")) {

@@ -32,7 +32,8 @@ final class InspectionScenarios {
         .at(0, new UserAction.SetActivation("n2", Activation.LATE_INTERRUPT));
   }
 
-  /// The edit discards the answer `live` after `config` has run beside the workloads.
+  /// `needs-interrupt` reports `live`, so `config` runs without a drain. An `env` edit then
+  /// invalidates that result while the second check, after `config`, is still running.
   static ScenarioBuilder envEditedBeforeTheSecondAnswer() {
     return nodes(1)
         .interrupt("reboot")

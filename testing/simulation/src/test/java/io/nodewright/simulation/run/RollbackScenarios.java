@@ -38,7 +38,8 @@ final class RollbackScenarios {
         .at(305, new UserAction.FailHealthCheck("n0", false));
   }
 
-  /// The canary boots 2.0.0, and then only restarts a service for 3.0.0.
+  /// The first node reboots into 2.0.0, and only restarts a service for 3.0.0. Then a user undoes
+  /// the change.
   static ScenarioBuilder canaryBootedAnIntermediateVersion() {
     return nodes(2)
         .rollout("Stop", 1)

@@ -74,7 +74,7 @@ final class ScenarioBuilder {
                 .build());
   }
 
-  /// Keeps as few revisions as possible. Call it after [#rollout].
+  /// Limits the revision history to one. Call it after [#rollout].
   ScenarioBuilder pruningRevisions() {
     return alpha(
         spec -> {
