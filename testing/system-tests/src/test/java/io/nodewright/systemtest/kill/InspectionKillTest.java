@@ -2,7 +2,7 @@ package io.nodewright.systemtest.kill;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.nodewright.systemtest.rollout.HalfCompliantHosts;
+import io.nodewright.systemtest.rollout.OptionalRebootRollout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,12 +16,12 @@ class InspectionKillTest {
   void inspectionsEndTheSameAlthoughTheOperatorIsKilledAtEachWrite(@TempDir Path folder)
       throws IOException, InterruptedException {
     try (KillDrill drill = new KillDrill()) {
-      // Retries and rechecks keep the operator writing, so it never becomes idle.
-      HalfCompliantHosts hosts =
-          new HalfCompliantHosts(
+      // Do not wait for the operator to be idle: retries and rechecks keep it writing.
+      OptionalRebootRollout rollout =
+          new OptionalRebootRollout(
               drill.sandbox(), folder, (what, holds) -> drill.await(what, holds, Duration.ZERO));
       drill.kills().arm();
-      hosts.rollOutAndRepair();
+      rollout.rollOutAndRepair();
       System.out.println(drill.kills().report());
       assertTrue(drill.kills().count() >= 40, drill.kills()::report);
     }

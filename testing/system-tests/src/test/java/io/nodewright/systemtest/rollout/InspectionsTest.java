@@ -13,7 +13,7 @@ class InspectionsTest {
   void onlyTheHostThatNeedsItRebootsAndAHandEditIsRepaired(@TempDir Path folder)
       throws IOException, InterruptedException {
     try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(2), Map.of())) {
-      new HalfCompliantHosts(cluster.sandbox(), folder, cluster::until).rollOutAndRepair();
+      new OptionalRebootRollout(cluster.sandbox(), folder, cluster::until).rollOutAndRepair();
     }
   }
 }

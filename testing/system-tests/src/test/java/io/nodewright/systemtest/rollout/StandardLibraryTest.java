@@ -53,7 +53,7 @@ class StandardLibraryTest {
       Path started = cluster.sandbox().node("node-0").file("/var/lib/skyhook/nw/flags/START");
       Files.delete(started);
       try (OperatorProcess _ = OperatorProcess.start(cluster.sandbox(), NEWER_AGENT, Map.of())) {
-        // A later NodeWright completes only after any work of the first.
+        // `z` runs after the first NodeWright, so any rerun of that one is over once `z` completes.
         cluster
             .apply(
 """

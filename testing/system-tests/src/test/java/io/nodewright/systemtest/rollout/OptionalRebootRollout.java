@@ -18,8 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Two sandbox hosts with a pod each, and a package that only one of them must reboot for.
-public final class HalfCompliantHosts {
+/// A rollout with a preflight, `when: Required` and a drift repair, on two sandbox nodes with one
+/// pod each. Only one of the nodes needs the package's reboot.
+public final class OptionalRebootRollout {
   private static final String COMPLIANT = "node-0";
   private static final String OTHER = "node-1";
 
@@ -38,12 +39,11 @@ public final class HalfCompliantHosts {
   private final Sandbox sandbox;
   private final Waiter waiter;
 
-  /// Waits until a condition holds.
   public interface Waiter {
     void until(String what, BooleanSupplier holds) throws IOException, InterruptedException;
   }
 
-  public HalfCompliantHosts(Sandbox sandbox, Path folder, Waiter waiter) throws IOException {
+  public OptionalRebootRollout(Sandbox sandbox, Path folder, Waiter waiter) throws IOException {
     this.sandbox = sandbox;
     this.waiter = waiter;
     Files.writeString(
@@ -73,7 +73,8 @@ public final class HalfCompliantHosts {
     }
   }
 
-  /// Rolls the package out after a wrong tag, edits a host by hand, and has the edit repaired.
+  /// Applies a wrong image tag and then the right one, edits a host's files, and waits for the
+  /// repair.
   public void rollOutAndRepair() throws IOException, InterruptedException {
     String compliantBoot = bootId(COMPLIANT);
     String otherBoot = bootId(OTHER);
@@ -128,7 +129,7 @@ public final class HalfCompliantHosts {
             .formatted(version, recheck));
   }
 
-  /// The agent skips these steps once they are done, unless a repair overrides that.
+  /// The config.json steps for these modes. Once done, they run again only in a drift repair.
   private static String steps(String... modes) {
     String step =
         """
