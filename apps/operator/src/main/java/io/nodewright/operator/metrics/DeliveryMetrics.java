@@ -43,6 +43,10 @@ public final class DeliveryMetrics {
             .help("Attempts to create, renew or end an Alertmanager silence.")
             .labelNames("result")
             .register(registry);
+  }
+
+  /// Starts the silence counters at zero, so that `increase` sees their first step.
+  public void addAlertmanager() {
     silences.initLabelValues(Outcome.DELIVERED.label());
     silences.initLabelValues(Outcome.FAILED.label());
   }

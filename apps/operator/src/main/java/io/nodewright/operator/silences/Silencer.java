@@ -63,6 +63,9 @@ public final class Silencer {
     this.readNode = readNode;
     this.clock = clock;
     this.metrics = metrics;
+    if (settings.configured()) {
+      metrics.addAlertmanager();
+    }
   }
 
   /// Updates the silences that are due, the most overdue first. Sends nothing while no node is
