@@ -6,6 +6,7 @@ import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.operator.notifications.Notification.Content;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,9 @@ final class Milestones {
 
   /// Exceeds the number of milestones that the recent revisions can have.
   private static final int MAX_REMEMBERED = 20;
+
+  /// Nodes do not wait for their revision to be stored, which a status write or a failover delays.
+  private static final Duration MAX_STORE_DELAY = Duration.ofMinutes(5);
 
   private final ObservedRollout rollout;
   private final List<String> known;
@@ -63,8 +67,7 @@ final class Milestones {
     boolean ended = state.result() != RevisionState.Result.PROGRESSING;
     boolean newlyEnded = ended && record(end);
     boolean started =
-        known.contains(rollout.id(start))
-            || ((!ended || newlyEnded) && rollout.reachedNode().test(revision));
+        known.contains(rollout.id(start)) || ((!ended || newlyEnded) && reachedNode(revision));
     boolean newlyStarted = started && record(start);
     Instant time = ended ? state.ended() : now;
     if (time.plus(Outbox.RETENTION).isBefore(now)) {
@@ -76,7 +79,9 @@ final class Milestones {
     if (newlyEnded && state.result() == RevisionState.Result.ROLLED_BACK) {
       due.add(rollout.notification(end, revision.number(), rolledBack(state), time));
     }
-    if (newlyEnded && started && state.result() == RevisionState.Result.COMPLETE) {
+    if (newlyEnded
+        && state.result() == RevisionState.Result.COMPLETE
+        && (started || isRollback(revision))) {
       due.add(rollout.notification(end, revision.number(), completed(revision), time));
     }
   }
@@ -104,13 +109,23 @@ final class Milestones {
     return revision.id() + "-" + revision.state().sequence() + "/" + milestone;
   }
 
+  /// A run from before the previous rollout belongs to an earlier rollout of the same revision.
+  private boolean reachedNode(RevisionView revision) {
+    Instant earliest = revision.state().started().minus(MAX_STORE_DELAY);
+    Instant previous = previous(revision).started();
+    return rollout.hasRun().test(revision.id(), previous.isAfter(earliest) ? previous : earliest);
+  }
+
   private boolean isRollback(RevisionView revision) {
+    return previous(revision).result() == RevisionState.Result.ROLLED_BACK;
+  }
+
+  private RevisionState previous(RevisionView revision) {
     return rollout.revisions().all().stream()
         .map(RevisionView::state)
-        .anyMatch(
-            each ->
-                each.sequence() == revision.state().sequence() - 1
-                    && each.result() == RevisionState.Result.ROLLED_BACK);
+        .filter(each -> each.sequence() == revision.state().sequence() - 1)
+        .findFirst()
+        .orElse(RevisionState.NONE);
   }
 
   private static Content started(RevisionView revision) {

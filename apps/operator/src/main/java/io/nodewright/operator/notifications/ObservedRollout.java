@@ -2,26 +2,25 @@ package io.nodewright.operator.notifications;
 
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.engine.names.Fingerprint;
-import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
-import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /// The stored state of one NodeWright, from which its notifications are derived.
 ///
 /// @param suspended whether it is paused or disabled
-/// @param reachedNode whether a node has begun the latest rollout of a revision; scans all nodes
+/// @param hasRun whether a node began the revision with that ID at that time or later; scans all
+///   nodes
 record ObservedRollout(
     String name,
     String uid,
     boolean suspended,
     PublishedStatus status,
     Revisions revisions,
-    Predicate<RevisionView> reachedNode) {
+    BiPredicate<String, Instant> hasRun) {
 
   static ObservedRollout of(NodeWrightView view, Caches caches) {
     return new ObservedRollout(
@@ -30,18 +29,10 @@ record ObservedRollout(
         view.paused() || view.disabled(),
         view.status(),
         Revisions.of(caches.revisions().views().values(), view.name(), view.uid()),
-        revision ->
-            caches.nodes().views().values().stream().anyMatch(node -> hasRun(node, revision)));
-  }
-
-  /// A run can begin one reconcile before its revision is stored.
-  private static boolean hasRun(NodeView node, RevisionView revision) {
-    return node.record(revision.nodeWright())
-        .rollout()
-        .value()
-        .history()
-        .find(revision.id(), revision.state().started().minusSeconds(1))
-        .isPresent();
+        (revisionId, since) ->
+            caches.nodes().views().values().stream()
+                .map(node -> node.record(view.name()).rollout().value().history())
+                .anyMatch(history -> history.find(revisionId, since).isPresent()));
   }
 
   /// Creates a notification whose ID depends only on the NodeWright and `key`.

@@ -7,6 +7,7 @@ import io.nodewright.engine.revision.RevisionState.Result;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,11 @@ class OutboxTest {
 
   @Test
   void aRolloutStartsWithItsFirstNode() {
-    rollout.reached = false;
+    rollout.lastRun = Instant.EPOCH;
     rollout.revision(1, 1, Result.PROGRESSING);
     assertQueues();
     rollout.pass(Duration.ofDays(5));
-    rollout.reached = true;
+    rollout.lastRun = rollout.now;
     assertQueues("started PackagesChanged");
     rollout.revision(1, 1, Result.COMPLETE);
     assertQueues("completed NodesConverged");
@@ -36,11 +37,39 @@ class OutboxTest {
 
   @Test
   void anEditThatRunsNothingStaysSilentWhenANodeJoins() {
-    rollout.reached = false;
+    rollout.lastRun = Instant.EPOCH;
     rollout.revision(1, 1, Result.COMPLETE);
     assertQueues();
-    rollout.reached = true;
+    rollout.lastRun = rollout.now;
     assertQueues();
+  }
+
+  @Test
+  void aRolloutIsReportedIfItsOnlyNodeBeganBeforeTheRevisionWasStored() {
+    rollout.lastRun = rollout.now;
+    rollout.pass(Duration.ofSeconds(30));
+    rollout.revision(1, 1, Result.PROGRESSING);
+    assertQueues("started PackagesChanged");
+    rollout.revision(1, 1, Result.COMPLETE);
+    assertQueues("completed NodesConverged");
+  }
+
+  @Test
+  void aRunFromBeforeThePreviousRolloutStartsNothing() {
+    rollout.lastRun = rollout.now;
+    rollout.pass(Duration.ofSeconds(10));
+    rollout.revision(2, 2, Result.SUPERSEDED);
+    outbox = Outbox.baseline(rollout.observed(), rollout.now);
+    rollout.revision(1, 3, Result.COMPLETE);
+    assertQueues();
+  }
+
+  @Test
+  void aRollbackThatRunsNothingStillReportsItsEnd() {
+    rollout.lastRun = Instant.EPOCH;
+    rollout.revision(2, 2, Result.ROLLED_BACK);
+    rollout.revision(1, 3, Result.COMPLETE);
+    assertQueues("rolled-back Requested", "completed RollbackComplete");
   }
 
   @Test

@@ -20,7 +20,10 @@ import java.util.TreeMap;
 /// A NodeWright named `tuning`, without revisions or waits until a test adds them.
 final class RolloutFixture {
   Instant now = Instant.parse("2026-03-04T10:00:00Z");
-  boolean reached = true;
+
+  /// When a node last began a run. By default, every revision reaches a node.
+  Instant lastRun = Instant.MAX;
+
   boolean paused;
   PublishedStatus status = PublishedStatus.NONE.toBuilder().present(true).build();
   private final Map<Integer, RevisionView> revisions = new TreeMap<>();
@@ -68,6 +71,6 @@ final class RolloutFixture {
             paused,
             status,
             new Revisions(List.copyOf(revisions.values())),
-            _ -> reached));
+            (_, since) -> !lastRun.isBefore(since)));
   }
 }

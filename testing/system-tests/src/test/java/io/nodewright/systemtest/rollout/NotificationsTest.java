@@ -207,7 +207,11 @@ class NotificationsTest {
   }
 
   private static void awaitQueued(RolloutCluster cluster, String word) {
-    cluster.until(word + " is queued", () -> outbox(cluster).contains(word));
+    try {
+      cluster.until(word + " is queued", () -> outbox(cluster).contains(word));
+    } catch (AssertionError e) {
+      throw new AssertionError("the outbox lacks " + word + ": " + outbox(cluster), e);
+    }
   }
 
   private static String outbox(RolloutCluster cluster) {
