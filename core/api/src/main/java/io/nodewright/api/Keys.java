@@ -200,11 +200,12 @@ public final class Keys {
   /// that each event is emitted once.
   public static final String TOLD = PREFIX + "told";
 
-  /// Annotation of inspection Jobs: identifies the question that the Job answers.
+  /// Annotation of inspection Jobs: an ID derived from the package and its last stored result. The
+  /// operator ignores the result of a Job whose ID is outdated.
   public static final String INSPECTION_ID = PREFIX + "inspection-id";
 
-  /// Annotation of Jobs that run the digests that a preflight pulled. Each line has a container, a
-  /// space, and its image as the spec or the operator's settings name it.
+  /// Annotation of Jobs whose images are pinned to the digests that a preflight pulled. Each line
+  /// has a container's name, a space, and its image before pinning.
   public static final String PINNED_IMAGES = PREFIX + "pinned-images";
 
   /// Label of node-metadata ConfigMaps: the NodeWright's name.

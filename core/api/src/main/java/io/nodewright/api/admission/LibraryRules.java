@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Validates the packages that use the standard library.
 final class LibraryRules {
-  /// Bounds the cost of a review, because each key is searched for in the whole config.
+  /// Limits the time that [#unusedKeys] takes, because it searches all config files for each key.
   private static final int MAX_SEARCHED_KEYS = 50;
 
   private LibraryRules() {}
@@ -54,8 +54,8 @@ final class LibraryRules {
     return found;
   }
 
-  /// A library package's version is not the user's choice, so it can equal the previous image's by
-  /// chance.
+  /// Whether an update switches to a standard-library package and keeps the same `version`. That
+  /// can happen by chance, because the library sets its own version numbers.
   private static boolean replacesImageInPlace(
       @Nullable PackageDefinition before, PackageDefinition now) {
     return before != null
@@ -93,7 +93,8 @@ final class LibraryRules {
     return warnings;
   }
 
-  /// A package that takes any key cannot reject a mistyped one, such as `aply.sh`.
+  /// Warns about `configMap` keys that the package does not run and no script mentions. A package
+  /// that accepts any key cannot reject a mistyped one, such as `aply.sh`.
   static List<String> unusedKeys(PackageDefinition stored) {
     Map<String, String> config = NullDefaults.map(stored.configMap());
     return config.keySet().stream()
@@ -115,8 +116,8 @@ final class LibraryRules {
         .toList();
   }
 
-  /// The files with an optional interrupt of their own. `host` can judge those only if it knows
-  /// their reader.
+  /// The `file_*` keys of the `host` package whose `when: Required` interrupt would never run,
+  /// because their line in `files.conf` has no `restart=`.
   private static List<String> neverRequired(PackageDefinition stored) {
     if (LibrarySpecs.find(stored).filter(found -> found.name().equals("host")).isEmpty()) {
       return List.of();

@@ -38,7 +38,8 @@ public final class NodeWrightRules {
           new ConfigSizeRule(),
           LibraryRules::violations);
 
-  /// The rules that a rollback is exempt from, because it runs the uninstalls itself.
+  /// The rules that require an uninstall before a package is removed or downgraded. A rollback is
+  /// exempt from them, because it runs the uninstalls itself.
   private static final List<NodeWrightRule> UPDATE_RULES =
       List.of(new RemovalRule(), new DowngradeRules());
 

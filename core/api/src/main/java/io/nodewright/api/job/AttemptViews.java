@@ -107,7 +107,8 @@ public final class AttemptViews {
                     imageId(stored)));
   }
 
-  /// Only inspections use the ID, and it would enlarge the cache entry of every other Pod.
+  /// The container's image ID, for inspection containers only. Nothing reads the ID of other
+  /// containers, and it would enlarge the cache.
   private static String imageId(ContainerStatus stored) {
     return InspectionJob.CONTAINER.equals(stored.getName())
             || InspectionJob.COPY_CONTAINER.equals(stored.getName())

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Builds the Jobs that inspect a host. They carry the inspection's name in place of a stage, so
-/// that earlier operators and plugins do not take them for one.
+/// Builds the Jobs that inspect a host. Their `stage` label has the inspection's name, so that
+/// earlier releases of the operator and the plugin do not mistake them for stage Jobs.
 public final class InspectionJobs {
   private final StageJobs jobs;
   private final StageContainers containers;
@@ -52,8 +52,8 @@ public final class InspectionJobs {
     return job;
   }
 
-  /// The node has not been drained. If it is full, the kubelet would reject a pod with requests. An
-  /// explicit zero keeps a LimitRange from filling them in.
+  /// Sets the CPU and memory requests to zero. An inspection runs on an undrained node, which may
+  /// have no capacity left. An explicit zero keeps a LimitRange from adding defaults.
   private static void requestNothing(Container container) {
     container.setResources(
         new ResourceRequirementsBuilder(container.getResources())

@@ -60,8 +60,9 @@ final class StageContainers {
 
   /// The init containers of an inspection: copy the package, and run the agent.
   ///
-  /// The copy is apart from those of the stages, because the agent takes such a copy as evidence
-  /// that the version has run. It replaces the previous inspection's, if the image has `rm`.
+  /// The package is copied to its own directory, because the agent treats a stage's directory as
+  /// proof that this version has run. The previous inspection's copy is deleted if the image has
+  /// `rm`.
   List<Container> inspection(InspectionJob job) {
     StageJob pod = job.pod();
     PackageSpec spec = pod.spec();

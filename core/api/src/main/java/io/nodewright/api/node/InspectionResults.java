@@ -17,7 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// Encodes and decodes the `inspections` of a node's `rollout_<name>` annotation.
 final class InspectionResults {
-  /// A digest becomes part of a Job's image, so nothing else is accepted.
+  /// Accepts only a SHA-256 digest or an empty string, because the value becomes part of a Job's
+  /// image reference.
   private static final Pattern DIGEST = Pattern.compile("(sha256:[0-9a-f]{64})?");
 
   private static final Pattern PACKAGE = Pattern.compile("[-a-z0-9]+\\|\\p{Graph}+");

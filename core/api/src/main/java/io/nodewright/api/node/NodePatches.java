@@ -112,7 +112,8 @@ public final class NodePatches {
 
   /// Whether the patch releases a cordon or allows scale-down. Both are safe only if no other
   /// NodeWright has added a cordon annotation, so such a patch tests the node's resourceVersion.
-  /// Use the latest one: a heartbeat does not update the view's.
+  /// The caller must supply the latest resourceVersion, because a heartbeat changes it without
+  /// updating the cached view.
   public static boolean restsOnAbsentKeys(PatchNode action) {
     return action.edits().stream()
         .anyMatch(

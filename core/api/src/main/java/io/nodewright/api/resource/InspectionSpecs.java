@@ -42,7 +42,8 @@ final class InspectionSpecs {
     return stored != null && chosen(path + ".when", stored.when(), "Always", "Required", problems);
   }
 
-  /// Whether a field with two values has the one that is not its default.
+  /// Whether `word` is `other` rather than the default, `standard`. Any third value is reported as
+  /// a problem.
   private static boolean chosen(
       String path, @Nullable String word, String standard, String other, SpecProblems problems) {
     if (word != null && !word.equals(standard) && !word.equals(other)) {

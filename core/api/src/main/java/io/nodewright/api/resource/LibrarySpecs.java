@@ -16,7 +16,8 @@ import java.util.TreeMap;
 public final class LibrarySpecs {
   private LibrarySpecs() {}
 
-  /// The errors that can be found without a host; none for other packages.
+  /// The problems in a standard-library package's definition that can be found without a host.
+  /// Empty for other packages.
   public static List<Problem> problems(PackageDefinition stored) {
     String image = NullDefaults.text(stored.image());
     if (!Catalog.isLibraryImage(image)) {
@@ -34,7 +35,8 @@ public final class LibrarySpecs {
         .orElseGet(() -> List.of(Catalog.notFound(image, NullDefaults.text(stored.version()))));
   }
 
-  /// Empty for any other image, and for an unknown name or version.
+  /// The standard-library package that the definition refers to; empty for any other image, or an
+  /// unknown name or version.
   public static Optional<LibraryPackage> find(PackageDefinition stored) {
     String image = NullDefaults.text(stored.image());
     return Catalog.isLibraryImage(image)
@@ -42,8 +44,9 @@ public final class LibrarySpecs {
         : Optional.empty();
   }
 
-  /// The package's `configInterrupts`. If it can judge edits, its `interrupt` is implied for all
-  /// other keys, when required. Users could not declare that for a key that they remove, because an
+  /// The package's `configInterrupts`, plus an implied entry if its `needs-interrupt` step can
+  /// evaluate config edits. That entry applies the package's `interrupt`, with `when: Required`, to
+  /// all other keys. Users could not declare this for a key that they remove, because a declared
   /// entry must match an existing key.
   public static Map<String, InterruptDefinition> configInterrupts(PackageDefinition stored) {
     Map<String, InterruptDefinition> declared = NullDefaults.map(stored.configInterrupts());

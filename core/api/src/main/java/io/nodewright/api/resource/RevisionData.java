@@ -31,7 +31,7 @@ final class RevisionData {
           .build();
   private static final String KEY = "packages.json.gz";
 
-  /// More than the API server accepts in one request.
+  /// The limit on the decompressed size. It is more than the API server accepts in one request.
   private static final int MAX_BYTES = 4 << 20;
 
   private RevisionData() {}

@@ -16,7 +16,8 @@ public final class RollbackAnnotations {
 
   private RollbackAnnotations() {}
 
-  /// Reads them from all of the NodeWright's annotations. A malformed one counts as absent.
+  /// Parses the revision annotations among a NodeWright's `annotations`. A malformed one counts as
+  /// absent.
   public static RevisionAnnotations read(Map<String, String> annotations) {
     return new RevisionAnnotations(
         NullDefaults.text(annotations.get(Keys.ROLLBACK_TO)).strip(),

@@ -55,7 +55,7 @@ public final class RolloutSpecs {
         NullDefaults.text(stored.groupBy()));
   }
 
-  /// Whether a field with two values has the one that is not its default.
+  /// Whether `word` is `other` rather than `byDefault`. Any third value is reported as a problem.
   private static boolean chooses(
       String field, @Nullable String word, String byDefault, String other, SpecProblems problems) {
     if (word != null && !word.equals(byDefault) && !word.equals(other)) {

@@ -1,6 +1,6 @@
 package io.nodewright.api.seen;
 
-/// The former name of [Enqueuer].
+/// Requests reconciles. This is the former name of [Enqueuer].
 ///
 /// @deprecated use [Enqueuer]
 @Deprecated

@@ -1,5 +1,6 @@
 package io.nodewright.api.seen;
 
+/// Adapts the deprecated [Alarm] interface to [Enqueuer].
 @SuppressWarnings("deprecation") // adapts the deprecated interface
 record AlarmEnqueuer(Alarm alarm) implements Enqueuer {
   @Override

@@ -4,7 +4,8 @@ import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.snapshot.NodeWrightView;
 
-/// The former name of [LiveReadRequests].
+/// Requests live reads of objects that vanished from the cache. This is the former name of
+/// [LiveReadRequests].
 ///
 /// @deprecated use [LiveReadRequests]
 @Deprecated

@@ -1,6 +1,6 @@
 package io.nodewright.api.seen;
 
-/// The former name of [Tombstones].
+/// Remembers recently deleted objects. This is the former name of [Tombstones].
 ///
 /// @deprecated use [Tombstones]
 @Deprecated

@@ -1,6 +1,7 @@
 package io.nodewright.api.seen;
 
-/// The former name of [EnqueueRules].
+/// Decides which NodeWrights to reconcile after a change. This is the former name of
+/// [EnqueueRules].
 ///
 /// @deprecated use [EnqueueRules]
 @Deprecated

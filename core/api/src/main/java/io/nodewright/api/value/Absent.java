@@ -1,6 +1,6 @@
 package io.nodewright.api.value;
 
-/// The former name of [NullDefaults].
+/// Replaces null fields with defaults. This is the former name of [NullDefaults].
 ///
 /// @deprecated use [NullDefaults]
 @Deprecated
