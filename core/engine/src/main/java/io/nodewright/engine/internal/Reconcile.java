@@ -127,7 +127,8 @@ public final class Reconcile {
 
   /// Whether the status is missing while a write that may cordon a node is in flight. If so, no
   /// node may join a batch yet: without the status's list of batch members, the node being cordoned
-  /// would not count against the budget. With `pauseAt`, any write may be starting a canary.
+  /// would not count against the budget. With `pauseAt`, any write in flight counts, because it may
+  /// start work on a node that the step must count.
   private boolean cordonMayBeInFlight() {
     return !context.view().status().present()
         && scope.nodes().values().stream()
@@ -194,7 +195,7 @@ public final class Reconcile {
   }
 
   /// If the status lists nodes that the cache lacks, prepends an action that confirms their
-  /// deletion with a live read. With an incomplete cache, `actions` could deliver a config edit,
+  /// deletion with a live read. With an incomplete cache, `actions` could apply a `configMap` edit,
   /// drop a batch member or remove the finalizer too early.
   private List<Action> confirmMissingNodes(List<Action> actions) {
     if (actions.isEmpty()) {

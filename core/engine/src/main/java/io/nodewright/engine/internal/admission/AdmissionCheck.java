@@ -19,7 +19,7 @@ public interface AdmissionCheck {
   }
 
   /// Whether the `joining` nodes could all be disrupted at once, together with the `running` ones.
-  /// Both are indexes into the scope.
+  /// Both lists hold indexes into `Scope.nodes`.
   default boolean hasRoom(List<Integer> running, List<Integer> joining) {
     return true;
   }

@@ -17,9 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Lets only as many nodes begin a revision as its next `spec.rollout.pauseAt` step allows.
+/// Enforces `spec.rollout.pauseAt`: limits how many nodes may begin a revision until a user
+/// approves the next step.
 public final class ApprovalCheck implements AdmissionCheck {
-  /// Limits the pod watches for nodes that may be new: each is a connection.
+  /// Limits the pod watches that [#request] asks for, because each takes a connection.
   private static final int MAX_POD_WATCHES = 64;
 
   private final Scope scope;
@@ -28,7 +29,7 @@ public final class ApprovalCheck implements AdmissionCheck {
   private final int free;
   private final Held hold;
 
-  /// The checks for the steps that are left to approve.
+  /// Creates the checks for the next `pauseAt` step; none if no step is left to approve.
   ///
   /// @param earlier the checks that take precedence; a node that they skip is not made a canary
   public static List<AdmissionCheck> of(Scope scope, List<AdmissionCheck> earlier) {
@@ -36,7 +37,8 @@ public final class ApprovalCheck implements AdmissionCheck {
     if (progress == null) {
       return List.of();
     }
-    // Only one approval can be pending, so further repairs of canaries wait for the revision's.
+    // Only one approval can be pending at a time. So if canaries drift, their repairs beyond the
+    // first step wait for the revision's approval and report the same hold.
     Held hold = hold(scope.context(), progress);
     List<AdmissionCheck> checks = new ArrayList<>();
     checks.add(new ApprovalCheck(scope, progress, progress::limits, hold, earlier));
@@ -63,7 +65,8 @@ public final class ApprovalCheck implements AdmissionCheck {
     this.scope = scope;
     this.limited = limited;
     int places = Math.max(0, progress.limit() - progress.canaries());
-    // Batch members outnumber the places if they were admitted for an earlier revision.
+    // Pick the batch members that become canaries. A batch that was formed for an earlier revision
+    // can have more members than the step allows.
     scope.nodes().values().stream()
         .filter(node -> node.member() && !passes(node) && mayStart(node, earlier))
         .sorted(
@@ -99,8 +102,8 @@ public final class ApprovalCheck implements AdmissionCheck {
         && !FailedStages.anyFailed(node, node.entries());
   }
 
-  /// Whether the node needs no place. A node that an earlier revision left out of service does not
-  /// wait either, because it would stay cordoned.
+  /// Whether the node may start without counting against the `pauseAt` step. That includes a node
+  /// that an earlier revision left out of service, which would otherwise stay cordoned.
   private boolean passes(NodeContext node) {
     return !limited.test(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
   }
@@ -116,7 +119,8 @@ public final class ApprovalCheck implements AdmissionCheck {
     return free > 0 ? free : Integer.MAX_VALUE; // without places, only exempt nodes are eligible
   }
 
-  /// Requests the pods of the nodes that would be exempt if they ran no workloads.
+  /// Requests pod watches for nodes that may be new. A new node without workloads needs no
+  /// approval.
   @Override
   public void request(Batches batches, SlotAndPodWatchRequests requests) {
     scope.nodes().values().stream()

@@ -44,7 +44,8 @@ public final class Batches {
   private final SortedMap<String, Holds> compartmentHolds = new TreeMap<>();
   private final SortedMap<String, Held> budgetHolds = new TreeMap<>();
 
-  /// @param unrestricted maps a node's position in the scope to its [RolloutNodes#of] value
+  /// @param unrestricted given an index into [Scope#nodes], returns that node's [RolloutNodes#of]
+  ///   value
   public Batches(Scope scope, Checks checks, IntFunction<RolloutNode> unrestricted) {
     this.batchChecks = checks.batches();
     ByName.Builder<RolloutNode> restricted = new ByName.Builder<>(scope.nodes());
@@ -89,8 +90,9 @@ public final class Batches {
     step.holds().forEach((name, hold) -> budgetHolds.put(name, BudgetMessages.held(hold)));
   }
 
-  /// Without `onFailure`, a stop after the last batch would have no effect. With it, that batch
-  /// must be able to start a rollback too.
+  /// The limits that the checks put on the batch algorithm. With `onFailure`, the `safetyLimit` is
+  /// compared with the progress before a batch, so that a failed last batch can still trigger a
+  /// rollback.
   private Rollout.Controls controls(Checks checks) {
     return new Rollout.Controls(
         (compartment, batch) -> check(compartment, batch).isOpen(),
@@ -110,12 +112,12 @@ public final class Batches {
     return holds;
   }
 
-  /// The holds that the admission checks put on the node at this index in the scope.
+  /// The holds that the admission checks put on the node at this index in [Scope#nodes].
   public Holds holds(int position) {
     return checked.get(position);
   }
 
-  /// The indexes in the scope of the batch members that may run.
+  /// The batch members that may run, as indexes into [Scope#nodes].
   public IntStream running() {
     return running.stream();
   }
@@ -123,12 +125,13 @@ public final class Batches {
   /// Combines the node's holds with those of its batch. A node that has just joined a batch may run
   /// only in a later reconcile, once the stored status lists it as a member.
   ///
-  /// @param position the node's position in the scope
+  /// @param position the node's index in [Scope#nodes]
   @SuppressWarnings("ReferenceEquality") // most nodes share one instance, which is quick to compare
   public NodeAdmission admission(int position, NodeContext node) {
     Holds holds = checked.get(position);
     if (running.get(position) && node.member()) {
-      // Treat a queued member as not running, so that it can share a plan with identical nodes.
+      // Treat a batch member that waits behind other nodes as not running, so that it can share a
+      // plan with identical nodes.
       boolean waits = holds.has(Admission.HoldOption.QUEUE) && !node.unfinishedJob();
       return new NodeAdmission(!waits, false, holds);
     }
@@ -158,7 +161,7 @@ public final class Batches {
     return step;
   }
 
-  /// The compartment of each node in scope. A member of a batch stays in that batch's compartment.
+  /// The compartment of each selected node. A member of a batch stays in that batch's compartment.
   public static ByName<String> compartmentOfEachNode(Scope scope) {
     Compartments all = compartments(scope.context(), scope.nodes().size());
     SortedMap<String, String> inBatches = new TreeMap<>();
@@ -224,8 +227,8 @@ public final class Batches {
     };
   }
 
-  /// Whether the stored batch state is that of the revision being rolled back. It must not stop the
-  /// rollback.
+  /// Whether a rollback has just begun. The stored batch state then belongs to the failed revision,
+  /// and must be reset so that it does not stop the rollback.
   private static boolean rollbackBegins(ReconcileContext context) {
     return context.view().rollback().active()
         && !context.view().status().rollout().revisionId().equals(context.revision().id());

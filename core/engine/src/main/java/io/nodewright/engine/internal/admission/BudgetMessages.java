@@ -74,7 +74,7 @@ public final class BudgetMessages {
     return new Held(Effect.DELAY, Reason.BUDGET_EXHAUSTED, cause(hold), remedy(hold));
   }
 
-  /// The hold of a node that waits for its turn.
+  /// The wait reason of a node that waits for its batch, or for room in the budget.
   static Held queued(Scheduling scheduling) {
     String cause =
         scheduling.rolling() ? "waiting for room in the budget" : "waiting for its batch";
@@ -85,7 +85,7 @@ public final class BudgetMessages {
     return new Held(Effect.DELAY, Reason.WAITS_FOR_BATCH, cause + group, "");
   }
 
-  /// The hold of a new member, until the status lists it.
+  /// The wait reason of a node that has just joined a batch, until the stored status lists it.
   static Held admitted(Scheduling scheduling) {
     return new Held(
         Effect.DELAY,

@@ -15,17 +15,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How far a rollout or a [RepairRound] is from its next `spec.rollout.pauseAt` step. The canaries
-/// are counted from the Nodes, so the count survives a lost status.
+/// The progress of a rollout or a [RepairRound] towards its next `spec.rollout.pauseAt` step. The
+/// canaries (the nodes that start before the approval) are counted from the Nodes, so the count
+/// survives a lost status.
 ///
-/// @param approval what the step needs
-/// @param limit how many nodes may begin until then
+/// @param approval the approval that lets the rollout pass the step
+/// @param limit how many nodes may begin before that approval
 /// @param finished whether every canary has completed or failed
-/// @param repairRound [Instant#EPOCH] for the rollout of a revision
+/// @param repairRound when the round of repairs began; [Instant#EPOCH] for the rollout of a
+///   revision
 public record CanaryProgress(
     Approval approval, int limit, int canaries, boolean finished, Instant repairRound) {
 
-  /// Empty if no step is left to approve.
+  /// The progress towards the next `pauseAt` step; empty if no step is left to approve.
   public static Optional<CanaryProgress> of(Scope scope) {
     ReconcileContext context = scope.context();
     CurrentRevision revision = context.revision();
@@ -36,8 +38,8 @@ public record CanaryProgress(
     if (revision.complete() || revision.restores(context.view().rollback())) {
       return round.flatMap(start -> next(scope, start));
     }
-    // One failed node keeps a revision from completing. Later drift still needs its own approval,
-    // once the revision's steps hold no node.
+    // One failed node can keep a revision incomplete indefinitely. Once no node waits at the
+    // revision's own steps, report the steps of any later round of repairs instead.
     Optional<CanaryProgress> rollout = next(scope, Instant.EPOCH);
     boolean repairsOnly =
         round.filter(revision.state().started()::isBefore).isPresent()
@@ -49,8 +51,8 @@ public record CanaryProgress(
     return scope.nodes().values().stream().anyMatch(node -> !node.ignored() && limits(node));
   }
 
-  /// The first step of the repairs on this revision's canaries, while the revision holds other
-  /// nodes.
+  /// The `pauseAt` progress of repairs to canaries that have drifted while other nodes still wait
+  /// for the revision's approval; empty if there are no such repairs.
   Optional<CanaryProgress> ofCanaryRepairs(Scope scope) {
     return scope
         .openRepairRound()
@@ -95,7 +97,8 @@ public record CanaryProgress(
         new Approval(id(revision, round), revision.state().sequence(), step),
         step.nodes(scope.nodes().size()),
         canaries.size(),
-        // A canary's repair may wait for the revision's approval, so it must not hold that up.
+        // Count a canary that only awaits a repair as finished. The repair may be waiting for the
+        // revision's approval, which would otherwise never be requested.
         canaries.stream()
             .allMatch(
                 node -> finished(node) || (round.equals(Instant.EPOCH) && awaitsOnlyRepair(node))),
@@ -119,7 +122,8 @@ public record CanaryProgress(
         .map(Approval::step);
   }
 
-  /// An approval of repairs replaces the revision's own, and is offered only after those.
+  /// Whether the `approved` annotation is for a round of repairs. That implies that the revision's
+  /// own steps were approved, because repairs can be approved only after them.
   private static boolean repairsApproved(ReconcileContext context) {
     CurrentRevision revision = context.revision();
     return Approval.parse(context.view().annotations().approved())
@@ -146,7 +150,8 @@ public record CanaryProgress(
             || node.packages().values().stream().anyMatch(spec -> spec.inspection().repairDue()));
   }
 
-  /// A node that was ignored before it completed does not count, so that another takes its place.
+  /// Whether the node has begun the revision, or this round of repairs. A node that was ignored
+  /// before it completed does not count, so that another can replace it.
   private static boolean isCanary(NodeContext node, Instant round) {
     if (!round.equals(Instant.EPOCH)) {
       return RepairRound.joined(node).anyMatch(round::equals)
@@ -161,7 +166,8 @@ public record CanaryProgress(
     return node.ignored() || RolloutNodes.of(node).outcome() != RolloutNode.Outcome.NONE;
   }
 
-  /// Whether the canaries are ready for a person to look at.
+  /// Whether the step's number of canaries has been reached and all have finished, so that the
+  /// rollout waits for approval.
   public boolean reached() {
     return canaries >= limit && finished;
   }

@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Finds the members that lose their place before they have begun, and must be admitted again.
+/// Finds the nodes that must leave their batch before their work has begun, and join a later one.
 ///
-/// @param holds by position in the scope
+/// @param holds each node's holds, in the order of [Scope#nodes]
 record DisplacedMembers(
     Scope scope,
     ByName<RolloutNode> nodes,
@@ -36,8 +36,8 @@ record DisplacedMembers(
         stored.batches());
   }
 
-  /// The queued members whose batch continued without them. They must join a later batch, or their
-  /// results would never count towards a failure threshold.
+  /// The nodes that joined a batch but were held back while it continued without them. They must
+  /// join a later batch, or their results would never count towards a failure threshold.
   private List<Integer> overtaken(Membership stored) {
     if (stored.batches().isEmpty() || holds.stream().noneMatch(Holds::skippedInQueue)) {
       return List.of();

@@ -51,13 +51,13 @@ public final class InspectionSchedule {
   private final SortedMap<String, Turn> turns = new TreeMap<>();
   private Instant changesAt = Instant.MAX;
 
-  /// What a node may do about inspections, whatever its batch allows.
+  /// Which inspections a node may start in this reconcile, whether or not it is in a batch.
   public enum Turn {
     NONE,
-    /// Start its preflights, and retry inspections that could not start.
+    /// The node may start its preflights, and retry inspections that could not start.
     PREFLIGHT,
     RECHECK,
-    /// Drop the requests of `verify`, because the node is on hold.
+    /// The node is on hold, so its requests from `kubectl nodewright verify` are dropped.
     DECLINE_REQUESTS
   }
 
@@ -71,7 +71,7 @@ public final class InspectionSchedule {
     scheduleRechecks();
   }
 
-  /// Adds the node's turn to its admission.
+  /// Returns `admission` with the inspections that the node may start.
   public NodeAdmission apply(NodeContext node, NodeAdmission admission) {
     Turn turn = turns.get(node.name());
     return turn == null || admission.throttled() ? admission : admission.withTurn(turn);
@@ -82,7 +82,8 @@ public final class InspectionSchedule {
     return changesAt;
   }
 
-  /// Batch members get a turn, and so do as many of the following nodes as are running.
+  /// Allows preflights on the batch members and, to work ahead, on the nodes that are next in line:
+  /// one for each node that is running in the compartment.
   private void schedulePreflights() {
     ByName<String> compartmentOf = batches.step().compartmentOf();
     SortedMap<String, Integer> ahead = new TreeMap<>();
@@ -168,7 +169,8 @@ public final class InspectionSchedule {
     }
   }
 
-  /// MaintenancePolicies limit only disruptions, so they never hold an inspection.
+  /// Whether all holds are `harmless` or come from a MaintenancePolicy. Policies limit only
+  /// disruptions, so they never delay an inspection.
   private static boolean heldOnlyBy(Holds holds, Set<Reason> harmless) {
     return holds.all().stream()
         .map(Held::reason)

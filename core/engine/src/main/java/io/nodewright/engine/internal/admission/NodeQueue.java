@@ -22,8 +22,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Orders the nodes by `spec.rollout.nodeOrder` and `groupBy`. Nothing is stored: each reconcile
-/// orders them from current facts. Nodes are indexes into the scope.
+/// Orders the nodes by `spec.rollout.nodeOrder` and `groupBy`. The order is not stored, but
+/// computed in each reconcile. Nodes are identified by their index in [Scope#nodes].
 public final class NodeQueue implements NodePicker {
   private static final Comparator<Group> GROUP_ORDER =
       Comparator.comparing(Group::progress)
@@ -36,7 +36,7 @@ public final class NodeQueue implements NodePicker {
   private final Scheduling scheduling;
   private final SortedMap<Integer, Group> groupOfNode = new TreeMap<>();
 
-  /// How far a group has got. The furthest goes first.
+  /// How far a `groupBy` group has progressed. Groups start in the order of these constants.
   private enum Progress {
     DISRUPTED,
     PARTLY_COMPLETE,
@@ -44,9 +44,9 @@ public final class NodeQueue implements NodePicker {
     UNTOUCHED
   }
 
-  /// Nodes with the same value of the label, or one node without it.
+  /// The nodes with the same value of the `groupBy` label, or one node without that label.
   ///
-  /// @param cost that of the costliest node that has work left
+  /// @param cost the highest cost among the nodes that have work left
   private record Group(List<Integer> nodes, Progress progress, DisruptionCost cost) {}
 
   NodeQueue(Scope scope, ByName<RolloutNode> nodes, List<AdmissionCheck> checks) {
@@ -56,7 +56,8 @@ public final class NodeQueue implements NodePicker {
     this.scheduling = scope.context().view().spec().rollout().scheduling();
   }
 
-  /// Whether there are nodes to order by their workloads.
+  /// Whether the order depends on the cluster's pods: `nodeOrder` is `LeastDisruptive`, and at
+  /// least two nodes have yet to start.
   public static boolean needsWorkloads(Scope scope) {
     return scope.context().view().spec().rollout().scheduling().leastDisruptive()
         && !scope.context().suspended()
@@ -67,7 +68,7 @@ public final class NodeQueue implements NodePicker {
             == 2;
   }
 
-  /// Holds back new nodes until the facts to order them by are known.
+  /// Keeps further nodes from starting until the pods that determine their order have been listed.
   public static Admission workloadsListed(Scope scope) {
     return scope.context().snapshot().pods().workloads().listed() || !needsWorkloads(scope)
         ? Admission.OPEN
@@ -85,8 +86,8 @@ public final class NodeQueue implements NodePicker {
         : byGroup(positions).values().stream().flatMap(List::stream).mapToInt(i -> i);
   }
 
-  /// A group starts once all of it fits. If no node is running, no more room will come, so it is
-  /// split.
+  /// Picks whole groups that fit into the `free` slots. A group that does not fit is split only if
+  /// no node is running, because waiting would free no more slots.
   @Override
   public List<Integer> pick(IntStream waiting, List<Integer> running, int free) {
     if (scheduling.groupBy().isEmpty()) {
@@ -104,7 +105,8 @@ public final class NodeQueue implements NodePicker {
       if (begun || active.isEmpty() || fits(active, each.getValue(), limit)) {
         each.getValue().stream().limit((long) limit - active.size()).forEach(active::add);
       } else {
-        // A smaller group may use the room, unless it is likely to hold this one up.
+        // This group does not fit. Let a smaller one use the free slots, unless its higher
+        // disruption cost makes it likely to delay this group.
         ceiling = group.cost();
       }
     }
@@ -116,10 +118,10 @@ public final class NodeQueue implements NodePicker {
         && checks.stream().allMatch(check -> check.hasRoom(active, group));
   }
 
-  /// The members that give up their places, because protected pods arrived while they were queued,
-  /// as for a maintenance window, and other nodes have none.
+  /// The batch members that leave their batch in favor of nodes without protected pods. Such pods
+  /// can arrive while a member waits, for example for a maintenance window.
   ///
-  /// @param queued tests whether a member has yet to begin, and cannot begin now
+  /// @param queued tests whether a batch member has yet to begin, and cannot begin now
   List<Integer> yielding(IntPredicate queued) {
     if (!scheduling.leastDisruptive()) {
       return List.of();
@@ -156,7 +158,8 @@ public final class NodeQueue implements NodePicker {
     return groups;
   }
 
-  /// Groups are built on first use, because most reconciles start no node.
+  /// The group of the node at this index. Groups are built on first use, because most reconciles
+  /// start no node.
   private Group group(int position) {
     if (groupOfNode.isEmpty()) {
       SortedMap<String, List<Integer>> byLabel = new TreeMap<>();

@@ -99,7 +99,8 @@ public final class OnFailureCheck implements AdmissionCheck {
         && !node.complete();
   }
 
-  /// Tests whether a node's compartment has a `failureThreshold`, which then decides.
+  /// Tests whether a node's compartment has a `failureThreshold`. If so, the node's failure stops
+  /// the rollout only once that threshold is reached.
   private Predicate<String> underThreshold() {
     if (scope.context().policy().isEmpty()) {
       return _ -> false;
@@ -164,8 +165,8 @@ public final class OnFailureCheck implements AdmissionCheck {
                     && last.revisionId().equals(node.context().revision().deliveredId()))));
   }
 
-  /// A revision that has completed is known to work, so one broken host must not keep new nodes out
-  /// of service.
+  /// Whether the node is new and the revision has completed before. Such a revision is known to
+  /// work, so a failure on another host must not keep new nodes out of service.
   private static boolean exempt(NodeContext node) {
     return node.context().revision().state().completed() > 0
         && node.entries().isEmpty()

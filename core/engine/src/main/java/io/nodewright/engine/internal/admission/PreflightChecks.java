@@ -16,7 +16,8 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.List;
 
-/// Keeps a node in service until its packages are known to run there.
+/// Checks that keep a node from being cordoned until inspections show that its packages can run
+/// there.
 public final class PreflightChecks {
   private PreflightChecks() {}
 
@@ -36,7 +37,8 @@ public final class PreflightChecks {
         lead += !PendingInspections.failures(node).isEmpty() ? -1 : passed(node) ? 1 : 0;
       }
     }
-    // Without a preflight no node is tried ahead of its batch, so one failure is always skipped.
+    // Without `preflight`, a node is inspected only once it is in a batch, so the first failure may
+    // come before any success. Let batches continue past that one failure.
     int tolerated = scope.context().view().spec().rollout().preflight() ? 0 : 1;
     Effect effect = lead + tolerated >= 0 ? Effect.BLOCK : Effect.DELAY;
     return node ->
@@ -68,7 +70,7 @@ public final class PreflightChecks {
     return DisruptiveWork.begun(failure.node()) ? held : held.with(HoldOption.RELEASE_CORDON);
   }
 
-  /// Holds a batch member until its preflights have passed. Other nodes wait for their batch
+  /// Holds a batch member until its preflights have passed. Nodes outside a batch cannot start
   /// anyway.
   public static Admission finished(NodeContext node) {
     List<PendingInspection> pending =

@@ -52,7 +52,7 @@ public record DecisionValidity(FleetSnapshot snapshot, Instant from, Instant dea
     return deadline.isBefore(resync) ? deadline : resync;
   }
 
-  /// A copy for the snapshot from which the reconciled one was derived.
+  /// A copy that is valid for `original`, the snapshot before [FleetSnapshot#inEffect] was applied.
   public DecisionValidity of(FleetSnapshot original) {
     return new DecisionValidity(original, from, deadline);
   }

@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The revision in effect for a NodeWright, which may not be stored yet.
+/// The revision that a NodeWright's nodes should have. Its ControllerRevision may not exist yet.
 ///
-/// @param deliveredId the revision that a stage would run now. It differs from `id` until a
-///   `configMap` edit has been delivered.
-/// @param state its current rollout
+/// @param deliveredId the revision that a stage would run now. It differs from `id` while a
+///   `configMap` edit has not reached the package's ConfigMap.
+/// @param state the state of the revision's current rollout
 public record CurrentRevision(
     String id, String deliveredId, RevisionState state, Revisions stored) {
   static CurrentRevision of(
@@ -37,7 +37,7 @@ public record CurrentRevision(
     return deliveredId.equals(id);
   }
 
-  /// Whether its current rollout has completed.
+  /// Whether the revision's current rollout has completed.
   public boolean complete() {
     return state.result() == RevisionState.Result.COMPLETE;
   }

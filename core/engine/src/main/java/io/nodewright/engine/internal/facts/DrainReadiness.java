@@ -57,8 +57,8 @@ public final class DrainReadiness {
     this.waitingPackages = waitingPackages;
   }
 
-  /// The readiness if this package needed the drain too, as it will once its finished stage is
-  /// recorded.
+  /// The drain readiness if `spec` also needed a drained node. Used to look ahead to a package's
+  /// next stage before the previous stage's result is stored.
   public DrainReadiness including(PackageSpec spec) {
     return new DrainReadiness(
         node, Stream.concat(waitingPackages.stream(), Stream.of(spec)).toList());
@@ -229,7 +229,8 @@ public final class DrainReadiness {
                         || job.covers().contains(record.ref())));
   }
 
-  /// Whether the dependencies, and a deletion of the NodeWright, allow the stage.
+  /// Whether the stage may run, given the package's dependencies and whether the NodeWright is
+  /// being deleted.
   boolean runnable(PackageSpec spec, PackageRecord record) {
     if (record.stage().isUninstall()) {
       return DependencyGraph.dependentsToGoFirst(

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The revisions that must stay for the sake of [RollbackInterrupts].
+/// Finds the old revisions that must not be pruned, because a rollback past them needs their
+/// interrupts. See [RollbackInterrupts].
 public final class IntermediateRevisions {
   private IntermediateRevisions() {}
 
   /// The IDs of the revisions whose interrupts a rollback to one of the `kept` revisions may need.
-  /// The latest revision with an interrupt stands in for the others, which bounds their number.
+  /// If several revisions have the same interrupt for a package, only the latest is kept.
   public static Set<String> toKeep(Revisions stored, Set<String> kept) {
     List<RevisionView> targets =
         stored.all().stream().filter(each -> kept.contains(each.id())).toList();
@@ -33,7 +34,8 @@ public final class IntermediateRevisions {
     return ids;
   }
 
-  /// Whether a rollback to `target` undoes `spec` of `revision`, and lacks its interrupt.
+  /// Whether a rollback to `target` undoes the package `spec` from `revision`, and `target` does
+  /// not have the same interrupt for it.
   private static boolean goesPast(RevisionView target, RevisionView revision, PackageSpec spec) {
     PackageSpec earlier = target.packages().get(spec.name());
     if (earlier == null) {

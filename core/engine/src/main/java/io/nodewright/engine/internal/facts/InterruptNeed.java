@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param record the record of the stage that is running or comes next
 public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord record) {
 
-  /// The question that must be answered before the package continues, if any.
+  /// The `needs-interrupt` inspection that must run before the package continues, if any.
   public Optional<Inspection> question() {
     if (!optional() || record.stage().after(Stage.CONFIG)) {
       return Optional.empty();
@@ -31,7 +31,8 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
         .filter(_ -> !answered && !node.hasOpenJob(spec.ref()));
   }
 
-  /// False while the answer is unknown: the stage then waits, and the node stays in service.
+  /// Whether the stage needs a drained node. False until the `needs-interrupt` step has answered,
+  /// so the node stays in service while the stage waits.
   public boolean needsDrain() {
     if (!optional() || record.stage().after(Stage.CONFIG) || mandatory() instanceof Interrupt.Of) {
       return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec));
@@ -40,8 +41,8 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
       return before() == InspectionOutcome.INTERRUPT || after() == InspectionOutcome.INTERRUPT;
     }
     if (node.hasOpenJob(spec.ref())) {
-      // A running stage keeps the answer that it started with, even after an edit.
-      // If it started without one, it keeps the node as it is.
+      // A running stage keeps the `needs-interrupt` answer that it started with, even after a spec
+      // edit. If it started without an answer, it needs the drain only if the node is cordoned.
       InspectionOutcome answer =
           node.inspections(spec).latest(Inspection.NEEDS_INTERRUPT).outcome();
       return answer == InspectionOutcome.DRAIN
@@ -61,13 +62,14 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return configured() && waived() && mandatory() instanceof Interrupt.None;
   }
 
-  /// Whether the stages may have run beside workloads, although they take effect only on a drained
-  /// node. An edit or a long wait discards the first answer, so a missing one proves no drain.
+  /// Whether `needs-interrupt` answered `drain` after `config`, but not before the stages, which
+  /// may therefore have run on an undrained node. A discarded first answer counts as "not drained".
   public boolean missedDrain() {
     return before() != InspectionOutcome.DRAIN && after() == InspectionOutcome.DRAIN;
   }
 
-  /// Whether the package awaits an interrupt that only the answer after `config` has asked for.
+  /// Whether the package waits for an interrupt that its `needs-interrupt` step requested only
+  /// after `config`.
   public boolean foundLate() {
     return after() == InspectionOutcome.INTERRUPT && configured() && optional();
   }
@@ -76,7 +78,8 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return optional() && (after() == InspectionOutcome.LIVE || after() == InspectionOutcome.DRAIN);
   }
 
-  /// Whether an answer could change the interrupt. The step cannot judge an uninstall.
+  /// Whether the `needs-interrupt` step could change which interrupt runs. It never can for an
+  /// uninstall.
   private boolean optional() {
     return spec.inspection().anyOptionalInterrupt()
         && !record.inUninstallCycle()
@@ -95,8 +98,9 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
     return OwedInterrupt.of(spec.withoutOptionalInterrupts(), record, node.changedKeys(spec));
   }
 
-  /// Once a stage has run, `interrupt` outlasts an edit: the step may no longer see what has
-  /// changed.
+  /// The `needs-interrupt` answer from before the stages. Once a stage has run, the answer
+  /// `interrupt` stays valid after a spec edit, because asking again could miss changes that are
+  /// already on disk.
   private InspectionOutcome before() {
     if ((configured() || node.rollout().disrupting())
         && node.inspections(spec).interruptRequired()) {

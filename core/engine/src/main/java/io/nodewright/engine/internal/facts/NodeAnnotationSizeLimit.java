@@ -20,19 +20,22 @@ public final class NodeAnnotationSizeLimit {
   /// The maximum total length of our annotations on one node, in characters.
   static final int MAX_CHARS = 192 * 1024;
 
-  /// The higher limit for writing the backup annotation `managed_<nw>`. Records written by an
+  /// The higher limit for writing the backup annotation `managed_<name>`. Records written by an
   /// earlier version of the operator may exceed [#MAX_CHARS] once the backup duplicates them.
   private static final int MAX_CHARS_WITH_COPIES = 224 * 1024;
 
-  /// The limit for inspection results. A package whose record just fits can still be inspected.
+  /// The limit for storing inspection results. It is above [#MAX_CHARS], so that a package whose
+  /// record just fits can still be inspected.
   private static final int MAX_CHARS_WITH_RESULTS = 208 * 1024;
 
-  /// The limit for the messages of those results, which must not keep a package from starting.
+  /// Above this size, inspection results are stored without their messages, to leave room for
+  /// package records.
   private static final int MAX_CHARS_WITH_MESSAGES = 128 * 1024;
 
   private static final int MAX_BYTES_PER_CHARACTER = 4;
 
-  /// A result without a message, with either two image digests or its repairs.
+  /// The estimated characters of an inspection result without its message, including either two
+  /// image digests or the repair history.
   private static final int RESULT_PARTS = 340;
 
   private static final int FIXED_PARTS = 160;
@@ -50,11 +53,11 @@ public final class NodeAnnotationSizeLimit {
             .filter(entry -> !node.entries().containsKey(entry.getKey()))
             .mapToInt(entry -> of(entry.getValue()))
             .sum();
-    // Count each record twice, because `managed_<nw>` has a copy.
+    // Count each record twice, because `managed_<name>` has a copy.
     return stored(node) + 2 * (grown + of(more)) - MAX_CHARS;
   }
 
-  /// Whether the node has room for this content of `managed_<nw>`.
+  /// Whether the node has room for this content of `managed_<name>`.
   public static boolean fits(NodeContext node, NodeState.Known managed) {
     int size = managed.entries().values().stream().mapToInt(NodeAnnotationSizeLimit::of).sum();
     return stored(node) - node.record().managed().text().length() + size <= MAX_CHARS_WITH_COPIES;
@@ -65,7 +68,8 @@ public final class NodeAnnotationSizeLimit {
     if (node.inspections(spec).latest(kind).present()) {
       return true;
     }
-    // Only rechecks run one at a time.
+    // Rechecks run one at a time. Other inspections run in parallel, so reserve room for the
+    // results of all packages.
     Collection<PackageSpec> inspected =
         kind == Inspection.RECHECK ? List.of(spec) : node.packages().values();
     String agent = node.context().settings().agentImage();
@@ -87,7 +91,8 @@ public final class NodeAnnotationSizeLimit {
     return Math.max(0, MAX_CHARS_WITH_MESSAGES - stored(node)) / MAX_BYTES_PER_CHARACTER;
   }
 
-  /// The output of inspections is the only part that may not be ASCII.
+  /// The current size of our large annotations. Only `rollout_<name>` is measured in UTF-8 bytes,
+  /// because only its inspection output can be non-ASCII.
   private static int stored(NodeContext node) {
     return node.node().records().values().stream()
         .mapToInt(

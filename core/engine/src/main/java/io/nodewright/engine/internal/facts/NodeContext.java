@@ -152,7 +152,7 @@ public final class NodeContext {
     return facts().packages().specs();
   }
 
-  /// The backups in `managed_<nw>` of deleted package records, keyed by package name.
+  /// The backups in `managed_<name>` of deleted package records, keyed by package name.
   public SortedMap<String, PackageRecord> cleared() {
     return facts().packages().cleared();
   }
@@ -167,12 +167,13 @@ public final class NodeContext {
     return changedKeys().getOrDefault(spec.name(), List.of());
   }
 
-  /// The Node annotation `rollout_<nw>`. Kept out of [#facts] because it differs from node to node.
+  /// The Node annotation `rollout_<name>`. Kept out of [#facts] because it differs from node to
+  /// node.
   public RolloutRecord rollout() {
     return node.record(context.name()).rollout().value();
   }
 
-  /// The parse error of the annotation `nodeState_<nw>`; empty if it is readable.
+  /// The parse error of the annotation `nodeState_<name>`; empty if it is readable.
   public Optional<String> unreadable() {
     return switch (record().state()) {
       case NodeState.Known _ -> Optional.empty();

@@ -27,7 +27,8 @@ public record NodeFailure(
   public enum Kind {
     /// The retries or the `healthTimeout` have run out, so batches count the node as failed.
     FINAL,
-    /// An image pull or a health check keeps failing, and no limit would end that soon.
+    /// An image pull or a health check keeps failing, and no retry limit or timeout will end it
+    /// soon.
     PERSISTENT
   }
 

@@ -85,7 +85,8 @@ public record NodePackages(
                         : kept.keysOwedBy(spec))));
       } else if (targets.rollback().undoes()
           && CurrentRecords.named(entries, spec.name()).isEmpty()) {
-        // An abandoned uninstall leaves no backup.
+        // The package has neither a record nor a backup, as after a reset during an uninstall.
+        // Derive its pending interrupts from the node's history instead.
         changedKeys.put(
             spec.name(), new RollbackInterrupts(spec, targets.rollback(), history).changedKeys());
       }
@@ -196,8 +197,8 @@ public record NodePackages(
         : delivered;
   }
 
-  /// A repair is derived from the stored drift, and changes no record until its first stage starts.
-  /// Another version or a clean check therefore cancels it.
+  /// Marks `spec` as due for a repair if a recheck has found drift. No package record changes until
+  /// the repair's first stage starts, so a new version or a clean recheck can still cancel it.
   private static PackageSpec withRepair(
       PackageSpec spec,
       SortedMap<PackageRef, PackageRecord> entries,

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The Node annotation `managed_<nw>`, a backup of the package records. A reset or rerun deletes
+/// The Node annotation `managed_<name>`, a backup of the package records. A reset or rerun deletes
 /// records without changing the host. The backup preserves which versions are installed and which
 /// interrupts are pending.
 public final class PackageRecordBackup {

@@ -59,7 +59,8 @@ public record PackageTargets(
         && (map.ownerUid().equals(view.uid()) || (earlier && map.ownerUid().isEmpty()));
   }
 
-  /// [#delivered], with the interrupts that a rollback owes on a node with this history.
+  /// The packages with their ConfigMaps' current data, plus the interrupts that a rollback must run
+  /// on a node with this history.
   SortedMap<String, PackageSpec> deliveredTo(NodeHistory history) {
     if (rollback.abandoned().isEmpty()) {
       return delivered;
@@ -82,7 +83,7 @@ public record PackageTargets(
     return withStoredConfig(spec.at(version));
   }
 
-  /// The uninstall with which a rollback to `spec` begins on a host that has `version`, if any.
+  /// The uninstall that a rollback to `spec` must run first on a host that has `version`, if any.
   public Optional<PackageSpec> undo(PackageSpec spec, InstalledVersion version) {
     return deleting || uninstalls(spec)
         ? Optional.empty()

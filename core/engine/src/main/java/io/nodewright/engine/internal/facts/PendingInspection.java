@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// An inspection whose result a node can use.
+/// A preflight, `needs-interrupt` step or recheck that a node has yet to run for one package.
 ///
 /// @param stages the stages whose steps are validated or checked
 public record PendingInspection(
@@ -28,7 +28,8 @@ public record PendingInspection(
     return node.inspections(spec).result(kind, spec);
   }
 
-  /// Changes with the package and with each stored result, so a Job's result counts only once.
+  /// The ID for the inspection's Job. It changes with the package and with each stored result, so
+  /// that a Job's result counts only once.
   public String id() {
     return InspectionResult.hash(kind, spec)
         + "-"
@@ -36,7 +37,8 @@ public record PendingInspection(
         + (requested() ? "-" + node.inspections(spec).requested() : "");
   }
 
-  /// Whether `kubectl nodewright verify`, or the cordon for a repair, waits for it.
+  /// Whether this recheck was requested, by `kubectl nodewright verify` or to confirm old drift
+  /// before a repair.
   public boolean requested() {
     return kind == Inspection.RECHECK && node.inspections(spec).requested() != 0;
   }
@@ -63,7 +65,7 @@ public record PendingInspection(
         .findFirst();
   }
 
-  /// The earliest time to start it.
+  /// The earliest time to start the inspection.
   public Instant dueAt() {
     if (kind == Inspection.RECHECK) {
       return urgent() ? Instant.EPOCH : node.rechecks().nextAt(spec);
@@ -76,7 +78,8 @@ public record PendingInspection(
         : Instant.EPOCH;
   }
 
-  /// Whether it is due and fits, and neither a Job nor a missing ConfigMap is in the way.
+  /// Whether the inspection can start now: it is due, its result fits on the node, no Job blocks
+  /// it, and the package's ConfigMap is up to date.
   public boolean ready() {
     return !dueAt().isAfter(node.context().now())
         && blockingJob().isEmpty()
@@ -92,7 +95,7 @@ public record PendingInspection(
     return NodeAnnotationSizeLimit.fitsResult(node, kind, spec);
   }
 
-  /// Its own Job, or another that must end first.
+  /// A Job that keeps the inspection from starting: its own, or another that must end first.
   public Optional<JobFacts> blockingJob() {
     return node.jobs().stream().filter(this::waitsFor).findFirst();
   }

@@ -40,7 +40,8 @@ public final class PendingInspections {
                     .ifPresent(earlier -> all.add(preflight(node, earlier, Stage.UNINSTALL)));
               });
       if (spec.undo() == PackageSpec.Undo.REPLACE) {
-        // The earlier version is installed under the same cordon.
+        // This rollback installs the earlier version right after the uninstall, while the node is
+        // still cordoned, so that version needs its preflight now.
         all.add(
             preflight(
                 node, context.targets().delivered().getOrDefault(spec.name(), spec), Stage.APPLY));
@@ -56,7 +57,8 @@ public final class PendingInspections {
     return node.hasOpenJob(spec.ref()) && (entry == null || !entry.configOutdated(spec));
   }
 
-  /// The version beneath an unfinished upgrade, if it is uninstalled under the same cordon.
+  /// The version that an unfinished upgrade was replacing, if it must be uninstalled right after
+  /// `next`.
   private static Optional<PackageSpec> uninstalledNext(PackageTargets targets, PackageRecord next) {
     InstalledVersion earlier = next.installed();
     PackageSpec spec = targets.delivered().get(next.ref().name());
@@ -94,7 +96,8 @@ public final class PendingInspections {
         && node.inspections(preflight.spec()).pulledImages().containsKey(agent);
   }
 
-  /// The unanswered `needs-interrupt` questions of packages whose dependencies are complete.
+  /// The `needs-interrupt` steps that have yet to run, for packages whose dependencies are
+  /// complete.
   public static List<PendingInspection> interruptQuestions(NodeContext node) {
     if (node.settled() || node.unreadable().isPresent()) {
       return List.of();

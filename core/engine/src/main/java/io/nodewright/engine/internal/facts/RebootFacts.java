@@ -86,7 +86,7 @@ public final class RebootFacts {
         : List.of();
   }
 
-  /// The annotations and labels that the reset removes. It keeps the cordon and `rebooted_<nw>`,
+  /// The annotations and labels that the reset removes. It keeps the cordon and `rebooted_<name>`,
   /// and also the state annotation if that records an unfinished uninstall.
   public SortedSet<NodeEdit.Key> keys() {
     NodeRecord record = node.record();

@@ -59,8 +59,9 @@ public final class Rechecks {
             spec -> installed(node, spec) || !PackageProgress.active(spec, node.entries(), false));
   }
 
-  /// The `post-interrupt` checks show that a change is in effect, so they also count on a host that
-  /// needed no interrupt. A first installation owes no `configInterrupts`, but a repair does.
+  /// The stages whose checks a recheck runs. `post-interrupt` is included if the package has an
+  /// `interrupt`, even one that the host did not need. With only `configInterrupts`, it is included
+  /// after an interrupt or a repair.
   private static List<Stage> stages(NodeContext node, PackageSpec spec) {
     boolean repaired = !node.inspections(spec).repairs().equals(Repairs.NONE);
     return Objects.requireNonNull(node.entries().get(spec.ref())).stage() == Stage.POST_INTERRUPT
@@ -88,7 +89,7 @@ public final class Rechecks {
     return Instant.ofEpochSecond(after + every - Math.floorMod(after - offset, every));
   }
 
-  /// Whether a repair of the package is running on the node, or waits for its turn.
+  /// Whether a repair of the package is running on the node, or is waiting to start.
   public static boolean repairing(NodeContext node, PackageSpec spec) {
     return spec.inspection().repairDue() || node.inspections(spec).repairs().running();
   }

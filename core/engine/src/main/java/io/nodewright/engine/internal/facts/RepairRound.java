@@ -22,7 +22,8 @@ public final class RepairRound {
             .flatMap(RepairRound::joined)
             .max(Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
-    // A node that cannot proceed must not keep its round, and that round's approval, open forever.
+    // Skip nodes that cannot proceed. They would keep the round open forever, and its approval
+    // would cover all later repairs.
     return nodes.stream()
         .filter(
             node ->

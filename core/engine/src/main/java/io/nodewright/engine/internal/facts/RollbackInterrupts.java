@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The interrupts that one node owes for the abandoned versions of a package, according to its
-/// history. Its package record names only the last version. But a host that booted 2.0.0, and then
-/// only restarted a service for 3.0.0, still needs a reboot to return to 1.0.0.
+/// Computes the interrupts that a rollback must run on one node, from the package versions in the
+/// node's history. The package record is not enough, because it names only the last version: a host
+/// that rebooted for 2.0.0, and then only restarted a service for 3.0.0, still needs a reboot to
+/// return to 1.0.0.
 final class RollbackInterrupts {
   private final PackageSpec spec;
   private final List<PackageSpec> abandoned;
@@ -25,7 +26,7 @@ final class RollbackInterrupts {
   /// The versions that ran since the node last completed `spec` or an uninstall.
   private final List<PackageRef> had = new ArrayList<>();
 
-  /// Whether the node may have had other versions, or one whose revision is gone.
+  /// Whether the history may be incomplete, or names a version whose revision has been deleted.
   private final boolean uncertain;
 
   RollbackInterrupts(PackageSpec spec, Rollback rollback, NodeHistory history) {
@@ -53,7 +54,8 @@ final class RollbackInterrupts {
             || had.stream().anyMatch(ref -> undone(ref) && rollback.definition(ref).isEmpty());
   }
 
-  /// The package, such that replacing any abandoned version owes the interrupts of all of them.
+  /// A copy of `spec` whose install runs the merged interrupts of the versions that are rolled
+  /// back.
   PackageSpec forInstall() {
     if (!(Merge.of(owed()) instanceof Interrupt.Of owed)) {
       return spec;
@@ -67,7 +69,8 @@ final class RollbackInterrupts {
     return spec.toBuilder().configInterrupts(interrupts).build();
   }
 
-  /// The package, such that its uninstall ends with those interrupts too.
+  /// A copy of `spec` whose uninstall also runs the interrupts of the versions that are rolled
+  /// back.
   PackageSpec forUninstall() {
     List<Interrupt.Of> owed = new ArrayList<>(owed());
     if (owed.isEmpty() || (!removed() && abandonedOnNode().isEmpty())) {
@@ -79,7 +82,8 @@ final class RollbackInterrupts {
     return spec.toBuilder().interrupt(Merge.of(owed)).build();
   }
 
-  /// The changed keys that the package's record would have passed on to the install of `spec`.
+  /// The config keys whose interrupts the install of `spec` must run, derived from the node's
+  /// history for a package that has no record.
   List<String> changedKeys() {
     List<String> keys = new ArrayList<>();
     for (PackageSpec each : abandonedOnNode()) {
@@ -89,7 +93,8 @@ final class RollbackInterrupts {
     return List.copyOf(spec.interrupting(keys));
   }
 
-  /// If in doubt, an unnecessary interrupt is safer than a version that keeps running.
+  /// The interrupts of the rolled-back versions that the node had, or of all of them if the history
+  /// is uncertain. An unnecessary interrupt is safer than leaving such a version running.
   private List<Interrupt.Of> owed() {
     return (uncertain ? abandoned : abandonedOnNode())
         .stream()

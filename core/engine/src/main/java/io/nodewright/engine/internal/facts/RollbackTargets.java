@@ -47,8 +47,8 @@ final class RollbackTargets {
     return all;
   }
 
-  /// Config interrupts apply only during the rollback. Later, they would interrupt nodes that never
-  /// had the abandoned config.
+  /// Adds the interrupts of a rolled-back package to `spec`. Its `configInterrupts` are added only
+  /// while the rollback lasts. Later, they would interrupt nodes that never had its config.
   private static PackageSpec withInterruptsOf(
       PackageSpec abandoned, PackageSpec spec, Rollback rollback) {
     SortedMap<String, Interrupt.Of> interrupts = new TreeMap<>(spec.configInterrupts());
@@ -72,8 +72,9 @@ final class RollbackTargets {
         : merged;
   }
 
-  /// An entry stays optional unless either revision always runs it. If only the abandoned one has
-  /// it, the version must be the same, or there may be no step that can judge it.
+  /// The `configInterrupts` keys that keep `when: Required` during a rollback: those that neither
+  /// revision always runs. A key that only `abandoned` has also needs the same package version,
+  /// because another version may have no `needs-interrupt` step for it.
   private static SortedSet<String> optionalKeys(PackageSpec abandoned, PackageSpec spec) {
     SortedSet<String> keys = new TreeSet<>(spec.inspection().optionalConfigInterrupts());
     if (abandoned.ref().equals(spec.ref())) {
@@ -109,8 +110,9 @@ final class RollbackTargets {
                     .build());
   }
 
-  /// Gives `uninstall` the interrupt that the install of `earlier` will owe. The node then waits
-  /// for its window and drain before the uninstall, rather than with neither version installed.
+  /// Gives `uninstall` the interrupt that the install of `earlier` will need. The node then waits
+  /// for its maintenance window and drain before the uninstall, rather than with neither version
+  /// installed.
   static PackageSpec drainingFor(PackageSpec earlier, PackageRecord entry, PackageSpec uninstall) {
     return NextStage.of(earlier, Map.of(entry.ref(), entry), false, false, List.of())
             instanceof NextStage.Begin(PackageRecord install)

@@ -80,8 +80,8 @@ public final class RuntimeTaintRules {
             .noneMatch(each -> each.spec().nodeSelector().matches(node.labels()));
   }
 
-  /// Whether the node is new and has yet to be tainted. Until then it is in no NodeWright's scope,
-  /// so nothing else is written to it.
+  /// Whether the node is new and has yet to get the runtime-required taint. Until then no
+  /// NodeWright works on it, so nothing else is written to it.
   public boolean awaitsTaint(NodeView node) {
     return node.untouched() && step(node) instanceof TaintStep.Apply;
   }

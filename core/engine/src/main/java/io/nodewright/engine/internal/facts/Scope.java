@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The nodes in a NodeWright's scope: those that it selects and can work on.
+/// The nodes that a NodeWright selects and can work on, which are said to be "in scope".
 ///
 /// @param inScope the positions of those nodes in `index`
-/// @param representatives maps each node's name to a node with identical facts. Many names share
+/// @param representatives maps each node's name to a node with identical state. Many names share
 ///   one object, which makes a scan of a large cluster faster.
 /// @param outside all other nodes of the cluster
 /// @param repairRound when the current [RepairRound] began; [Instant#EPOCH] if there is none
@@ -68,7 +68,7 @@ public record Scope(
     return inScope;
   }
 
-  /// Matches label selectors against the nodes in scope.
+  /// Matches label selectors against [#nodes].
   public Selection selection() {
     return selector -> index.selected(selector, inScope);
   }
@@ -78,7 +78,7 @@ public record Scope(
     return selectedOutside().filter(node -> !node.linux()).map(NodeView::name).toList();
   }
 
-  /// Whether a selected node will enter the scope once it has its runtime-required taint.
+  /// Whether a selected node is left out of [#nodes] only until it gets its runtime-required taint.
   public boolean anyAwaitsTaint() {
     return selectedOutside().anyMatch(NodeView::linux);
   }

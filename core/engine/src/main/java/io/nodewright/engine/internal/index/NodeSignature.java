@@ -46,7 +46,7 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
   }
 
   /// Whether the state annotation is readable and no cordon, drain, reboot, inspection or
-  /// unfinished run is recorded, so that nodes with this signature can share a plan.
+  /// unfinished work is recorded, so that nodes with this signature can share a plan.
   public boolean shareable() {
     return record.state() instanceof NodeState.Known
         && !record.cordons()

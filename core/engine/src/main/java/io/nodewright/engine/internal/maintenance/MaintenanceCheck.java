@@ -179,7 +179,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
     return result;
   }
 
-  /// Whether disruptive work has begun under the present cordon.
+  /// Whether disruptive work has begun since the node was last cordoned.
   static boolean begun(NodeContext node) {
     return DisruptiveWork.begun(node) || (node.node().unschedulable() && slotRecordsStart(node));
   }

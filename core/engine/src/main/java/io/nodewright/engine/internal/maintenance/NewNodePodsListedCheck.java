@@ -18,7 +18,8 @@ import java.util.List;
 /// Holds a node with the runtime-required taint until its pods have been listed. The pods show
 /// whether the node is new, and so exempt from MaintenancePolicies.
 public record NewNodePodsListedCheck(Scope scope) implements AdmissionCheck {
-  /// Limits the extra pod watches: each is a connection, and a whole pool can be tainted at once.
+  /// Limits the extra pod watches, because each takes a connection and a whole node pool can be
+  /// tainted at once.
   private static final int MAX_WAITING = 64;
 
   @Override

@@ -136,7 +136,8 @@ final class SlotLifecycle {
     }
     Optional<NodeContext> owner = on(node, slot.nodeWright());
     return switch (slot.phase()) {
-      // The work may have begun and ended since the last allocation.
+      // The slot is still `CLAIMED`, but the node's work may have begun and ended since the last
+      // allocation.
       case CLAIMED ->
           owner.filter(NodeContext::settled).isPresent() && (slot.disrupted() || unverified(node))
               ? verify(node, slot)

@@ -15,7 +15,8 @@ import java.util.SortedMap;
 /// @param actions empty if there is nothing to do
 /// @param status derived from the stored records, so that it never reflects an unconfirmed write
 /// @param complete whether the host matches the spec, according to the stored records
-/// @param settled whether nothing is left to run now, according to the stored records
+/// @param settled whether nothing is left to run with the ConfigMaps' current data, according to
+///   the stored records
 /// @param published the package records to copy to `status.nodeState`
 /// @param started the stages that start in this reconcile
 /// @param verdicts the wait reasons of the node and its packages

@@ -60,8 +60,9 @@ public final class NodePlanner {
 
   /// The node's progress once this reconcile's patch is stored.
   ///
-  /// @param settled whether nothing is left to run now
-  /// @param delivered whether the host also has the spec's config
+  /// @param settled whether nothing is left to run with the ConfigMaps' current data
+  /// @param delivered whether the host also has the spec's config, so that no `configMap` edit is
+  ///   pending
   /// @param complete whether it has also passed its health checks
   private record Progress(boolean settled, boolean delivered, boolean complete, Status status) {}
 

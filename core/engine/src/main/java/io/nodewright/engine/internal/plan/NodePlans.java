@@ -4,7 +4,7 @@ import io.nodewright.engine.names.ByName;
 import java.time.Instant;
 import java.util.List;
 
-/// The plans of all nodes in scope.
+/// The plans of all nodes that the NodeWright works on.
 ///
 /// @param individual the nodes that do not share a plan, by name
 /// @param changesAt the earliest time at which a plan or a check's result expires

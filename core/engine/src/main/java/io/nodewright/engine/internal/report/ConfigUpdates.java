@@ -24,7 +24,7 @@ final class ConfigUpdates {
     SortedSet<String> digests = new TreeSet<>();
     for (NodeContext node : scope.representatives().values()) {
       if (!node.record().managed().present() && !(node.settled() && node.entries().isEmpty())) {
-        return before; // keep an older operator's keys until every node has `managed_<nw>`
+        return before; // keep an older operator's keys until every node has `managed_<name>`
       }
       for (PackageSpec spec : node.settled() ? List.<PackageSpec>of() : node.packages().values()) {
         PackageRecord entry = node.entries().get(spec.ref());

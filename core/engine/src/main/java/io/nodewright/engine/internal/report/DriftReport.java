@@ -100,7 +100,8 @@ public final class DriftReport {
         : DriftFinding.State.NOT_CHECKED;
   }
 
-  /// Counts from the revision's start at the earliest, because that may have added the `recheck`.
+  /// Whether the package's recheck is overdue. The delay counts from the start of the revision's
+  /// rollout at the earliest, because that revision may have added `recheck`.
   private boolean overdue(NodeContext node, PackageSpec spec) {
     Instant limit =
         Collections.max(List.of(node.rechecks().nextAt(spec), context.revision().state().started()))
@@ -127,7 +128,8 @@ public final class DriftReport {
     return "`kubectl nodewright verify %s --node %s`".formatted(context.name(), node.name());
   }
 
-  /// The message has no times, so that a check with the same outcome causes no status write.
+  /// Sets the `Drifted` condition. Its message has no timestamps, so that a recheck with the same
+  /// outcome causes no status write.
   void addTo(Conditions conditions) {
     Comparator<DriftFinding> severity = Comparator.comparing(DriftFinding::state);
     DriftFinding worst = findings.stream().max(severity).orElse(null);

@@ -28,7 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Stores the revision in effect, records how each rollout ended, and prunes old revisions.
+/// Stores the current revision as a ControllerRevision, records how each rollout ended, and prunes
+/// old revisions.
 public final class RevisionActions {
   private final Scope scope;
   private final ReconcileContext context;
@@ -131,7 +132,8 @@ public final class RevisionActions {
     }
   }
 
-  /// Names the round too, so that the same step of a later round gets its own event.
+  /// The `pauseAt` step that was approved for the current round of repairs. The text names the
+  /// round, so that approving the same step in a later round emits a new event.
   private Optional<String> approvedRepairs() {
     return scope
         .openRepairRound()
@@ -208,7 +210,7 @@ public final class RevisionActions {
       needed.addAll(node.record(context.name()).rollout().value().history().revisionsOnHost());
     }
     needed.addAll(IntermediateRevisions.toKeep(current.stored(), needed));
-    // The highest number stays, so that it is not given to another revision.
+    // Never delete the revision with the highest number, or that number would be reused.
     long highest = all.stream().mapToLong(RevisionView::number).max().orElseThrow();
     all.reversed().stream()
         .filter(each -> !needed.contains(each.id()) && each.number() < highest)

@@ -19,7 +19,8 @@ import java.util.Optional;
 /// Decides when `onFailure: Rollback` takes effect, by writing the annotation `rolled-back`, and
 /// when that annotation is obsolete.
 final class RollbackTrigger {
-  /// A run's start comes from the operator's clock, and a Job's from the API server's.
+  /// The tolerance for comparing a node's start time, from the operator's clock, with a Job's, from
+  /// the API server's.
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
   private final Scope scope;
@@ -54,7 +55,8 @@ final class RollbackTrigger {
           context.event(
               EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored(), false)));
     }
-    // If the spec was reverted, the rollback continues, but the failed revision may be tried again.
+    // If the user has reverted the spec to the rollback's target, keep only that target in the
+    // annotation. The rollback continues, and the failed revision can be applied again later.
     AutomaticRollback left =
         stored.to().equals(current.id())
             ? new AutomaticRollback("", stored.to(), "")

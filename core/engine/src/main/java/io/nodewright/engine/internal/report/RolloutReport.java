@@ -50,8 +50,8 @@ public final class RolloutReport {
     return stop.failures();
   }
 
-  /// Why `onFailure` has stopped the rollout; empty if it has not. Until a config edit is
-  /// delivered, the failures are those of the revision that it replaces.
+  /// Why `onFailure` has stopped the rollout; empty if it has not. Also empty while a `configMap`
+  /// edit has not reached its ConfigMap, because any failures then belong to the previous revision.
   String stopped() {
     return context.revision().delivered() ? stop.message() : "";
   }

@@ -193,8 +193,8 @@ public final class StatusReport {
         .status();
   }
 
-  /// Each batch member's `SKYHOOK_NODE_ORDER`. Until the member's first Job is created, the value
-  /// is provisional, and follows the order in which nodes joined the rollout.
+  /// Each batch member's `SKYHOOK_NODE_ORDER`. Until the node's first Job is created, the value is
+  /// provisional, and follows the order in which nodes joined the rollout.
   private ByName<Integer> nodeOrder(Membership membership) {
     ByName<Integer> admitted = ByName.copyOf(membership.order());
     ByName.Builder<Integer> order = new ByName.Builder<>(admitted);

@@ -7,8 +7,8 @@ import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
 import java.util.List;
 
-/// Reports selected nodes that do not run Linux. They are out of scope, so a NodeWright that
-/// selects a mixed cluster can still become ready.
+/// Reports selected nodes that do not run Linux. They are skipped, so a NodeWright that selects a
+/// mixed cluster can still become ready.
 public final class UnsupportedNodes {
   static final String CONDITION = "UnsupportedNodes";
   private static final String REMEDY = "add kubernetes.io/os: linux to spec.nodeSelectors";

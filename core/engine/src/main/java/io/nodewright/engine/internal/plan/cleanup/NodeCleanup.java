@@ -51,7 +51,7 @@ public final class NodeCleanup {
 
   /// The cleanup for deleted and deselected nodes.
   ///
-  /// @param outside the existing nodes that are not in scope
+  /// @param outside the existing nodes that the NodeWright does not work on
   public List<NodeActions> outOfScope(List<NodeView> outside) {
     List<NodeActions> all = new ArrayList<>();
     jobsOfMissingNodes.forEach((node, jobs) -> cleanUpDeleted(node, jobs).ifPresent(all::add));
@@ -210,7 +210,7 @@ public final class NodeCleanup {
     addIf(keys, NodeEdit.Key.DRAIN_BLOCKED, record.drainBlockedText());
     if (permanently) {
       addIf(keys, NodeEdit.Key.REBOOTED, record.rebootedText());
-      // Keep `managed_<nw>` and `rollout_<nw>` only if they hold something that a recreated
+      // Keep `managed_<name>` and `rollout_<name>` only if they hold something that a recreated
       // NodeWright could not derive from the package records.
       if (node.cleared().isEmpty() && node.unreadable().isEmpty()) {
         addIf(keys, NodeEdit.Key.MANAGED, record.managed().text());
@@ -235,7 +235,7 @@ public final class NodeCleanup {
     }
   }
 
-  /// The nodes in scope, plus any others that still have state from the NodeWright.
+  /// The nodes that the NodeWright works on, plus any others that still have its state.
   public SortedMap<String, NodeContext> touchedAnywhere(Scope scope) {
     SortedMap<String, NodeContext> all = new TreeMap<>(scope.nodes());
     for (NodeView node : context.snapshot().nodes().values()) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// ConfigMap. No other write is needed: each node then finds that its stored digest is outdated.
 public final class ConfigDelivery {
 
-  /// The keys that hold the uninstall itself, in the `script` package and in upstream's
+  /// The `configMap` keys of the uninstall scripts, in the `script` package and in upstream's
   /// `shellscript`.
   private static final Set<String> UNINSTALL_SCRIPTS = Set.of("uninstall.sh", "uninstall_check.sh");
 
@@ -52,8 +52,8 @@ public final class ConfigDelivery {
     }
   }
 
-  /// An uninstall needs the config that was installed, but a broken script has no other way to be
-  /// fixed.
+  /// Whether the package is being uninstalled and the edit changes only its uninstall scripts.
+  /// Other edits wait for the uninstall, but a broken script could then never be fixed.
   private boolean fixesUninstall(PackageSpec spec) {
     return context.uninstalls(spec)
         && context
@@ -85,8 +85,9 @@ public final class ConfigDelivery {
         .map(problem -> new ConfigStep.Held(problem, "correct the spec"));
   }
 
-  /// Whether an edit must not wait for the previous one to reach every node: that one is being
-  /// rolled back, or may be halted for a reason that the edit addresses.
+  /// Whether to apply a `configMap` edit before the previous one has reached every node. True
+  /// during a rollback, and if `pauseAt` or `onFailure` can halt the rollout, because the new edit
+  /// may be the fix.
   private boolean immediate() {
     return context.view().rollback().active() || context.view().spec().rollout().mayHalt();
   }
@@ -101,12 +102,12 @@ public final class ConfigDelivery {
     return steps.isEmpty();
   }
 
-  /// The packages whose edit has not been delivered.
+  /// The packages whose `configMap` edit has not reached their ConfigMap.
   public Set<String> pendingPackages() {
     return steps.keySet();
   }
 
-  /// Whether an edit is being delivered, rather than held back.
+  /// Whether some package's ConfigMap is about to get its edit, rather than being held back.
   public boolean delivering() {
     return context.packages().values().stream().anyMatch(this::aboutToChange);
   }
@@ -133,7 +134,7 @@ public final class ConfigDelivery {
     return actions;
   }
 
-  /// For each undelivered edit, a wait reason that applies to all nodes.
+  /// For each edit that has not reached its ConfigMap, a wait reason that applies to all nodes.
   public List<Verdict> verdicts() {
     return context.packages().values().stream()
         .flatMap(spec -> Stream.ofNullable(steps.get(spec.name())).map(step -> verdict(spec, step)))

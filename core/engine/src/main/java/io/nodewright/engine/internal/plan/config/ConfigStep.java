@@ -26,7 +26,7 @@ sealed interface ConfigStep {
   /// @param remedy empty if there is nothing to do
   record Held(String cause, String remedy) implements ConfigStep {}
 
-  /// The edit is delivered once these nodes have recorded which config they have.
+  /// The ConfigMap is updated once these nodes have recorded which config they have.
   record Prepare(List<String> nodes) implements ConfigStep {}
 
   /// Replace the ConfigMap's data now.
@@ -36,7 +36,7 @@ sealed interface ConfigStep {
   /// the previous edit is failing or no node has begun it.
   ///
   /// @param delivered the package with the ConfigMap's data
-  /// @param due whether to deliver the edit although the previous one is unfinished
+  /// @param due whether to apply the edit although the previous one is unfinished
   static ConfigStep of(PackageSpec delivered, ByName<NodeContext> nodes, boolean due) {
 
     List<String> uninstalling =
@@ -85,8 +85,8 @@ sealed interface ConfigStep {
             && !ConfigReset.due(delivered, node));
   }
 
-  /// A rollback's uninstall of another version does not count: it has its own ConfigMap, and the
-  /// install that follows it needs the new data.
+  /// Whether an uninstall holds back the edit. A rollback's uninstall of another version does not:
+  /// that version has its own ConfigMap, and the install that follows needs the new data.
   private static boolean uninstalls(PackageSpec delivered, PackageRecord entry, NodeContext node) {
     return entry.inUninstallCycle()
         && node.context().targets().undo(delivered, entry.version()).isEmpty();

@@ -1,4 +1,5 @@
-/// Delivers `configMap` edits.
+/// Decides when a `configMap` edit is copied to the package's ConfigMap, and resets the stages that
+/// it affects.
 @NullMarked
 package io.nodewright.engine.internal.plan.config;
 

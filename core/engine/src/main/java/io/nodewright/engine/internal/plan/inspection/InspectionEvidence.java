@@ -22,10 +22,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What an inspection's Job has shown.
+/// The result of an inspection, as read from its Job and pod.
 ///
 /// @param pulledImages the digests of the images that a successful preflight ran
-/// @param recurring whether the drift is of a kind that recurs in normal operation
+/// @param recurring whether a recheck answered `outdated`, which is drift that recurs in normal
+///   operation
 record InspectionEvidence(
     InspectionOutcome outcome,
     String message,
@@ -41,11 +42,12 @@ record InspectionEvidence(
     this(outcome, message, ByName.empty(), false);
   }
 
-  /// Empty while the Job may still produce a result.
+  /// Reads the Job's result; empty while the Job may still produce one.
   static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
     Instant now = inspection.node().context().now();
     if (job.suspended() && job.phase() instanceof JobPhase.Unfinished) {
-      // Its deadline is suspended too, and resuming it could start it beside a stage.
+      // Give up on a suspended Job. It would never reach its deadline, and resuming it could run
+      // the inspection at the same time as a stage.
       return Optional.of(notStarted(inspection, "its Job was suspended"))
           .filter(_ -> !now.isBefore(givesUpAt(job)));
     }
@@ -121,7 +123,8 @@ record InspectionEvidence(
       return failed(inspection, outcome == InspectionOutcome.INVALID ? details : cause);
     }
     if (inspection.kind() == Inspection.PREFLIGHT) {
-      // An earlier agent validates nothing, but both images have been pulled and have run.
+      // Accept any preflight pod that succeeded. An older agent validates nothing, but both images
+      // have been pulled and have run.
       return new InspectionEvidence(
           InspectionOutcome.VALID, "", digests(job.template(), pod), false);
     }
@@ -133,7 +136,8 @@ record InspectionEvidence(
         : new InspectionEvidence(outcome, details);
   }
 
-  /// The package's pod cannot start. Nor could a stage's, so that is no reason to drain the node.
+  /// The result if the inspection's pod cannot start. A stage's pod could not start either, so an
+  /// undrained node is held instead of being drained for nothing.
   static InspectionEvidence notStarted(PendingInspection inspection, String cause) {
     return inspection.kind() == Inspection.NEEDS_INTERRUPT
             && !DisruptiveWork.begun(inspection.node())
@@ -160,8 +164,8 @@ record InspectionEvidence(
     return digests;
   }
 
-  /// Empty unless the digest is that of the image's own repository. A runtime may report any
-  /// repository from which it has pulled the same image, or none.
+  /// The digest that the named container ran; empty unless it is from the repository of `image`. A
+  /// container runtime may report any repository from which it has pulled the same image, or none.
   private static String digest(String image, Attempt pod, String name) {
     Matcher id = IMAGE_ID.matcher(container(pod, name).map(Attempt.Container::imageId).orElse(""));
     String repository = image.replaceFirst(":[^/]*$", "");

@@ -27,9 +27,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Drops the stored results that no longer describe the host, and counts its repairs.
+/// Drops a node's inspection results once they are out of date, and counts the node's drift
+/// repairs.
 public final class InspectionExpiry {
-  /// After a long wait, the kubelet may have removed the images, or the host may have rebooted.
+  /// Older results are refreshed before a cordon, because the kubelet may have removed the pulled
+  /// images, or the host may have rebooted.
   private static final Duration MAX_AGE_AT_CORDON = Duration.ofHours(1);
 
   private InspectionExpiry() {}
@@ -48,8 +50,9 @@ public final class InspectionExpiry {
     if (confirmsDrift(node, work)) {
       return true;
     }
-    // A preflight runs a batch ahead, so it can be old beside a new answer. Answers expire only
-    // with it, or two slow inspections would keep expiring each other.
+    // Expire `needs-interrupt` answers only together with the preflight, or two slow inspections
+    // would keep expiring each other. The preflight runs a batch earlier, so it can also expire
+    // alone.
     return (!answerIsFinal(node)
             && expire(
                 node,
@@ -88,7 +91,8 @@ public final class InspectionExpiry {
     return waits;
   }
 
-  /// Whether a stage has run after the answer `interrupt`, which asking again could lose.
+  /// Whether a stage has run since `needs-interrupt` answered `interrupt`. Asking again could miss
+  /// the changes that the stage has made.
   private static boolean answerIsFinal(NodeContext node) {
     return node.packages().values().stream()
         .filter(spec -> node.inspections(spec).interruptRequired())
@@ -121,7 +125,8 @@ public final class InspectionExpiry {
     return old;
   }
 
-  /// Call after the stages are planned, so that one patch has the records and these changes.
+  /// Updates the node's inspection results and repair counts. Call after the stages are planned, so
+  /// that these changes are in the same patch as the package records.
   public static void run(
       NodeContext node, NodePlanBuilder work, InspectionSchedule.Turn turn, Instant repairRound) {
     for (PackageRef ref : work.rollout().inspections().packages().keySet()) {
@@ -136,7 +141,8 @@ public final class InspectionExpiry {
           || !PackageProgress.active(spec, work.entries(), node.context().view().deleting())) {
         work.put(ref, PackageInspections.NONE);
       } else if (!spec.ref().equals(ref)) {
-        // An uninstall may be followed by that of an earlier version, which has its own preflight.
+        // Keep another version's results if it may run next, as when an earlier version is
+        // uninstalled after this one.
         boolean upcoming = node.context().wants(ref) || node.context().uninstalls(spec);
         work.put(ref, upcoming ? stored : PackageInspections.NONE);
       } else if (spec.inspection().repairDue()) {
@@ -172,7 +178,8 @@ public final class InspectionExpiry {
       NodeContext node, PackageSpec spec, PackageInspections stored) {
     Repairs repairs = stored.repairs();
     if (repairs.running()) {
-      // Its stages prove nothing: they skip the `recheck` steps, and may skip `post-interrupt`.
+      // The repair has ended, so make a recheck due. The repair's stages do not prove that the
+      // drift is gone: they skip the `recheck` steps, and may skip `post-interrupt`.
       Instant ended = node.context().now().truncatedTo(ChronoUnit.SECONDS);
       return stored
           .withRecheckExpired()
@@ -194,7 +201,8 @@ public final class InspectionExpiry {
     if (entry == null || entry.stage().before(Stage.CONFIG) || entry.openAt(Stage.CONFIG)) {
       kept = kept.without(Inspection.STILL_NEEDS_INTERRUPT);
     }
-    // After a failure, the fix may be another image under the same tag.
+    // After a failed stage, drop the preflight and its pinned digests, because the fix may be a new
+    // image under the same tag.
     boolean failed =
         entry != null
             && FailedStages.hasFailed(node, entry)

@@ -36,7 +36,8 @@ import java.util.stream.Stream;
 
 /// Runs a node's inspection Jobs. Each is deleted once its result is stored or no longer needed.
 public final class InspectionPlanner {
-  /// Stages wait for a check that hangs, so it gets less time than a stage.
+  /// The default timeout of a recheck, and of `needs-interrupt` after `config`. It is short,
+  /// because stages must wait for these inspections.
   private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
 
   private final NodeContext node;
@@ -56,7 +57,8 @@ public final class InspectionPlanner {
     this.configDelivery = configDelivery;
   }
 
-  /// Call after the stages are planned, which take precedence.
+  /// Starts, follows and deletes the inspection Jobs. Call after the stages are planned, because
+  /// stages take precedence.
   public void run() {
     List<PendingInspection> pending = new ArrayList<>(PendingInspections.preflights(node));
     pending.addAll(PendingInspections.interruptQuestions(node));
@@ -71,7 +73,8 @@ public final class InspectionPlanner {
     node.packages().values().forEach(this::reportLateInterrupt);
   }
 
-  /// The package's other wait reason names only the window, slot or drain that is in the way.
+  /// Reports an interrupt that `needs-interrupt` requested after `config`. Without this, the wait
+  /// reason would name only the maintenance window, slot or drain, and not why it is needed.
   private void reportLateInterrupt(PackageSpec spec) {
     PackageRecord entry = work.entries().get(spec.ref());
     if (entry != null
@@ -154,7 +157,8 @@ public final class InspectionPlanner {
       case PREFLIGHT -> preflights;
       case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT ->
           admission.holds().isOpen() || (preflights && inspection.failed());
-      // A node that may run is about to be repaired, and repeated checks would delay that.
+      // Skip scheduled rechecks on a node that is about to be repaired: they would delay the
+      // repair.
       case RECHECK ->
           admission.turn() == InspectionSchedule.Turn.RECHECK
               && (node.settled() || inspection.requested() || !admission.holds().isOpen());
@@ -188,7 +192,8 @@ public final class InspectionPlanner {
             .nodeWrightUid(context.view().uid())
             .generation(context.view().generation())
             .spec(spec)
-            // Only the first node to run a stage may see 0.
+            // Default `SKYHOOK_NODE_ORDER` to 1, because 0 is reserved for the first node to run a
+            // stage.
             .nodeOrder(!mayPull && order != null && order.assigned() ? order.number() : 1)
             .timeout(
                 spec.stageTimeout().or(mayPull ? context.settings().stageTimeout() : CHECK_TIMEOUT))

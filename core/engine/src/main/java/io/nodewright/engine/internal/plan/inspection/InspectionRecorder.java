@@ -17,7 +17,8 @@ import java.time.Instant;
 
 /// Stores an inspection's result on the Node, and emits an event if the outcome has changed.
 final class InspectionRecorder {
-  /// Limits on stored messages, in characters. Every Node watcher receives them.
+  /// Limits on stored messages, in characters. They are low, because every client that watches
+  /// Nodes receives the messages.
   private static final int MAX_MESSAGE = 700;
 
   private static final int MAX_MESSAGES_PER_NODE = 7000;
@@ -54,7 +55,8 @@ final class InspectionRecorder {
     }
   }
 
-  /// Recurring drift counts against the last repair only if that never left the host clean.
+  /// The repair history after an inspection. The count is reset once the host has stayed free of
+  /// drift, or if recurring drift (`outdated`) follows a repair that worked.
   private static Repairs repairsAfter(
       InspectionEvidence evidence, Repairs repairs, PackageSpec spec, Instant at) {
     if (evidence.outcome() == InspectionOutcome.CLEAN) {

@@ -46,7 +46,8 @@ public final class InterruptWaiver {
             .formatted(entry.ref().shown(), need.node().name()));
   }
 
-  /// Makes the second answer the first, so that the node is drained and `config` runs again.
+  /// Reruns `config` on a drained node, because `needs-interrupt` answered `drain` only after
+  /// `config`. Storing that as the step's first answer triggers the drain.
   private static void configureAfterDrain(InterruptNeed need, NodePlanBuilder work) {
     PackageRef ref = need.record().ref();
     PackageInspections stored = work.inspections(ref);

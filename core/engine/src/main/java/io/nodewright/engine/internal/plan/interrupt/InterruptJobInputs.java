@@ -17,8 +17,8 @@ import java.util.List;
 
 /// Collects what an interrupt's Job is built from.
 ///
-/// @param host the package that the Job is created for
-/// @param covered the records of all packages that share it
+/// @param host the package (not the machine) that the Job is created for
+/// @param covered the records of all packages that share the Job
 record InterruptJobInputs(
     NodeContext node,
     Stage stage,

@@ -45,7 +45,7 @@ public final class NotReadyWait {
         : Optional.empty();
   }
 
-  /// `usual` with the node's state added, if that is what holds the Job.
+  /// Adds to the wait reason `usual` that the node is NotReady, if that is what delays the Job.
   static Verdict or(Verdict usual, NodeContext node, JobFacts job) {
     boolean due = dueAt(node, job).filter(at -> !at.isAfter(node.context().now())).isPresent();
     if (!due && (node.node().ready() || usual.reason() != Reason.POD_PENDING)) {

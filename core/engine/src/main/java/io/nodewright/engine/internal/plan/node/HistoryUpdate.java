@@ -27,7 +27,8 @@ import java.util.List;
 public final class HistoryUpdate {
   private HistoryUpdate() {}
 
-  /// Call after the stages are planned, so that a run is stored before its first Job is created.
+  /// Call after the stages are planned, so that a new history entry is stored before its first Job
+  /// is created.
   ///
   /// @param mayStart whether no hold keeps work from starting on the node
   /// @param done whether the node has no stage or health check left after this reconcile
@@ -58,7 +59,7 @@ public final class HistoryUpdate {
     work.put(work.rollout().withHistory(history.withLast(withResult(run, node, done, now))));
   }
 
-  /// Ends the run of a node that the NodeWright releases.
+  /// Ends the latest history entry of a node that the NodeWright releases.
   public static RolloutRecord released(RolloutRecord record, NodeContext node) {
     NodeRun last = record.history().last();
     return record.withHistory(
@@ -73,14 +74,16 @@ public final class HistoryUpdate {
   private static NodeRun withResult(NodeRun run, NodeContext node, boolean done, Instant now) {
     boolean current = run.revisionId().equals(node.context().revision().deliveredId());
     if (done) {
-      // An edit that gives this node nothing more to do does not undo the run's success.
+      // A run of an earlier revision also counts as complete if it did not fail and the new
+      // revision has nothing more to do on this node.
       return run.end(
           current || (!run.failed() && !node.context().view().rollback().active())
               ? NodeRun.Result.COMPLETE
               : NodeRun.Result.SUPERSEDED,
           now);
     }
-    // Without onFailure, nothing requeues the node when a persistent failure becomes due.
+    // Count a persistent failure, such as an image that cannot be pulled, only with `onFailure`.
+    // Otherwise no reconcile is scheduled for the time at which it starts to count.
     boolean persistentCounts = OnFailureCheck.applies(node.context());
     boolean failed =
         current

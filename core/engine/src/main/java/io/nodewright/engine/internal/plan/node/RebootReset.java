@@ -53,7 +53,7 @@ public final class RebootReset {
     work.emit(EventType.REBOOT_RESET, note);
   }
 
-  /// Removes the annotation `rebooted_<nw>`, so that a later rerun does not skip its reboot.
+  /// Removes the annotation `rebooted_<name>`, so that a later rerun does not skip its reboot.
   public static void forgetReboot(NodeContext node, NodePlanBuilder work) {
     if (!node.record().rebootedText().equals(NodeRecord.ABSENT)) {
       work.edit(new NodeEdit.Remove(new TreeSet<>(List.of(NodeEdit.Key.REBOOTED))));
@@ -72,8 +72,8 @@ public final class RebootReset {
         && marks(node).anyMatch(mark -> mark.equals(mark(entry)) || mark.equals(byGeneration));
   }
 
-  /// The value for `rebooted_<nw>`: the version and config of each package that the host has booted
-  /// with, in this boot or an earlier one.
+  /// The value for `rebooted_<name>`: the version and config of each package that the host has
+  /// booted with, in this boot or an earlier one.
   private static String bootedWith(NodeContext node) {
     Stream<PackageRecord> current =
         node.entries().values().stream()

@@ -9,7 +9,7 @@ import io.nodewright.engine.internal.plan.drain.DrainRecordUpdate;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import java.time.Instant;
 
-/// Updates the Node annotation `rollout_<nw>`, which holds what must survive a lost status: the
+/// Updates the Node annotation `rollout_<name>`, which holds what must survive a lost status: the
 /// node's batch, whether disruptive work has begun, its drain, and its last handled boot ID.
 public final class RolloutRecordUpdate {
 

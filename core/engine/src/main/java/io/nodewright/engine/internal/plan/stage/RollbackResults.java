@@ -15,11 +15,11 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.util.Optional;
 
-/// Ends the uninstall with which a rollback takes a package version off a host.
+/// Records the result of an uninstall that a rollback runs to remove a package version from a host.
 final class RollbackResults {
   private RollbackResults() {}
 
-  /// The result if the Job ends such an uninstall; empty if the Job's ordinary result applies.
+  /// The result if the Job ends a rollback's uninstall; empty if the Job's ordinary result applies.
   static Optional<JobResult> of(JobFacts job, NodeContext node, NodePlanBuilder work) {
     PackageRef ref = job.key().ref();
     PackageSpec spec = node.packages().get(ref.name());
@@ -32,7 +32,8 @@ final class RollbackResults {
             && job.phase() instanceof JobPhase.Complete
             && !job.processed();
     if (spec.undo() == PackageSpec.Undo.NONE) {
-      // If an edit has ended the rollback in the meantime, its version is installed next instead.
+      // A spec edit may have ended the rollback during the uninstall. Keep the record in that case,
+      // because the spec's version is installed next.
       return succeeded && !spec.ref().equals(ref)
           ? Optional.of(JobResult.put(entry.with(StageState.COMPLETE, 0)))
           : Optional.empty();
@@ -49,8 +50,8 @@ final class RollbackResults {
         : Optional.empty();
   }
 
-  /// If an earlier version is installed next, the record stays, so that the install inherits the
-  /// config digest and the owed interrupts.
+  /// The result of a rollback's uninstall. If an earlier version is installed next, the record
+  /// stays, so that the install inherits the config digest and the pending interrupts.
   private static JobResult uninstalled(
       PackageRecord entry, PackageSpec spec, NodeContext node, NodePlanBuilder work) {
     PackageSpec wanted = node.context().packages().getOrDefault(spec.name(), spec);
@@ -62,8 +63,8 @@ final class RollbackResults {
         : JobResult.uninstalled(entry, work.entries(), false);
   }
 
-  /// Whether the Job gave up on, or still waits for, the package's image, which its first container
-  /// runs. An uninstall would need the same image.
+  /// Whether the Job failed or is stuck without ever starting a container, as when the package's
+  /// image cannot be pulled. An uninstall would need the same image.
   private static boolean neverStarted(JobFacts job) {
     boolean stuck = PullFailure.of(job).isPresent() || job.phase() instanceof JobPhase.Failed;
     return stuck

@@ -168,8 +168,8 @@ final class StageHolds {
             "waiting for an interrupt that is ready on this node");
   }
 
-  /// A stage waits for the package's `needs-interrupt` answer, and for the inspections whose
-  /// results it could falsify.
+  /// A stage waits for the package's `needs-interrupt` answer, and for running inspections whose
+  /// results it could invalidate.
   boolean heldByInspection(PackageSpec spec, PackageRecord record) {
     if (new InterruptNeed(node, spec, record).question().isPresent()) {
       return heldByConfigMap(spec)

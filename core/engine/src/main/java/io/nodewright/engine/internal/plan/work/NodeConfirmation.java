@@ -4,7 +4,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
 import java.util.List;
 
-/// Guards the actions that must not rest on an outdated Node.
+/// Keeps destructive actions from running on the basis of a stale cached Node.
 final class NodeConfirmation {
   private NodeConfirmation() {}
 

@@ -46,10 +46,10 @@ public final class NodePlanBuilder {
   private final SortedMap<String, String> emittedEvents = new TreeMap<>();
   private final List<Verdict> verdicts = new ArrayList<>();
 
-  /// What the node patch does with the package records in `nodeState_<nw>`.
+  /// What the node patch does with the package records in `nodeState_<name>`.
   private enum Records {
     STORED,
-    /// The annotation is removed, and `managed_<nw>` keeps a copy of the records.
+    /// The annotation is removed, and `managed_<name>` keeps a copy of the records.
     CLEARED,
     /// Nothing is written, because the NodeWright is releasing the node or is not yet managing it.
     UNTOUCHED
@@ -91,7 +91,7 @@ public final class NodePlanBuilder {
     mutableEntries().remove(ref);
   }
 
-  /// Removes `nodeState_<nw>`, as a reset does.
+  /// Removes `nodeState_<name>`, as a reset does.
   public void clearRecords() {
     mutableEntries().clear();
     records = Records.CLEARED;
@@ -112,7 +112,7 @@ public final class NodePlanBuilder {
     return rollout.inspections().of(ref);
   }
 
-  /// `rollout_<nw>` as it will be after this reconcile's patch.
+  /// `rollout_<name>` as it will be after this reconcile's patch.
   public RolloutRecord rollout() {
     return rollout;
   }

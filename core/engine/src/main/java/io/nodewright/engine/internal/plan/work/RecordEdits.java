@@ -19,13 +19,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Turns a node's current package records into edits of `nodeState_<nw>` and `managed_<nw>`.
+/// Turns a node's current package records into edits of `nodeState_<name>` and `managed_<name>`.
 final class RecordEdits {
 
   private RecordEdits() {}
 
   /// Returns `current` without the records of uninstalls that have not started. Such a record is
-  /// derived from `managed_<nw>` after a reset, and storing it would start the uninstall.
+  /// derived from `managed_<name>` after a reset, and storing it would start the uninstall.
   static SortedMap<PackageRef, PackageRecord> withoutUnstarted(
       NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     if (current.values().stream().noneMatch(entry -> unstarted(node, entry))) {
@@ -42,7 +42,7 @@ final class RecordEdits {
         && entry.equals(node.entries().get(entry.ref()));
   }
 
-  /// The saved copies from `managed_<nw>` for packages without a stored record.
+  /// The saved copies from `managed_<name>` for packages without a stored record.
   private static List<PackageRecord> cleared(NodeContext node) {
     List<PackageRecord> cleared = new ArrayList<>(node.cleared().values());
     for (PackageRecord entry : node.entries().values()) {
@@ -54,7 +54,7 @@ final class RecordEdits {
     return cleared;
   }
 
-  /// The edit that writes `current` to `nodeState_<nw>`; empty if nothing changes.
+  /// The edit that writes `current` to `nodeState_<name>`; empty if nothing changes.
   @SuppressWarnings("ReferenceEquality") // records that no rule changed are the stored map itself
   static Optional<NodeEdit> state(NodeContext node, SortedMap<PackageRef, PackageRecord> current) {
     SortedMap<PackageRef, PackageRecord> stored = node.record().entries();
@@ -88,7 +88,7 @@ final class RecordEdits {
         .orElseGet(() -> CurrentRecords.named(node.entries(), name).isEmpty());
   }
 
-  /// The edit that updates `managed_<nw>` to match `current`; empty if nothing changes.
+  /// The edit that updates `managed_<name>` to match `current`; empty if nothing changes.
   ///
   /// @param create whether to write the annotation even if it is empty
   static Optional<NodeEdit> managed(

@@ -11,8 +11,9 @@ import java.util.List;
 
 /// Decides whether a stage may start in the Node patch that records the previous stage's success.
 ///
-/// Admission checks and the drain see only stored records. So the two share a patch only if the
-/// result changes nothing for them: the install continues, and any drain that it needs is in place.
+/// Admission checks and drains see only the stored package records. So one patch may do both only
+/// if the result would not change their decisions: the install continues, and any drain that it
+/// needs is in place.
 public final class StageHandover {
   private static final List<Stage> FOLLOWING =
       List.of(Stage.CONFIG, Stage.INTERRUPT, Stage.POST_INTERRUPT);
@@ -44,7 +45,7 @@ public final class StageHandover {
         && FOLLOWING.contains(next)
         && next.after(stored.stage())
         && !node.context().view().deleting()
-        // The package may have to be asked about its interrupt first.
+        // With `when: Required`, the `needs-interrupt` step may have to run before the next stage.
         && !spec.inspection().anyOptionalInterrupt();
   }
 
