@@ -34,7 +34,8 @@ import java.util.TreeSet;
 ///   repeats the events.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 /// @param drift one entry for each node and package that has `recheck` or has been verified
-/// @param workloadsWanted whether the next snapshots must include the workloads of all nodes
+/// @param workloadsWanted whether the next snapshots must include the pods of all nodes, to order
+///   the nodes by their workloads
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record Decision(
@@ -149,8 +150,8 @@ public record Decision(
         .build();
   }
 
-  /// The events in [#own] that announce the stages started by [#nodes]. Emit them even if the rest
-  /// of `own` is skipped, because the next decision will not repeat them.
+  /// The events in [#own] that announce the stages started by [#nodes]. The caller must emit them
+  /// even if it skips the other actions in `own`, because the next decision will not repeat them.
   public List<Action.Event> stageEvents() {
     List<Action.Event> events = new ArrayList<>();
     for (Action action : own) {

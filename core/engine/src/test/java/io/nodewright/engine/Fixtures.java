@@ -346,7 +346,8 @@ public final class Fixtures {
       return this;
     }
 
-    /// Call it after the other methods that set `spec.rollout`.
+    /// Sets `strategy`, `nodeOrder` and `groupBy`. Call it after the other methods that set
+    /// `spec.rollout`.
     public NodeWrightBuilder scheduling(Scheduling wanted) {
       rollout =
           new RolloutSettings(

@@ -35,7 +35,7 @@ class RecheckTest extends InspectionFixture {
     return app("1.0.0").recheck(HOUR);
   }
 
-  /// The nodes report this result until they are repaired.
+  /// Makes rechecks on these nodes report `result` until the nodes are repaired.
   private void report(String result, String... nodes) {
     Stream.of(nodes).forEach(fleet.hosts()::repairable);
     keepReporting(result, nodes);

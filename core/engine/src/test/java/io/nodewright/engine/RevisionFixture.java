@@ -39,7 +39,8 @@ abstract class RevisionFixture {
     return fleet.edit("nw", spec).settle();
   }
 
-  /// Makes the edit that `rollout undo` makes, and forgets the actions before it.
+  /// Rolls back to `spec` as `kubectl nodewright rollout undo` does, and clears the actions
+  /// recorded so far.
   TestFleet undo(Fixtures.NodeWrightBuilder spec) {
     String id = RevisionId.of(spec.build().spec().packages());
     fleet.allActions().clear();
@@ -57,7 +58,7 @@ abstract class RevisionFixture {
         .settle();
   }
 
-  /// Fails the running stage of `app` permanently, and forgets the actions before that.
+  /// Fails the running stage of `app` permanently, and clears the actions recorded before that.
   TestFleet fail(String node) {
     fleet.allActions().clear();
     return fleet.failAttempt(node, "app").failJob(node, "app", "BackoffLimitExceeded").settle();

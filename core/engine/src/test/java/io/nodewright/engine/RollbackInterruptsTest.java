@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A version that is rolled back does not keep running for lack of its interrupt.
+/// A rollback runs the interrupts of the versions that it removes, so that none of them stays
+/// active on a host.
 class RollbackInterruptsTest extends RevisionFixture {
   private static final List<String> INSTALLED_WITH_A_REBOOT =
       List.of("apply app:1.0.0", "config app:1.0.0", "reboot", "post-interrupt app:1.0.0");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// When a stage starts in the Node patch that records the previous stage's result.
+/// Tests when a stage may start in the same Node patch that records the previous stage's result.
 class StageHandoverTest {
   private static final String P = "p|1.0.0";
 

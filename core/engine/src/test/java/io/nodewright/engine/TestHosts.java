@@ -63,7 +63,7 @@ final class TestHosts {
         .build();
   }
 
-  /// The Job once it has finished.
+  /// Returns the inspection Job as finished, with the agent's report.
   JobFacts inspect(JobFacts job, Instant now) {
     String usual =
         switch (job.key().inspection()) {

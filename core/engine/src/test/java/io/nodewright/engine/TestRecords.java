@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Applies edits to a node's record, as a patch and the next read would.
+/// Applies edits to a NodeWright's annotations and labels on a node, as a patch and the next read
+/// would.
 final class TestRecords {
 
   private final Map<NodeEdit.Key, String> texts = new EnumMap<>(NodeEdit.Key.class);

@@ -6,8 +6,9 @@ import java.util.List;
 
 /// The inputs, besides the operator's settings, for a Job that inspects a package on a node.
 ///
-/// @param pod what the Job has in common with a stage's; its key names the inspection
-/// @param id identifies the question, so that a result is never taken for that of another
+/// @param pod the inputs that are the same as for a stage Job; its key names the inspection
+/// @param id changes with the package and with each stored result, so that the result of an
+///   outdated Job is ignored
 /// @param stages the stages whose steps are validated or checked
 public record InspectionJob(StageJob pod, String id, List<Stage> stages) {
   /// The init container that runs the agent. Its termination message is the result.

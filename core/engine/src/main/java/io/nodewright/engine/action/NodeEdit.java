@@ -17,11 +17,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One change to a node's annotations, labels, taints or cordon. In the keys, `<nw>` stands for the
-/// NodeWright's name.
+/// One change to a node's annotations, labels, taints or cordon. In the keys, `<name>` stands for
+/// the NodeWright's name.
 public sealed interface NodeEdit {
 
-  /// Updates package records in the annotation `nodeState_<nw>`, leaving the others unchanged.
+  /// Updates package records in the annotation `nodeState_<name>`, leaving the others unchanged.
   ///
   /// @param put new or changed records
   /// @param remove records to remove; if none is left, the annotation stays as `{}`
@@ -33,10 +33,10 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// Sets the annotation and the label `status_<nw>`.
+  /// Sets the annotation and the label `status_<name>`.
   record PutStatus(Status status) implements NodeEdit {}
 
-  /// Sets the annotation `version_<nw>`.
+  /// Sets the annotation `version_<name>`.
   record PutVersion(String version) implements NodeEdit {}
 
   /// Sets labels that all NodeWrights share.
@@ -49,11 +49,12 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// Makes the node unschedulable and adds the annotation `cordon_<nw>`. Either may already be set.
+  /// Makes the node unschedulable and adds the annotation `cordon_<name>`. Either may already be
+  /// set.
   record Cordon() implements NodeEdit {}
 
-  /// Removes the annotation `cordon_<nw>`. The patch tests the node's resourceVersion and fails if
-  /// the cordon's other owners have changed, because `uncordon` is valid only for those owners.
+  /// Removes the annotation `cordon_<name>`. The patch tests the node's resourceVersion and fails
+  /// if the cordon's other owners have changed, because `uncordon` is valid only for those owners.
   ///
   /// @param uncordon whether the node also becomes schedulable
   record ReleaseCordon(boolean uncordon) implements NodeEdit {}
@@ -82,15 +83,16 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// Sets the annotation `rebooted_<nw>`, so that reapplied packages do not reboot the node again.
+  /// Sets the annotation `rebooted_<name>`, so that reapplied packages do not reboot the node
+  /// again.
   ///
   /// @param resourceId identifies the packages that the node has already rebooted with
   record PutRebooted(String resourceId) implements NodeEdit {}
 
-  /// Sets the annotation `managed_<nw>`, a copy of the package records that survives a reset.
+  /// Sets the annotation `managed_<name>`, a copy of the package records that survives a reset.
   record PutPackageRecordBackup(NodeState.Known state) implements NodeEdit {}
 
-  /// Sets the annotation `rollout_<nw>`; [RolloutRecord#NONE] removes it.
+  /// Sets the annotation `rollout_<name>`; [RolloutRecord#NONE] removes it.
   record PutRolloutRecord(RolloutRecord rollout) implements NodeEdit {}
 
   /// Sets the annotation `unverified`, which lists the node's pending health checks for all
@@ -102,10 +104,10 @@ public sealed interface NodeEdit {
     }
   }
 
-  /// Sets the annotation `drainStart_<nw>`.
+  /// Sets the annotation `drainStart_<name>`.
   record PutDrainStart(Instant start) implements NodeEdit {}
 
-  /// Sets the annotation `drainBlocked_<nw>`.
+  /// Sets the annotation `drainBlocked_<name>`.
   ///
   /// @param blockers sorted; never empty
   record PutDrainBlocked(List<DrainBlocker> blockers) implements NodeEdit {

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 /// @param backoffLimit retries after the first attempt
 /// @param configKeys keys of the package's ConfigMap, each mounted as one file
 /// @param heldConfig whether `spec` has an earlier generation's config, because a `configMap` edit
-///   is held back or the operator has rolled back
+///   is held back or `onFailure` has rolled the spec back
 /// @param ignoreMarkers whether the agent must rerun steps that it has marked as done
 /// @param rollback whether the stage belongs to a rollback
 /// @param pulledImages the digest of each image that a preflight has pulled to the node

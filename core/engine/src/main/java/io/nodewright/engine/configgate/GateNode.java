@@ -6,7 +6,7 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.util.Optional;
 
-/// One selected node, as [GateStep] sees it for one package.
+/// One package's state on one node, which decides whether a `configMap` edit may be applied.
 ///
 /// @param unreadable whether its state annotation cannot be parsed
 /// @param erroring whether the package is erroring at `config` or later

@@ -6,20 +6,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// The next step in delivering a `configMap` edit of one package. The "gate" holds the edit back
-/// until the nodes are ready, and is "open" once delivery has begun.
+/// The next step in copying a `configMap` edit from the spec to the package's ConfigMap. The "gate"
+/// holds the edit back until the nodes are ready, and is "open" once the copying has begun.
 ///
-/// @deprecated the engine delivers an edit in one write, and each node compares its own digest
+/// @deprecated the engine updates the ConfigMap in one write, and each node compares its own digest
 @Deprecated
 public sealed interface GateStep {
 
   /// Nothing to do: the ConfigMap matches the spec.
   record Idle() implements GateStep {}
 
-  /// Clear the stored list of changed keys, because the edit has reached every node.
+  /// The step that clears the stored list of changed config keys, once the edit has reached every
+  /// node.
   record Forget() implements GateStep {}
 
-  /// The edit has to wait.
+  /// The `configMap` edit has to wait.
   ///
   /// @param why the cause, as a message
   /// @param release the remedy; empty if the wait ends by itself
@@ -29,10 +30,11 @@ public sealed interface GateStep {
     }
   }
 
-  /// Annotate the ConfigMap as about to change, so that delivery resumes after an operator restart.
+  /// The step that annotates the ConfigMap as about to change, so that the update resumes after an
+  /// operator restart.
   record Open() implements GateStep {}
 
-  /// Store the list of config keys that the edit changes.
+  /// The step that stores which config keys a `configMap` edit changes.
   ///
   /// @param keys the keys stored earlier, plus the newly changed ones
   record Remember(SortedSet<String> keys) implements GateStep {
@@ -41,14 +43,14 @@ public sealed interface GateStep {
     }
   }
 
-  /// Move these nodes back to `config`.
+  /// The step that moves these nodes back to the `config` stage.
   record Reset(List<String> nodes) implements GateStep {
     public Reset {
       nodes = List.copyOf(nodes);
     }
   }
 
-  /// Replace the ConfigMap's data, now that all nodes are back at `config`.
+  /// The step that replaces the ConfigMap's data, once all nodes are back at the `config` stage.
   record Deliver(SortedSet<String> keys) implements GateStep {
     public Deliver {
       keys = new TreeSet<>(keys);
@@ -104,8 +106,9 @@ public sealed interface GateStep {
         : held(facts, node -> !node.done() || node.atWork(), "the package is not complete on", "");
   }
 
-  /// Continues a delivery without rechecking its start conditions, which may no longer hold: an
-  /// erroring node allows a delivery to start, but the delivery's reset then clears that error.
+  /// Continues an update of the ConfigMap without rechecking its start conditions, which may no
+  /// longer hold: an erroring node allows an update to start, but resetting that node then clears
+  /// the error.
   private static GateStep opened(Facts facts) {
     if (facts.difference().isEmpty()) {
       return new Deliver(facts.difference()); // the edit was reverted, which ends its rollout

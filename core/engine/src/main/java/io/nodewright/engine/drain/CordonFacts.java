@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /// Who has cordoned a node, from the point of view of one NodeWright.
 ///
-/// @param own whether this NodeWright's `cordon_<nw>` annotation is present
+/// @param own whether this NodeWright's `cordon_<name>` annotation is present
 /// @param others the other NodeWrights that have such an annotation, including deleted ones
 /// @param persistent whether the annotation `runtimeRequiredCordon` is present
 /// @param claims other field managers that own `spec.unschedulable`

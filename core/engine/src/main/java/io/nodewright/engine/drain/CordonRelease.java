@@ -11,7 +11,7 @@ public sealed interface CordonRelease {
 
   /// Remove the NodeWright's annotation, but leave the node cordoned for its other owners.
   ///
-  /// @param heldBy those owners, for messages, such as `cordon_<nw>` or `field manager <name>`
+  /// @param heldBy those owners, for messages, such as `cordon_<name>` or `field manager <name>`
   record Leave(List<String> heldBy) implements CordonRelease {
     public Leave {
       heldBy = List.copyOf(heldBy);

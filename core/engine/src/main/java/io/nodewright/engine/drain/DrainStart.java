@@ -6,7 +6,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// Reads and writes the annotation `drainStart_<nw>`, an RFC 3339 time in UTC.
+/// Reads and writes the annotation `drainStart_<name>`, an RFC 3339 time in UTC.
 public final class DrainStart {
 
   private static final int MIN_LENGTH = "2026-01-01T00:00Z".length();

@@ -107,8 +107,8 @@ public sealed interface DrainStep {
 
   /// The observed state of a node's drain.
   ///
-  /// @param startText the `drainStart_<nw>` annotation, which may be absent or invalid
-  /// @param recorded the blockers in this NodeWright's `drainBlocked_<nw>` annotation
+  /// @param startText the `drainStart_<name>` annotation, which may be absent or invalid
+  /// @param recorded the blockers in this NodeWright's `drainBlocked_<name>` annotation
   /// @param refused unsuccessful evictions on this node, by any NodeWright
   record Facts(
       Collection<PodView> pods,

@@ -2,20 +2,21 @@ package io.nodewright.engine.drain;
 
 import java.util.List;
 
-/// A node's progress towards being "quiet", or ready for an interrupt: cordoned, free of protected
-/// pods, and drained. Each step starts only once the previous one is observed in the cluster.
+/// A node's progress towards being ready for an interrupt ("quiet"): cordoned, free of
+/// `podNonInterruptLabels` pods, and drained. Each step starts only once the previous one is
+/// observed in the cluster.
 public sealed interface QuietStep {
 
-  /// The cordon, or this NodeWright's cordon annotation, is not stored yet.
+  /// The drain waits until the cordon, and this NodeWright's cordon annotation, are stored.
   record Cordons(CordonStep step) implements QuietStep {}
 
-  /// The node's pods have not been listed yet, so the node must not be assumed to be empty.
+  /// The drain waits until the node's pods have been listed, because the node may not be empty.
   record Unseen() implements QuietStep {}
 
   /// The node runs an operator pod, so the drain waits for a fallback replica of the operator.
   record AwaitsFallbackReplica() implements QuietStep {}
 
-  /// Protected pods are still running on the node.
+  /// The drain waits for pods that match `podNonInterruptLabels`.
   record Held(List<PodRef> by) implements QuietStep {
     public Held {
       by = List.copyOf(by);

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The workloads of the whole cluster, in just enough detail to order nodes. Drains never rely on
-/// it.
+/// The workload pods of the whole cluster, in just enough detail for `nodeOrder: LeastDisruptive`.
+/// Drains use their own pod watches instead.
 ///
 /// @param listed whether the first list has completed; until then the rest is incomplete
 /// @param onNodes the pods by node name; the caller must not modify it afterwards

@@ -17,7 +17,7 @@ public record DriftFinding(
     NOT_CHECKED("NotChecked"),
     /// The check could not run, or is overdue.
     UNKNOWN("CheckFailed"),
-    /// A repair is running, or waits for its turn.
+    /// A repair is running, or is waiting to start.
     REPAIRING("Repairing"),
     DRIFTED("DriftDetected"),
     REPAIRS_EXHAUSTED("RepairsExhausted");

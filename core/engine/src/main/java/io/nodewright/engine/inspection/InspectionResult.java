@@ -16,8 +16,8 @@ public record InspectionResult(
   public static final InspectionResult NONE =
       new InspectionResult("", InspectionOutcome.NONE, Instant.EPOCH, Instant.EPOCH, "");
 
-  /// Hashes what a result depends on. It leaves out the operator's agent image, so that an operator
-  /// upgrade invalidates no result.
+  /// Hashes the package fields that an inspection's result depends on. The operator's agent image
+  /// is left out, so that results stay valid across an operator upgrade.
   public static String hash(Inspection inspection, PackageSpec spec) {
     Fingerprint hash = new Fingerprint();
     hash.add(spec.ref().key());
@@ -31,7 +31,8 @@ public record InspectionResult(
     return hash.hex();
   }
 
-  /// The result that follows this one. Its time always differs, because it identifies the next Job.
+  /// The next result of the same inspection. Its time always differs from this one's, because the
+  /// ID of the next inspection Job is derived from that time.
   public InspectionResult next(String hash, InspectionOutcome found, String text, Instant now) {
     Instant second = now.truncatedTo(ChronoUnit.SECONDS);
     Instant time = second.equals(at) ? second.plusSeconds(1) : second;

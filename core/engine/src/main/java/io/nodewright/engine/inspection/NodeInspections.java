@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The inspection results of a NodeWright's packages on one node, in the annotation `rollout_<nw>`.
+/// The inspection results of a NodeWright's packages on one node, in the annotation
+/// `rollout_<name>`.
 public record NodeInspections(SortedMap<PackageRef, PackageInspections> packages) {
   public static final NodeInspections NONE = new NodeInspections(new TreeMap<>());
 
@@ -31,7 +32,8 @@ public record NodeInspections(SortedMap<PackageRef, PackageInspections> packages
     return new NodeInspections(all);
   }
 
-  /// What a node keeps when it is deselected: only the answers that make it owe an interrupt.
+  /// The results to keep when the node is deselected: only the `needs-interrupt` answers that
+  /// require an interrupt.
   public NodeInspections released() {
     SortedMap<PackageRef, PackageInspections> kept = new TreeMap<>(packages);
     kept.values().removeIf(each -> !each.interruptRequired());
@@ -42,7 +44,8 @@ public record NodeInspections(SortedMap<PackageRef, PackageInspections> packages
     return new NodeInspections(kept);
   }
 
-  /// The only part that decides whether the node is complete.
+  /// The packages that have drifted and may be repaired. No other inspection result affects whether
+  /// the node is complete.
   public List<PackageRef> repairable() {
     return isEmpty()
         ? List.of()

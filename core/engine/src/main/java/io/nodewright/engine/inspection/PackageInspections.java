@@ -44,7 +44,8 @@ public record PackageInspections(
         : InspectionResult.NONE;
   }
 
-  /// Whether the latest first answer of the `needs-interrupt` step was `interrupt`.
+  /// Whether the `needs-interrupt` step answered `interrupt` when it last ran ahead of the
+  /// package's stages.
   public boolean interruptRequired() {
     return latest(Inspection.NEEDS_INTERRUPT).outcome() == InspectionOutcome.INTERRUPT;
   }
@@ -54,7 +55,8 @@ public record PackageInspections(
     return latest(Inspection.RECHECK).outcome() == InspectionOutcome.DRIFTED;
   }
 
-  /// Whether a repair may start. An edit does not change that, because it may run only `config`.
+  /// Whether the package has drifted and a repair may start. This stays true after a config edit,
+  /// because the `config` stage alone may not fix the drift.
   public boolean repairable() {
     return drifted()
         && !latest(Inspection.RECHECK).specHash().isEmpty()
@@ -62,8 +64,8 @@ public record PackageInspections(
         && !repairs.exhausted();
   }
 
-  /// A copy for a package that has run since its recheck. Drift stays, but matches no spec, so that
-  /// the next check is due at once.
+  /// A copy with the recheck result invalidated, for a package that has run since. A finding of
+  /// drift is kept with an empty spec hash, which makes the next recheck due at once.
   public PackageInspections withRecheckExpired() {
     InspectionResult last = latest(Inspection.RECHECK);
     return drifted()
@@ -83,7 +85,8 @@ public record PackageInspections(
     return toBuilder().repairs(changed).build();
   }
 
-  /// A copy without these results. The pulled images go with the preflight's.
+  /// A copy without the results of these inspections. Dropping the preflight also drops
+  /// [#pulledImages].
   public PackageInspections without(Inspection... inspections) {
     SortedMap<Inspection, InspectionResult> all = new TreeMap<>(results);
     Stream.of(inspections).forEach(all::remove);

@@ -27,7 +27,7 @@ public sealed interface InterruptGroup {
 
   /// All packages are ready.
   ///
-  /// @param host the one package that the shared Job is created for
+  /// @param host the one package (not the machine) that the shared Job is created for
   /// @param covers all packages in the group, including `host`; fixed once the Job is created
   record Ready(Interrupt.Of interrupt, PackageRef host, SortedSet<PackageRef> covers)
       implements InterruptGroup {

@@ -3,8 +3,8 @@ package io.nodewright.engine.interrupt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageRef;
 
-/// A member of an [InterruptGroup]: a package that needs the interrupt `owed`, and may share one
-/// Job with other packages on its node.
+/// A package that needs the interrupt `owed` on a node, and may share one Job with the other
+/// packages of its [InterruptGroup].
 public record Member(PackageRef ref, Interrupt.Of owed, Standing standing) {
 
   /// A package's progress towards the interrupt.

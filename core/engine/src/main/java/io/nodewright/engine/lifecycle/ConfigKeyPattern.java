@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /// matches any sequence of characters.
 public final class ConfigKeyPattern {
 
-  /// No ConfigMap key can start with this, because of the colon.
+  /// The prefix of the keys from [#ofVersion]. No real ConfigMap key can start with it, because of
+  /// the colon.
   private static final String VERSION_PREFIX = "version:";
 
   private static final String EXCEPT_PREFIX = "except:";
@@ -20,8 +21,9 @@ public final class ConfigKeyPattern {
     return patterns.isEmpty() ? "*" : EXCEPT_PREFIX + String.join(",", new TreeSet<>(patterns));
   }
 
-  /// The key that counts as changed when a rollback takes this version off a host. The version's
-  /// interrupt is then owed like a config interrupt. No wildcard matches the key.
+  /// A synthetic config key that counts as changed when a rollback removes this version from a
+  /// host. The version's interrupt is then tracked like a config interrupt. No wildcard matches the
+  /// key.
   public static String ofVersion(String version) {
     return VERSION_PREFIX + version;
   }

@@ -5,12 +5,12 @@ import java.util.stream.Stream;
 
 /// A Job that examines a package on a host without changing the host.
 public enum Inspection {
-  /// The Job runs a stage or an interrupt instead.
+  /// Not an inspection: the Job runs a stage or an interrupt.
   NONE(""),
   PREFLIGHT("preflight"),
   /// The `needs-interrupt` step, before the first stage.
   NEEDS_INTERRUPT("needs-interrupt"),
-  /// The same step, after `config`.
+  /// The `needs-interrupt` step again, after `config`.
   STILL_NEEDS_INTERRUPT("still-needs-interrupt"),
   RECHECK("recheck");
 

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /// @param initContainers the names of the init containers, in order
 /// @param env the package's environment in order, without the variables that the operator adds
 /// @param resources those of the init containers
-/// @param inspectionId identifies the question that an inspection answers; empty for other Jobs
+/// @param inspectionId tells a current inspection Job from an outdated one; empty for other Jobs
 public record JobTemplate(
     List<String> initContainers,
     String packageImage,

@@ -93,7 +93,8 @@ public sealed interface NextStage {
     };
   }
 
-  /// A repair owes every interrupt of the package, because any of its files may have drifted.
+  /// The record that starts a drift repair. All of the package's interrupts become pending, because
+  /// any of its files may have drifted.
   private static PackageRecord repair(PackageRecord entry, PackageSpec spec) {
     PackageRecord again =
         entry.movedTo(Stage.APPLY, spec).withInterruptPending(declaresInterrupt(spec));

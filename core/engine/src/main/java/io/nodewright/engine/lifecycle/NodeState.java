@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The parsed annotation `nodeState_<nw>`: a node's package records for one NodeWright, or why they
-/// cannot be read.
+/// The parsed annotation `nodeState_<name>`: a node's package records for one NodeWright, or why
+/// they cannot be read.
 public sealed interface NodeState {
 
   /// No records. Both an absent annotation and `{}` parse to this.

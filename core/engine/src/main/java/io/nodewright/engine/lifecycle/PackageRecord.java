@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/// The state of one package version on a node: one entry in the annotation `nodeState_<nw>`.
+/// The state of one package version on a node: one entry in the annotation `nodeState_<name>`.
 ///
 /// @param image the image from the spec, without tag or digest
 /// @param containerSha the digest that the recorded run was pinned to; empty if none
@@ -179,8 +179,8 @@ public record PackageRecord(
     return spec.interrupting(keys);
   }
 
-  /// The changed keys that `next` inherits when it replaces this record. In a rollback, they
-  /// include the versions that leave the host.
+  /// The changed config keys that `next` inherits when it replaces this record. In a rollback, they
+  /// include a [ConfigKeyPattern#ofVersion] key for each version that is removed.
   public SortedSet<String> keysOwedBy(PackageSpec next) {
     SortedSet<String> keys =
         next.interrupting(

@@ -50,7 +50,7 @@ public record PackageSpec(
     REPLACE
   }
 
-  /// A package without inspections, which no rollback undoes.
+  /// Creates a package that has no inspections and is not being rolled back.
   public PackageSpec(
       PackageRef ref,
       String image,

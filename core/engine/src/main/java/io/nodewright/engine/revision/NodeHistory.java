@@ -5,14 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A node's latest runs for one NodeWright, oldest first. It is part of the annotation
-/// `rollout_<nw>`, so it outlives events, Jobs and the status.
+/// A node's latest [NodeRun]s for one NodeWright, one per rollout, oldest first. It is part of the
+/// annotation `rollout_<name>`, so it outlives events, Jobs and the status.
 public record NodeHistory(List<NodeRun> runs) {
   public static final NodeHistory NONE = new NodeHistory(List.of());
 
   private static final int MAX_RUNS = 10;
 
-  /// The approximate size above which old runs are dropped. Every Node watcher receives them.
+  /// The approximate size above which old runs are dropped. It is small, because every client that
+  /// watches Nodes receives the history.
   private static final int MAX_CHARS = 2048;
 
   private static final int CHARS_PER_RUN = 160;
@@ -71,8 +72,8 @@ public record NodeHistory(List<NodeRun> runs) {
         || runs.stream().mapToInt(NodeHistory::chars).sum() > MAX_CHARS / 2;
   }
 
-  /// Whether both have the same stages and results, regardless of timing and of the packages'
-  /// order.
+  /// Whether both histories have the same stages and results, regardless of timing and of the
+  /// packages' order.
   public boolean sameWork(NodeHistory other) {
     if (runs.size() != other.runs.size()) {
       return false;

@@ -89,9 +89,9 @@ public record Revisions(List<RevisionView> all) {
     return all.stream().anyMatch(each -> each.state().result() == RevisionState.Result.ROLLED_BACK);
   }
 
-  /// The package versions that a rollback has yet to undo if a host still has them, latest first.
-  /// Only a rollback can downgrade or drop a package with `uninstall.enabled` without uninstalling
-  /// it first, so this holds even if the operator never saw the rollback.
+  /// The package versions that an earlier rollback may not have removed from every host, latest
+  /// first. A package with `uninstall.enabled` that was downgraded or dropped without an uninstall
+  /// is included even if no rollback was recorded, because only a rollback permits such an edit.
   public List<PackageSpec> leftToUndo(SortedMap<String, PackageSpec> wanted) {
     List<PackageSpec> left = new ArrayList<>();
     Set<String> seen = new TreeSet<>();
@@ -102,7 +102,8 @@ public record Revisions(List<RevisionView> all) {
         PackageSpec now = wanted.get(spec.name());
         boolean latest = seen.add(now == null ? spec.name() : spec.ref().key());
         boolean owesUninstall = spec.uninstallEnabled() && !spec.uninstallApply();
-        // A rollback also goes past the versions before the one that it undoes.
+        // Once a version is rolled back, the versions between it and the spec's are rolled back
+        // too.
         boolean intermediate = undone.contains(spec.name());
         if (now == null
             ? intermediate || (latest && owesUninstall)

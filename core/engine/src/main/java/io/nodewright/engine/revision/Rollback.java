@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /// Whether a NodeWright's nodes are returning to an earlier revision, and what they must undo.
 ///
-/// @param abandoned the packages of the revisions to undo, latest first. With [Kind#NONE], those
-///   that an earlier rollback may not have removed from every host.
+/// @param abandoned the packages of the revisions to undo, latest first. With [Kind#NONE], the
+///   packages that an earlier rollback may not have removed from every host.
 public record Rollback(Kind kind, List<PackageSpec> abandoned) {
   public static final Rollback NONE = new Rollback(Kind.NONE, List.of());
 
@@ -28,7 +28,8 @@ public record Rollback(Kind kind, List<PackageSpec> abandoned) {
     return kind != Kind.NONE;
   }
 
-  /// Whether hosts may have to undo a version, in a rollback or after an edit has ended one.
+  /// Whether hosts may have a rolled-back version to remove, during a rollback or after a spec edit
+  /// has ended one early.
   public boolean undoes() {
     return active() || !abandoned.isEmpty();
   }
@@ -37,7 +38,7 @@ public record Rollback(Kind kind, List<PackageSpec> abandoned) {
     return kind == Kind.AUTOMATIC;
   }
 
-  /// The latest abandoned definition of this package version.
+  /// The latest definition of this package version among the revisions that are rolled back.
   public Optional<PackageSpec> definition(PackageRef ref) {
     return abandoned.stream().filter(each -> each.ref().equals(ref)).findFirst();
   }

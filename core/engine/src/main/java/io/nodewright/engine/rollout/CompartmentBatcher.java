@@ -28,7 +28,7 @@ final class CompartmentBatcher {
   private final List<Integer> progressing = new ArrayList<>();
   private boolean waiting;
 
-  /// @param running members that may run stages
+  /// @param running batch members that may run stages
   /// @param picked nodes that joined the batch in this reconcile
   /// @param hold why nothing proceeds, if the budget is the cause
   record Result(
@@ -133,7 +133,8 @@ final class CompartmentBatcher {
     }
   }
 
-  /// Nodes that hold a slot come first, because only their progress frees one.
+  /// The order in which batch members resume. Nodes that hold a slot come first, because only their
+  /// progress frees one.
   private Comparator<Integer> resumeOrder(BitSet current) {
     return Comparator.comparing((Integer node) -> !disruption(node).holdsSlot())
         .thenComparing(node -> disruption(node).cordon() != Disruption.Cordon.PENDING)
@@ -166,8 +167,8 @@ final class CompartmentBatcher {
     return evaluation.state();
   }
 
-  /// Fills the free slots with waiting nodes. Members that cannot proceed and hold no slot leave
-  /// the batch.
+  /// Fills the free slots with waiting nodes. Nodes that cannot proceed and hold no slot leave the
+  /// batch.
   private BatchState admit(BatchState state, int maxJoining) {
     waiting |= population.stream().anyMatch(this::candidate);
     next(Math.min(maxJoining, slots.free(size(state) - strayPods()))).stream()
@@ -186,7 +187,8 @@ final class CompartmentBatcher {
     return state.withMembers(inBatch);
   }
 
-  /// The nodes to start: the urgent ones, then those that the picker chooses.
+  /// The nodes to start: first the urgent ones, such as failed nodes in a rollback, then those that
+  /// the [NodePicker] chooses.
   private List<Integer> next(int free) {
     List<Integer> next = new ArrayList<>();
     candidates(true).limit(free).forEach(next::add);
@@ -202,7 +204,9 @@ final class CompartmentBatcher {
         .filter(node -> candidate(node) && scope.value(node).urgent() == urgent);
   }
 
-  /// With no batch to keep open, a node with a stray pod takes a slot instead.
+  /// With `strategy: Rolling`, the number of slots to set aside for nodes that may still run the
+  /// pod of a deleted Job. With batches this is 0, because such a node delays the next batch
+  /// instead.
   private int strayPods() {
     return rolling
         ? (int)

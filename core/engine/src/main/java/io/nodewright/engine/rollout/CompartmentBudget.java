@@ -17,7 +17,8 @@ final class CompartmentBudget {
   private int taken;
   private int cordoned;
 
-  /// @param population the compartment's nodes, by index in `scope`
+  /// @param population the compartment's nodes, as indexes into `scope`, which has all selected
+  ///   nodes
   /// @param departed nodes that stopped matching the selector while they were disrupted
   /// @param failuresExempt whether erroring nodes take no slot, because `failureThreshold` applies
   CompartmentBudget(
@@ -50,7 +51,7 @@ final class CompartmentBudget {
     return failuresExempt && node.outcome() == RolloutNode.Outcome.ERRORING;
   }
 
-  /// Gives a member a slot, unless it has one.
+  /// Gives a batch member a slot, unless it has one.
   ///
   /// @return whether the member may run
   boolean claim(int index, int limit) {

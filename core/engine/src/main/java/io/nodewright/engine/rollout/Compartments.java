@@ -79,7 +79,7 @@ public final class Compartments {
   /// Assigns each node to a compartment. A member of a running batch stays in that batch's
   /// compartment.
   ///
-  /// @param labels the labels of each node in scope, by node name
+  /// @param labels the labels of each selected node, by node name
   /// @param stays the compartment of each member of a running batch, by node name
   /// @return the compartment of each node
   public ByName<String> assign(
@@ -90,7 +90,7 @@ public final class Compartments {
   /// Like [#assign(SortedMap, SortedMap)], but matches selectors with `selection` instead of
   /// reading labels.
   ///
-  /// @param scope the nodes in scope, by name
+  /// @param scope the selected nodes, by name
   public ByName<String> assign(
       ByName<?> scope, Selection selection, SortedMap<String, String> stays) {
     List<CompartmentMatches> ranked = new ArrayList<>();

@@ -28,8 +28,8 @@ public record Membership(
     batches = Collections.unmodifiableSortedMap(new TreeMap<>(batches));
   }
 
-  /// The node's order number; 0 if it is not a member. If none is stored, it is `orderOffset` plus
-  /// the node's rank by join time and name.
+  /// The node's position in the rollout; 0 if it has not joined. If none is stored, it is
+  /// `orderOffset` plus the node's rank by join time and name.
   public int orderOf(String node) {
     Integer pinned = order.get(node);
     if (pinned != null) {
@@ -49,7 +49,7 @@ public record Membership(
     return orderOffset + before;
   }
 
-  /// A copy in which each compartment starts again at its first batch. Members stay members.
+  /// A copy in which each compartment starts again at its first batch. No node leaves the rollout.
   public Membership withBatchesReset() {
     SortedMap<String, BatchState> reset = new TreeMap<>();
     batches.forEach(
@@ -57,7 +57,8 @@ public record Membership(
     return new Membership(pickedAt, orderOffset, order, reset);
   }
 
-  /// A copy with the members renumbered from 0, by join time and name.
+  /// A copy in which the nodes' positions in the rollout are renumbered from 0, by join time and
+  /// name.
   public Membership withOrderRestarted() {
     List<Map.Entry<String, Instant>> members = new ArrayList<>(pickedAt.entrySet());
     members.sort(Map.Entry.comparingByValue()); // the sort is stable, so ties stay in name order

@@ -14,10 +14,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The mutable form of [Membership] during a reconcile: the nodes that have joined the rollout,
-/// with their join times and order numbers. Nodes are identified by their index in the scope.
+/// with their join times and order numbers. Nodes are identified by their index in `scope`, which
+/// has all selected nodes.
 final class MutableMembership {
 
-  /// The bytes that a member takes in the status besides its name: time, number and punctuation.
+  /// The bytes that a batch member takes in the status besides its name: time, number and
+  /// punctuation.
   private static final int ENTRY_BYTES = 32;
 
   private final ByName<RolloutNode> scope;
@@ -51,8 +53,8 @@ final class MutableMembership {
             .sum();
   }
 
-  /// Removes the members that are complete, deleted or deselected. Each raises the order offset, so
-  /// that later members do not reuse its order number.
+  /// Removes the batch members that are complete, deleted or deselected. Each raises the order
+  /// offset, so that later nodes do not reuse its position in the rollout.
   void drop() {
     ByName.Builder<Instant> kept = new ByName.Builder<>(pickedAt.size());
     int[] found = scope.eachPlaceOf(pickedAt);
@@ -68,8 +70,8 @@ final class MutableMembership {
     }
     pickedAt = kept.build();
     order = onlyMembers(order);
-    // Add no member until 10% of `maxBytes` is free. Otherwise each member that leaves a full
-    // status would be replaced at once, at the cost of a megabyte write per node.
+    // Add no node until 10% of `maxBytes` is free. Otherwise each node that leaves a full status
+    // would be replaced at once, at the cost of a megabyte write per node.
     nearlyFull = bytes > maxBytes * 9 / 10;
   }
 
@@ -84,8 +86,8 @@ final class MutableMembership {
     return kept.build();
   }
 
-  /// Adds as members the nodes that have a Job, a pending health check or this NodeWright's cordon,
-  /// because they already use the budget.
+  /// Adds to the rollout the nodes that have a Job, a pending health check or this NodeWright's
+  /// cordon, because they already use the budget.
   void adoptWorking() {
     for (int node = 0; node < scope.size(); node++) {
       if ((scope.value(node).work() == RolloutNode.Work.JOB
@@ -98,8 +100,8 @@ final class MutableMembership {
     add(adopted);
   }
 
-  /// Adds members with consecutive order numbers. They share one join time, which is later than
-  /// that of any earlier batch.
+  /// Adds nodes to the rollout, in consecutive positions. They share one join time, which is later
+  /// than that of any earlier batch.
   void add(SortedSet<String> nodes) {
     if (nodes.isEmpty()) {
       return;
@@ -107,7 +109,8 @@ final class MutableMembership {
     Instant time = now.truncatedTo(ChronoUnit.SECONDS);
     Instant latest = pickedAt.values().stream().max(Comparator.naturalOrder()).orElse(Instant.MIN);
     if (!time.isAfter(latest)) {
-      // Without batches, nodes join several times a second, and the time would run ahead.
+      // Give each batch a later join time than the last. With `strategy: Rolling`, reuse the time
+      // instead: nodes can join several times a second, so it would run ahead of the clock.
       time = rolling ? latest : latest.plusSeconds(1);
     }
     SortedMap<String, Instant> picked = new TreeMap<>(pickedAt);
@@ -123,7 +126,7 @@ final class MutableMembership {
     pickedAt = ByName.copyOf(picked);
   }
 
-  /// Reserves room in the status for a new member; false if there is none.
+  /// Reserves room in the status for a new batch member; false if there is none.
   boolean reserve(int node) {
     bytes += memberBytes(scope.name(node)) + batchBytes(scope.name(node));
     return !nearlyFull && bytes <= maxBytes;
@@ -152,7 +155,7 @@ final class MutableMembership {
     return both.cardinality();
   }
 
-  /// When the node joined the rollout; [Instant#MAX] if it is not a member.
+  /// When the node joined the rollout; [Instant#MAX] if it has not.
   Instant pickedAt(int node) {
     return Objects.requireNonNullElse(pickedByNode[node], Instant.MAX);
   }

@@ -3,7 +3,8 @@ package io.nodewright.engine.rollout;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Chooses the nodes of one compartment that start next. Nodes are indexes into the scope.
+/// Chooses the nodes of one compartment that start next. Nodes are identified by their index among
+/// the selected nodes, in name order.
 @FunctionalInterface
 public interface NodePicker {
   NodePicker BY_NAME = (waiting, _, free) -> waiting.limit(free).boxed().toList();

@@ -55,7 +55,7 @@ public final class Rollout {
 
   /// Runs the algorithm once.
   ///
-  /// @param scope the nodes in scope, by name
+  /// @param scope the selected nodes, by name
   /// @param ignoreStops whether stopped compartments continue, as they do while the NodeWright is
   ///   being deleted
   public static RolloutStep step(
@@ -87,7 +87,7 @@ public final class Rollout {
         membership, compartments, scope, selection, List.of(), Long.MAX_VALUE, ignoreStops, now);
   }
 
-  /// Runs the algorithm once, with nodes outside the scope that still count against the budget.
+  /// Runs the algorithm once, with deselected nodes that still count against the budget.
   ///
   /// @param departed nodes that stopped matching the selector while disrupted. Their labels no
   ///   longer identify their compartment, so they take a slot in every compartment.
@@ -161,7 +161,8 @@ public final class Rollout {
     SortedMap<String, BitSet> populations = populations(compartmentOf);
     List<CompartmentSpec> specs = new ArrayList<>(compartments.byName().values());
     if (controls.maxJoining() < Integer.MAX_VALUE) {
-      // Named compartments get the few places first, because one of them may hold the canaries.
+      // When only a few nodes may join, as under `pauseAt`, serve the default compartment last,
+      // because users may have put their canary nodes in a named one.
       specs.sort(Comparator.comparing(spec -> spec.name().equals(CompartmentSpec.DEFAULT)));
     }
     for (CompartmentSpec spec : specs) {

@@ -15,7 +15,7 @@ public record RolloutNode(
     Work work,
     Disruption disruption,
     boolean urgent) {
-  /// A node that takes its turn in name order.
+  /// Creates a node that is not `urgent`.
   public RolloutNode(
       SortedMap<String, String> labels,
       Outcome outcome,
@@ -49,8 +49,8 @@ public record RolloutNode(
     STRAY_POD
   }
 
-  /// Whether the node has a stray pod, which keeps the batch open although the node is not a
-  /// member.
+  /// Whether the node has only a pod whose Job was deleted. Such a node delays the next batch,
+  /// although it is not in the current one.
   boolean hasStrayPod() {
     return eligible && work == Work.STRAY_POD;
   }

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 
 /// The result of one run of the batch algorithm.
 ///
-/// @param running members that may run stages, once their membership is stored
-/// @param admitted nodes that became members in this step
-/// @param compartmentOf the compartment of each node in scope
+/// @param running batch members that may run stages, once the stored status lists them
+/// @param admitted nodes that joined a batch in this step
+/// @param compartmentOf the compartment of each selected node
 /// @param holds the compartments whose budget is exhausted
 public record RolloutStep(
     Membership membership,

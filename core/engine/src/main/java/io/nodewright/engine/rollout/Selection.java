@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
 
-/// Matches label selectors against the nodes in scope.
+/// Matches label selectors against the nodes that a NodeWright selects.
 @FunctionalInterface
 public interface Selection {
 

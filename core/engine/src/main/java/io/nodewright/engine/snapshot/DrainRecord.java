@@ -3,7 +3,7 @@ package io.nodewright.engine.snapshot;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The stored state of a node's drain: the field `drain` in the annotation `rollout_<nw>`.
+/// The stored state of a node's drain: the field `drain` in the annotation `rollout_<name>`.
 ///
 /// @param serving whether the node was in service before its drain. Without this, a drained node
 ///   would be mistaken for a new, empty one, which is exempt from MaintenancePolicies.

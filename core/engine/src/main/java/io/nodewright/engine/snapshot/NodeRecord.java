@@ -12,18 +12,18 @@ import java.util.SortedMap;
 /// One NodeWright's annotations and labels on a node. The raw text is kept, so that a patch can
 /// test it as a precondition. A missing key has the text [#ABSENT].
 ///
-/// @param state the parsed annotation `nodeState_<nw>`
-/// @param statusText the annotation `status_<nw>`
-/// @param statusLabel the label `status_<nw>`
-/// @param versionText the annotation `version_<nw>`
-/// @param cordonText the annotation `cordon_<nw>`; only its presence matters
-/// @param drainStartText the annotation `drainStart_<nw>`
-/// @param drainBlockedText the annotation `drainBlocked_<nw>`
-/// @param rebootedText the annotation `rebooted_<nw>`
+/// @param state the parsed annotation `nodeState_<name>`
+/// @param statusText the annotation `status_<name>`
+/// @param statusLabel the label `status_<name>`
+/// @param versionText the annotation `version_<name>`
+/// @param cordonText the annotation `cordon_<name>`; only its presence matters
+/// @param drainStartText the annotation `drainStart_<name>`
+/// @param drainBlockedText the annotation `drainBlocked_<name>`
+/// @param rebootedText the annotation `rebooted_<name>`
 /// @param drainBlocked parsed from `drainBlockedText`; empty if that is absent or invalid
-/// @param managed the annotation `managed_<nw>`, a copy of the package records that survives a
+/// @param managed the annotation `managed_<name>`, a copy of the package records that survives a
 ///   reset
-/// @param rollout the annotation `rollout_<nw>`
+/// @param rollout the annotation `rollout_<name>`
 @RecordBuilder
 @RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record NodeRecord(
@@ -40,7 +40,7 @@ public record NodeRecord(
     ParsedAnnotation<NodeState> managed,
     ParsedAnnotation<RolloutRecord> rollout) {
 
-  /// A record without `managed_<nw>` and `rollout_<nw>`.
+  /// A record without `managed_<name>` and `rollout_<name>`.
   public NodeRecord(
       NodeState state,
       String stateText,
@@ -114,13 +114,13 @@ public record NodeRecord(
     return !equals(NONE);
   }
 
-  /// The package records in `nodeState_<nw>`, including those of earlier versions; none if it is
+  /// The package records in `nodeState_<name>`, including those of earlier versions; none if it is
   /// unreadable.
   public SortedMap<PackageRef, PackageRecord> entries() {
     return NodeState.entriesOf(state);
   }
 
-  /// The package records in `managed_<nw>`; none if it is unreadable.
+  /// The package records in `managed_<name>`; none if it is unreadable.
   public SortedMap<PackageRef, PackageRecord> managedEntries() {
     return NodeState.entriesOf(managed.value());
   }

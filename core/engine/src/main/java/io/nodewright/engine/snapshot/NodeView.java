@@ -144,7 +144,8 @@ public record NodeView(
     conditions = ByName.copyOf(conditions);
   }
 
-  /// A node without a persistent cordon. It counts as new if `records` is empty.
+  /// Creates a node without the annotation `runtimeRequiredCordon`. It counts as new if `records`
+  /// is empty.
   public NodeView(
       String name,
       String uid,
@@ -242,7 +243,7 @@ public record NodeView(
         && marks.equals(other.marks);
   }
 
-  /// The conditions `<nw>/NotReady` and `<nw>/Erroring` of a node.
+  /// The conditions `<name>/NotReady` and `<name>/Erroring` of a node.
   ///
   /// @param present whether the node has both
   /// @param notReadySince the last transition time of `NotReady`

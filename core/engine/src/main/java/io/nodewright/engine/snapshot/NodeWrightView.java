@@ -191,8 +191,10 @@ public record NodeWrightView(
         .build();
   }
 
-  /// Holds all work, so that the failed revision does not resume. A deletion continues with the
-  /// spec's packages, because a foreground deletion removes the revisions first.
+  /// The view to use if the revision to roll back to no longer exists. It reports a spec problem,
+  /// which stops all work, so that the failed revision does not resume. A NodeWright that is being
+  /// deleted continues with the spec's packages, because a foreground deletion removes the
+  /// revisions first.
   private NodeWrightView withoutRollbackTarget() {
     if (deleting) {
       return this;

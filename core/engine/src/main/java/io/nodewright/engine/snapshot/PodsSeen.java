@@ -23,7 +23,7 @@ public record PodsSeen(
     SortedMap<String, List<Refused>> refused,
     Workloads workloads) {
 
-  /// Pods without the workloads by which nodes are ordered.
+  /// Creates an instance without the cluster-wide [#workloads].
   public PodsSeen(
       SortedMap<String, List<PodView>> onNodes,
       SortedMap<String, Guarded> guarded,

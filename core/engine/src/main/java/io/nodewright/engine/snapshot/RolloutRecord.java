@@ -7,13 +7,14 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The annotation `rollout_<nw>`: a node's state in a NodeWright's rollout. It is separate from the
-/// package records because it differs on each node, whereas most nodes have identical records.
+/// The annotation `rollout_<name>`: a node's state in a NodeWright's rollout. It is separate from
+/// the package records because it differs on each node, whereas most nodes have identical records.
 ///
 /// @param orders the node's `SKYHOOK_NODE_ORDER` by package name
 /// @param orderKept whether `orders` stays valid although a reset cleared the package records
 /// @param batch when the node last joined a batch; [Instant#EPOCH] if not recorded
-/// @param disrupting whether a stage that needs a drained node has started under the present cordon
+/// @param disrupting whether a stage that needs a drained node has started since the node was last
+///   cordoned
 /// @param bootId the last boot ID that `REAPPLY_ON_REBOOT` has handled; empty if none
 public record RolloutRecord(
     SortedMap<String, NodeOrder> orders,

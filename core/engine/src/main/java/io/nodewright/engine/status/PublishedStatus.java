@@ -19,7 +19,7 @@ import java.util.SortedMap;
 /// @param status the overall status; [Status#UNKNOWN] before the first reconcile
 /// @param present whether a status has been stored yet
 /// @param observedGeneration the last generation whose rollout completed; 0 for none
-/// @param nodeStatus the status of each node in scope
+/// @param nodeStatus the status of each selected node
 /// @param nodeState a copy of each node's package records, if they are readable
 /// @param nodesInProgress how many nodes are in progress or erroring
 /// @param completeNodes `<complete>/<selected>`

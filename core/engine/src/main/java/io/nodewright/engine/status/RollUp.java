@@ -8,7 +8,7 @@ import java.util.List;
 /// @param policyMissing whether its DeploymentPolicy does not exist
 /// @param behindBarrier whether it waits for a NodeWright with `sequencing: all` and a lower
 ///   priority number
-/// @param nodes the statuses of the nodes in scope
+/// @param nodes the statuses of the selected nodes
 /// @param everyNodeComplete also true if there are no nodes
 public record RollUp(
     boolean paused,

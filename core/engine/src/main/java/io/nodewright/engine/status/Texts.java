@@ -41,7 +41,7 @@ public final class Texts {
   /// The message of the `Ready` condition.
   ///
   /// @param complete the names of the nodes on which every package is complete
-  /// @param statuses the status of each node in scope
+  /// @param statuses the status of each selected node
   public static String ready(Collection<String> complete, SortedMap<String, Status> statuses) {
     Map<Status, List<String>> buckets = new EnumMap<>(Status.class);
     statuses.forEach(
