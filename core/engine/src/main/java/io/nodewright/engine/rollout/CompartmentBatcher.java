@@ -19,7 +19,7 @@ final class CompartmentBatcher {
   private final BitSet population;
   private final MutableMembership members;
   private final CompartmentBudget slots;
-  private final Tally tally;
+  private final OutcomeCounts tally;
   private final Rollout.Controls controls;
   private final boolean rolling;
   private final SortedSet<String> running = new TreeSet<>();
@@ -150,7 +150,7 @@ final class CompartmentBatcher {
   }
 
   private BatchState evaluate(BitSet current, BatchState state) {
-    Tally batch = tally(current);
+    OutcomeCounts batch = tally(current);
     BatchEvaluation evaluation =
         BatchEvaluation.of(
             spec,
@@ -228,18 +228,19 @@ final class CompartmentBatcher {
     return scope.value(node).disruption();
   }
 
-  private record Tally(int nodes, int complete, int erroring, int blocked) {
+  private record OutcomeCounts(int nodes, int complete, int erroring, int blocked) {
     /// The percentage of the compartment's nodes that are complete or failed.
     int progress() {
       return nodes == 0 ? 0 : (complete + erroring) * 100 / nodes;
     }
 
-    int progressWithout(Tally batch) {
-      return new Tally(nodes, complete - batch.complete, erroring - batch.erroring, 0).progress();
+    int progressWithout(OutcomeCounts batch) {
+      return new OutcomeCounts(nodes, complete - batch.complete, erroring - batch.erroring, 0)
+          .progress();
     }
   }
 
-  private Tally tally(BitSet nodes) {
+  private OutcomeCounts tally(BitSet nodes) {
     int complete = 0;
     int erroring = 0;
     int blocked = 0;
@@ -251,7 +252,7 @@ final class CompartmentBatcher {
         case BLOCKED -> blocked++;
       }
     }
-    return new Tally(nodes.cardinality(), complete, erroring, blocked);
+    return new OutcomeCounts(nodes.cardinality(), complete, erroring, blocked);
   }
 
   private SortedSet<String> names(BitSet nodes) {

@@ -33,9 +33,9 @@ public final class CachingPlanner {
   private final OrderGate order;
   private final CachedNodes cache;
   private final Scope scope;
-  private final List<Entry> entries = new ArrayList<>();
+  private final List<PreparedNode> entries = new ArrayList<>();
 
-  private record Entry(
+  private record PreparedNode(
       NodeContext node,
       RolloutNode rollout,
       @Nullable NodeClass shared,
@@ -69,18 +69,18 @@ public final class CachingPlanner {
         new Scope(context, index, inScope, nodes.build(), representatives.build(), outside);
   }
 
-  private static Entry entry(
+  private static PreparedNode entry(
       NodeContext node, @Nullable NodeClass shared, Cursor<CachedNode> previous) {
     if (shared != null) {
       node.reuseFacts(shared.first().facts());
-      return new Entry(node, shared.rollout(), shared, null);
+      return new PreparedNode(node, shared.rollout(), shared, null);
     }
     CachedNode cached = previous.at(node.name());
     if (cached != null && cached.validFor(node)) {
       node.reuseFacts(cached.facts());
-      return new Entry(node, cached.rollout(), null, cached);
+      return new PreparedNode(node, cached.rollout(), null, cached);
     }
-    return new Entry(node, RolloutNodes.of(node), null, null);
+    return new PreparedNode(node, RolloutNodes.of(node), null, null);
   }
 
   public Scope scope() {
@@ -104,7 +104,7 @@ public final class CachingPlanner {
     InspectionSchedule inspections = new InspectionSchedule(scope, batches);
     Instant deadline = inspections.changesAt();
     for (int i = 0; i < entries.size(); i++) {
-      Entry entry = entries.get(i);
+      PreparedNode entry = entries.get(i);
       NodeAdmission admission =
           inspections.apply(
               entry.node(), limit.apply(entry.node(), batches.admission(i, entry.node())));
@@ -126,7 +126,7 @@ public final class CachingPlanner {
   }
 
   private static NodePlan planIndividually(
-      Entry entry,
+      PreparedNode entry,
       NodeAdmission admission,
       SharedPlanState shared,
       ByName.Builder<CachedNode> reusable) {

@@ -28,7 +28,7 @@ public final class PostponedDrainCheck implements AdmissionCheck {
   private final SortedMap<String, Admission> holds = new TreeMap<>();
 
   /// Identifies a group of nodes that compete for the same slots.
-  private record Queue(String compartment, List<String> policies, boolean controlPlane) {}
+  private record SlotQueue(String compartment, List<String> policies, boolean controlPlane) {}
 
   public PostponedDrainCheck(Scope scope, List<AdmissionCheck> earlier) {
     if (scope.representatives().values().stream()
@@ -36,13 +36,14 @@ public final class PostponedDrainCheck implements AdmissionCheck {
       return;
     }
     ByName<String> compartments = Batches.compartmentOfEachNode(scope);
-    Map<Queue, List<NodeContext>> queues = new TreeMap<>(Comparator.comparing(Queue::toString));
+    Map<SlotQueue, List<NodeContext>> queues =
+        new TreeMap<>(Comparator.comparing(SlotQueue::toString));
     for (int i = 0; i < scope.nodes().size(); i++) {
       NodeContext node = scope.nodes().value(i);
       if (DisruptiveWork.governed(node, scope.representatives().value(i))
           && MaintenanceCheck.readyToStart(node, earlier)) {
-        Queue queue =
-            new Queue(
+        SlotQueue queue =
+            new SlotQueue(
                 compartments.value(i),
                 PolicyExemption.policies(node),
                 ControlPlane.isMember(node.node().labels()));

@@ -30,17 +30,17 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
   /// For each policy, the hold that its first unhealthy node causes.
   private final SortedMap<String, Held> holds = new TreeMap<>();
 
-  private record Failure(NodeView node, String policy, HealthVerification verification) {}
+  private record UnhealthyNode(NodeView node, String policy, HealthVerification verification) {}
 
   public UnhealthyNodeCheck(Scope scope) {
     this.scope = scope;
-    for (Failure each : failures(scope.context())) {
+    for (UnhealthyNode each : failures(scope.context())) {
       holds.computeIfAbsent(each.policy(), _ -> hold(each, scope.context().now()));
     }
   }
 
-  private static List<Failure> failures(ReconcileContext context) {
-    List<Failure> failures = new ArrayList<>();
+  private static List<UnhealthyNode> failures(ReconcileContext context) {
+    List<UnhealthyNode> failures = new ArrayList<>();
     for (NodeView node : context.snapshot().nodes().values()) {
       if (!node.verifications().isEmpty() && !node.ignored()) {
         NodeHealth.of(context, node)
@@ -49,7 +49,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
                 (policy, each) -> {
                   if (!each.failure().isEmpty()
                       && each.state() != HealthVerification.State.TIMED_OUT) {
-                    failures.add(new Failure(node, policy, each));
+                    failures.add(new UnhealthyNode(node, policy, each));
                   }
                 });
       }
@@ -57,7 +57,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
     return failures;
   }
 
-  private static Held hold(Failure failure, Instant now) {
+  private static Held hold(UnhealthyNode failure, Instant now) {
     Instant graceEnds = failure.verification().since().plus(NodeHealth.FAILING_GRACE);
     return new Held(
             Effect.DELAY,

@@ -73,8 +73,8 @@ public final class StatusReport {
     SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
     List<WaitSummary> waits =
         HeldNodes.of(context.view().status()).summarize(verdicts, context.now());
-    Derived derived =
-        new Derived(
+    StatusParts derived =
+        new StatusParts(
             nodes, membership, compartments, waits, new RolloutReport(scope, compartments, waits));
     PublishedStatus status =
         assemble(
@@ -125,7 +125,7 @@ public final class StatusReport {
       int inProgress,
       boolean settled) {}
 
-  private record Derived(
+  private record StatusParts(
       NodeTotals nodes,
       Membership membership,
       SortedMap<String, CompartmentStatus> compartments,
@@ -133,10 +133,11 @@ public final class StatusReport {
       RolloutReport revision) {}
 
   /// @param threshold why a `failureThreshold` has stopped the rollout; empty if none has
-  private PublishedStatus assemble(Derived derived, String threshold, Optional<String> applied) {
+  private PublishedStatus assemble(
+      StatusParts derived, String threshold, Optional<String> applied) {
     NodeTotals nodes = derived.nodes();
     Membership membership = derived.membership();
-    Readiness readiness = new Readiness(context, scope, configDelivery);
+    NodeWrightReadiness readiness = new NodeWrightReadiness(context, scope, configDelivery);
     Status status = readiness.status(nodes.rollUp());
     Conditions conditions =
         new ConditionReport(context, scope, planned.individual())
@@ -159,7 +160,7 @@ public final class StatusReport {
     PackageConditions.addTo(conditions, context, planned.individual());
     BudgetMessages.addTo(conditions, rollout.step().holds());
     String held = HeldNodes.setCondition(conditions, derived.waits());
-    Optional<Readiness.Stall> stall =
+    Optional<NodeWrightReadiness.Stall> stall =
         readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
     readiness.addTo(conditions, stall);
     return new PublishedStatus(

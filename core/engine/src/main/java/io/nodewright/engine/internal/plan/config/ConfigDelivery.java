@@ -45,7 +45,7 @@ public final class ConfigDelivery {
                 .orElseGet(
                     () ->
                         fixesUninstall(spec)
-                            ? new ConfigStep.Deliver()
+                            ? new ConfigStep.ReplaceData()
                             : ConfigStep.of(
                                 delivered, scope.representatives(), marked || immediate())));
       }
@@ -119,7 +119,7 @@ public final class ConfigDelivery {
   public List<Action> actions() {
     List<Action> actions = new ArrayList<>();
     for (PackageSpec spec : context.packages().values()) {
-      if (steps.get(spec.name()) instanceof ConfigStep.Deliver && refused(spec).isEmpty()) {
+      if (steps.get(spec.name()) instanceof ConfigStep.ReplaceData && refused(spec).isEmpty()) {
         actions.add(
             new Action.ReplaceConfigMap(
                 context.configMap(spec.ref()).orElseThrow(), context.view(), spec));
@@ -156,13 +156,13 @@ public final class ConfigDelivery {
               Reason.CONFIG_CHANGE_HELD,
               "changed configMap keys [%s] are held back: %s".formatted(changedKeys(spec), cause),
               remedy);
-      case ConfigStep.Prepare(var nodes) ->
+      case ConfigStep.AwaitConfigDigests(var nodes) ->
           Verdict.onAllNodes(
               spec.name(),
               Reason.CONFIG_CHANGE_OPENING,
               "recording the present config of " + Texts.some(nodes),
               "");
-      case ConfigStep.Deliver _ ->
+      case ConfigStep.ReplaceData _ ->
           refused(spec)
               .map(
                   refusal ->

@@ -27,10 +27,10 @@ sealed interface ConfigStep {
   record Held(String cause, String remedy) implements ConfigStep {}
 
   /// The ConfigMap is updated once these nodes have recorded which config they have.
-  record Prepare(List<String> nodes) implements ConfigStep {}
+  record AwaitConfigDigests(List<String> nodes) implements ConfigStep {}
 
   /// Replace the ConfigMap's data now.
-  record Deliver() implements ConfigStep {}
+  record ReplaceData() implements ConfigStep {}
 
   /// Decides the next step. An edit waits until every node has finished the previous edit, unless
   /// the previous edit is failing or no node has begun it.
@@ -73,7 +73,7 @@ sealed interface ConfigStep {
     // that edit on a node, even on a node that a reset has since removed from the batch.
     List<String> unprepared =
         names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
-    return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
+    return unprepared.isEmpty() ? new ReplaceData() : new AwaitConfigDigests(unprepared);
   }
 
   /// Whether the node's stored record has its config digest and needs no reset. A missing digest is

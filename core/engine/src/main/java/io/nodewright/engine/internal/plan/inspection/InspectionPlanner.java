@@ -99,7 +99,7 @@ public final class InspectionPlanner {
   }
 
   private void follow(PendingInspection inspection, JobFacts job) {
-    Optional<InspectionEvidence> evidence = InspectionEvidence.of(inspection, job);
+    Optional<InspectionJobResult> evidence = InspectionJobResult.of(inspection, job);
     if (evidence.isPresent()) {
       InspectionRecorder.record(inspection, evidence.get(), work);
       work.then(new Action.DeleteJob(job, "its result is " + evidence.get().outcome().word()));
@@ -108,7 +108,7 @@ public final class InspectionPlanner {
     Instant now = node.context().now();
     StuckPods.emit(node, work, job, Evidence.of(job, now));
     Stream.of(
-            Optional.of(InspectionEvidence.givesUpAt(job)),
+            Optional.of(InspectionJobResult.givesUpAt(job)),
             Evidence.settlesAt(job, now),
             StuckPods.noPodCheckAt(job))
         .flatMap(Optional::stream)
@@ -142,7 +142,7 @@ public final class InspectionPlanner {
     if (refusal != null && refusal.retryAt().isAfter(now)) {
       InspectionRecorder.record(
           inspection,
-          InspectionEvidence.notStarted(inspection, refusal.object() + ": " + refusal.message()),
+          InspectionJobResult.notStarted(inspection, refusal.object() + ": " + refusal.message()),
           work);
       return;
     }

@@ -26,7 +26,7 @@ final class InspectionRecorder {
   private InspectionRecorder() {}
 
   static void record(
-      PendingInspection inspection, InspectionEvidence evidence, NodePlanBuilder work) {
+      PendingInspection inspection, InspectionJobResult evidence, NodePlanBuilder work) {
     NodeContext node = inspection.node();
     PackageSpec spec = inspection.spec();
     int room = Math.min(MAX_MESSAGES_PER_NODE, NodeAnnotationSizeLimit.roomForMessages(node));
@@ -58,7 +58,7 @@ final class InspectionRecorder {
   /// The repair history after an inspection. The count is reset once the host has stayed free of
   /// drift, or if recurring drift (`outdated`) follows a repair that worked.
   private static Repairs repairsAfter(
-      InspectionEvidence evidence, Repairs repairs, PackageSpec spec, Instant at) {
+      InspectionJobResult evidence, Repairs repairs, PackageSpec spec, Instant at) {
     if (evidence.outcome() == InspectionOutcome.CLEAN) {
       Instant stable =
           repairs

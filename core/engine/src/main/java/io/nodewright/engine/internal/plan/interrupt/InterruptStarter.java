@@ -198,7 +198,7 @@ public final class InterruptStarter {
 
   private void start(InterruptJob job) {
     work.disrupt();
-    InterruptChecks.run(node, work, job.interrupt().type());
+    PreInterruptChecks.run(node, work, job.interrupt().type());
     if (job.interrupt().type() == Interrupt.Type.REBOOT) {
       VolumeWait.end(node, work);
       // Record the boot ID only on the first attempt: before a retry, the node may have rebooted.

@@ -31,7 +31,7 @@ public final class NodePlanBuilder {
   private SortedMap<PackageRef, PackageRecord> entries;
   private boolean entriesCopied;
   private RolloutRecord rollout;
-  private Records records = Records.STORED;
+  private RecordWriteMode records = RecordWriteMode.STORED;
   private boolean disrupts;
   private boolean held;
   private final RebootUpdate reboot = new RebootUpdate();
@@ -47,7 +47,7 @@ public final class NodePlanBuilder {
   private final List<Verdict> verdicts = new ArrayList<>();
 
   /// What the node patch does with the package records in `nodeState_<name>`.
-  private enum Records {
+  private enum RecordWriteMode {
     STORED,
     /// The annotation is removed, and `managed_<name>` keeps a copy of the records.
     CLEARED,
@@ -94,12 +94,12 @@ public final class NodePlanBuilder {
   /// Removes `nodeState_<name>`, as a reset does.
   public void clearRecords() {
     mutableEntries().clear();
-    records = Records.CLEARED;
+    records = RecordWriteMode.CLEARED;
   }
 
   /// Keeps the patch from writing the package records or their backup.
   public void leaveRecords() {
-    records = Records.UNTOUCHED;
+    records = RecordWriteMode.UNTOUCHED;
   }
 
   /// Records that no work may start on the node. The patch then omits new uninstall records,
@@ -270,7 +270,7 @@ public final class NodePlanBuilder {
     }
     all.addAll(afterPatch);
     all.addAll(last);
-    NodeConfirmation.insert(node, all);
+    StaleNodeGuard.insert(node, all);
     return all;
   }
 
@@ -278,16 +278,17 @@ public final class NodePlanBuilder {
     List<NodeEdit> edits = new ArrayList<>();
     SortedMap<PackageRef, PackageRecord> storing =
         held ? RecordEdits.withoutUnstarted(node, entries) : entries;
-    if (records == Records.STORED) {
+    if (records == RecordWriteMode.STORED) {
       RecordEdits.state(node, storing).ifPresent(edits::add);
     }
     edits.addAll(otherEdits);
     if (!rollout.equals(node.rollout())) {
       edits.add(new NodeEdit.PutRolloutRecord(rollout));
     }
-    if (records != Records.UNTOUCHED) {
+    if (records != RecordWriteMode.UNTOUCHED) {
       boolean managing = !edits.isEmpty() || !node.record().statusText().equals(NodeRecord.ABSENT);
-      RecordEdits.managed(node, records == Records.CLEARED ? node.entries() : storing, managing)
+      RecordEdits.managed(
+              node, records == RecordWriteMode.CLEARED ? node.entries() : storing, managing)
           .ifPresent(edits::add);
     }
     return edits;

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /// Decides whether tools that wait for a NodeWright, such as those built on the kstatus library,
 /// see it as done, in progress or stalled.
-final class Readiness {
+final class NodeWrightReadiness {
   private final ReconcileContext context;
   private final Scope scope;
   private final ConfigDelivery configDelivery;
@@ -24,7 +24,7 @@ final class Readiness {
   /// Why the rollout cannot finish without intervention.
   record Stall(String reason, String message) {}
 
-  Readiness(ReconcileContext context, Scope scope, ConfigDelivery configDelivery) {
+  NodeWrightReadiness(ReconcileContext context, Scope scope, ConfigDelivery configDelivery) {
     this.context = context;
     this.scope = scope;
     this.configDelivery = configDelivery;

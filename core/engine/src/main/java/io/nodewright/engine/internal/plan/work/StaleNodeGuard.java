@@ -5,8 +5,8 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import java.util.List;
 
 /// Keeps destructive actions from running on the basis of a stale cached Node.
-final class NodeConfirmation {
-  private NodeConfirmation() {}
+final class StaleNodeGuard {
+  private StaleNodeGuard() {}
 
   /// Inserts a live read of the node before the first destructive action, because the cache may be
   /// stale. No read is needed after a node patch, which fails if the annotations have changed.

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class RelabeledMemberTest {
+class RelabeledBatchMemberTest {
 
   private static CompartmentSpec compartment(String name, LabelSelector selector) {
     return new CompartmentSpec(

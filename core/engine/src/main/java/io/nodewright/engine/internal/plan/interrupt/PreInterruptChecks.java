@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 /// Adds the last live checks of a node's pods before its interrupt Job is created. If a check
 /// fails, the node's remaining actions are skipped, so the interrupt does not start.
-final class InterruptChecks {
-  private InterruptChecks() {}
+final class PreInterruptChecks {
+  private PreInterruptChecks() {}
 
   static void run(NodeContext node, NodePlanBuilder work, Interrupt.Type type) {
     ReconcileContext context = node.context();

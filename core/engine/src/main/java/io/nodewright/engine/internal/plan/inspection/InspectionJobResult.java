@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// @param pulledImages the digests of the images that a successful preflight ran
 /// @param recurring whether a recheck answered `outdated`, which is drift that recurs in normal
 ///   operation
-record InspectionEvidence(
+record InspectionJobResult(
     InspectionOutcome outcome,
     String message,
     SortedMap<String, String> pulledImages,
@@ -38,12 +38,12 @@ record InspectionEvidence(
   private static final Pattern RESULT = Pattern.compile("result=([a-z]+)(?: .*)?");
   private static final Pattern IMAGE_ID = Pattern.compile("(.+)@(sha256:[0-9a-f]{64})");
 
-  private InspectionEvidence(InspectionOutcome outcome, String message) {
+  private InspectionJobResult(InspectionOutcome outcome, String message) {
     this(outcome, message, ByName.empty(), false);
   }
 
   /// Reads the Job's result; empty while the Job may still produce one.
-  static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
+  static Optional<InspectionJobResult> of(PendingInspection inspection, JobFacts job) {
     Instant now = inspection.node().context().now();
     if (job.suspended() && job.phase() instanceof JobPhase.Unfinished) {
       // Give up on a suspended Job. It would never reach its deadline, and resuming it could run
@@ -102,7 +102,7 @@ record InspectionEvidence(
         .findFirst();
   }
 
-  private static InspectionEvidence ofPod(
+  private static InspectionJobResult ofPod(
       PendingInspection inspection, JobFacts job, Attempt pod, String cause) {
     if (!(container(pod, InspectionJob.CONTAINER).map(Attempt.Container::state).orElse(null)
         instanceof Attempt.ContainerState.Terminated agent)) {
@@ -125,34 +125,34 @@ record InspectionEvidence(
     if (inspection.kind() == Inspection.PREFLIGHT) {
       // Accept any preflight pod that succeeded. An older agent validates nothing, but both images
       // have been pulled and have run.
-      return new InspectionEvidence(
+      return new InspectionJobResult(
           InspectionOutcome.VALID, "", digests(job.template(), pod), false);
     }
     if (inspection.kind() == Inspection.RECHECK && word.equals("outdated")) {
-      return new InspectionEvidence(InspectionOutcome.DRIFTED, details, ByName.empty(), true);
+      return new InspectionJobResult(InspectionOutcome.DRIFTED, details, ByName.empty(), true);
     }
     return outcome == InspectionOutcome.NONE
         ? failed(inspection, "the agent reported no result; it may be too old for inspections")
-        : new InspectionEvidence(outcome, details);
+        : new InspectionJobResult(outcome, details);
   }
 
   /// The result if the inspection's pod cannot start. A stage's pod could not start either, so an
   /// undrained node is held instead of being drained for nothing.
-  static InspectionEvidence notStarted(PendingInspection inspection, String cause) {
+  static InspectionJobResult notStarted(PendingInspection inspection, String cause) {
     return inspection.kind() == Inspection.NEEDS_INTERRUPT
             && !DisruptiveWork.begun(inspection.node())
-        ? new InspectionEvidence(InspectionOutcome.INVALID, cause)
+        ? new InspectionJobResult(InspectionOutcome.INVALID, cause)
         : failed(inspection, cause);
   }
 
-  private static InspectionEvidence failed(PendingInspection inspection, String cause) {
+  private static InspectionJobResult failed(PendingInspection inspection, String cause) {
     InspectionOutcome outcome =
         switch (inspection.kind()) {
           case PREFLIGHT -> InspectionOutcome.INVALID;
           case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> InspectionOutcome.INTERRUPT;
           case RECHECK, NONE -> InspectionOutcome.UNKNOWN;
         };
-    return new InspectionEvidence(outcome, cause);
+    return new InspectionJobResult(outcome, cause);
   }
 
   private static SortedMap<String, String> digests(JobTemplate template, Attempt pod) {
