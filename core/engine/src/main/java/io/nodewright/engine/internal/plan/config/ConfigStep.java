@@ -26,17 +26,17 @@ sealed interface ConfigStep {
   /// @param remedy empty if there is nothing to do
   record Held(String cause, String remedy) implements ConfigStep {}
 
-  /// The edit is delivered once these nodes have recorded which config they have.
-  record Prepare(List<String> nodes) implements ConfigStep {}
+  /// The ConfigMap is updated once these nodes have recorded which config they have.
+  record AwaitConfigDigests(List<String> nodes) implements ConfigStep {}
 
   /// Replace the ConfigMap's data now.
-  record Deliver() implements ConfigStep {}
+  record ReplaceData() implements ConfigStep {}
 
   /// Decides the next step. An edit waits until every node has finished the previous edit, unless
   /// the previous edit is failing or no node has begun it.
   ///
   /// @param delivered the package with the ConfigMap's data
-  /// @param due whether to deliver the edit although the previous one is unfinished
+  /// @param due whether to apply the edit although the previous one is unfinished
   static ConfigStep of(PackageSpec delivered, ByName<NodeContext> nodes, boolean due) {
 
     List<String> uninstalling =
@@ -73,7 +73,7 @@ sealed interface ConfigStep {
     // that edit on a node, even on a node that a reset has since removed from the batch.
     List<String> unprepared =
         names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
-    return unprepared.isEmpty() ? new Deliver() : new Prepare(unprepared);
+    return unprepared.isEmpty() ? new ReplaceData() : new AwaitConfigDigests(unprepared);
   }
 
   /// Whether the node's stored record has its config digest and needs no reset. A missing digest is
@@ -85,8 +85,8 @@ sealed interface ConfigStep {
             && !ConfigReset.due(delivered, node));
   }
 
-  /// A rollback's uninstall of another version does not count: it has its own ConfigMap, and the
-  /// install that follows it needs the new data.
+  /// Whether an uninstall holds back the edit. A rollback's uninstall of another version does not:
+  /// that version has its own ConfigMap, and the install that follows needs the new data.
   private static boolean uninstalls(PackageSpec delivered, PackageRecord entry, NodeContext node) {
     return entry.inUninstallCycle()
         && node.context().targets().undo(delivered, entry.version()).isEmpty();

@@ -4,9 +4,9 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
 import java.util.List;
 
-/// Guards the actions that must not rest on an outdated Node.
-final class NodeConfirmation {
-  private NodeConfirmation() {}
+/// Keeps destructive actions from running on the basis of a stale cached Node.
+final class StaleNodeGuard {
+  private StaleNodeGuard() {}
 
   /// Inserts a live read of the node before the first destructive action, because the cache may be
   /// stale. No read is needed after a node patch, which fails if the annotations have changed.

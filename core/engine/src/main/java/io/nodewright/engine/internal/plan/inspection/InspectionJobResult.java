@@ -22,11 +22,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What an inspection's Job has shown.
+/// The result of an inspection, as read from its Job and pod.
 ///
 /// @param pulledImages the digests of the images that a successful preflight ran
-/// @param recurring whether the drift is of a kind that recurs in normal operation
-record InspectionEvidence(
+/// @param recurring whether a recheck answered `outdated`, which is drift that recurs in normal
+///   operation
+record InspectionJobResult(
     InspectionOutcome outcome,
     String message,
     SortedMap<String, String> pulledImages,
@@ -37,15 +38,16 @@ record InspectionEvidence(
   private static final Pattern RESULT = Pattern.compile("result=([a-z]+)(?: .*)?");
   private static final Pattern IMAGE_ID = Pattern.compile("(.+)@(sha256:[0-9a-f]{64})");
 
-  private InspectionEvidence(InspectionOutcome outcome, String message) {
+  private InspectionJobResult(InspectionOutcome outcome, String message) {
     this(outcome, message, ByName.empty(), false);
   }
 
-  /// Empty while the Job may still produce a result.
-  static Optional<InspectionEvidence> of(PendingInspection inspection, JobFacts job) {
+  /// Reads the Job's result; empty while the Job may still produce one.
+  static Optional<InspectionJobResult> of(PendingInspection inspection, JobFacts job) {
     Instant now = inspection.node().context().now();
     if (job.suspended() && job.phase() instanceof JobPhase.Unfinished) {
-      // Its deadline is suspended too, and resuming it could start it beside a stage.
+      // Give up on a suspended Job. It would never reach its deadline, and resuming it could run
+      // the inspection at the same time as a stage.
       return Optional.of(notStarted(inspection, "its Job was suspended"))
           .filter(_ -> !now.isBefore(givesUpAt(job)));
     }
@@ -100,7 +102,7 @@ record InspectionEvidence(
         .findFirst();
   }
 
-  private static InspectionEvidence ofPod(
+  private static InspectionJobResult ofPod(
       PendingInspection inspection, JobFacts job, Attempt pod, String cause) {
     if (!(container(pod, InspectionJob.CONTAINER).map(Attempt.Container::state).orElse(null)
         instanceof Attempt.ContainerState.Terminated agent)) {
@@ -121,34 +123,36 @@ record InspectionEvidence(
       return failed(inspection, outcome == InspectionOutcome.INVALID ? details : cause);
     }
     if (inspection.kind() == Inspection.PREFLIGHT) {
-      // An earlier agent validates nothing, but both images have been pulled and have run.
-      return new InspectionEvidence(
+      // Accept any preflight pod that succeeded. An older agent validates nothing, but both images
+      // have been pulled and have run.
+      return new InspectionJobResult(
           InspectionOutcome.VALID, "", digests(job.template(), pod), false);
     }
     if (inspection.kind() == Inspection.RECHECK && word.equals("outdated")) {
-      return new InspectionEvidence(InspectionOutcome.DRIFTED, details, ByName.empty(), true);
+      return new InspectionJobResult(InspectionOutcome.DRIFTED, details, ByName.empty(), true);
     }
     return outcome == InspectionOutcome.NONE
         ? failed(inspection, "the agent reported no result; it may be too old for inspections")
-        : new InspectionEvidence(outcome, details);
+        : new InspectionJobResult(outcome, details);
   }
 
-  /// The package's pod cannot start. Nor could a stage's, so that is no reason to drain the node.
-  static InspectionEvidence notStarted(PendingInspection inspection, String cause) {
+  /// The result if the inspection's pod cannot start. A stage's pod could not start either, so an
+  /// undrained node is held instead of being drained for nothing.
+  static InspectionJobResult notStarted(PendingInspection inspection, String cause) {
     return inspection.kind() == Inspection.NEEDS_INTERRUPT
             && !DisruptiveWork.begun(inspection.node())
-        ? new InspectionEvidence(InspectionOutcome.INVALID, cause)
+        ? new InspectionJobResult(InspectionOutcome.INVALID, cause)
         : failed(inspection, cause);
   }
 
-  private static InspectionEvidence failed(PendingInspection inspection, String cause) {
+  private static InspectionJobResult failed(PendingInspection inspection, String cause) {
     InspectionOutcome outcome =
         switch (inspection.kind()) {
           case PREFLIGHT -> InspectionOutcome.INVALID;
           case NEEDS_INTERRUPT, STILL_NEEDS_INTERRUPT -> InspectionOutcome.INTERRUPT;
           case RECHECK, NONE -> InspectionOutcome.UNKNOWN;
         };
-    return new InspectionEvidence(outcome, cause);
+    return new InspectionJobResult(outcome, cause);
   }
 
   private static SortedMap<String, String> digests(JobTemplate template, Attempt pod) {
@@ -160,8 +164,8 @@ record InspectionEvidence(
     return digests;
   }
 
-  /// Empty unless the digest is that of the image's own repository. A runtime may report any
-  /// repository from which it has pulled the same image, or none.
+  /// The digest that the named container ran; empty unless it is from the repository of `image`. A
+  /// container runtime may report any repository from which it has pulled the same image, or none.
   private static String digest(String image, Attempt pod, String name) {
     Matcher id = IMAGE_ID.matcher(container(pod, name).map(Attempt.Container::imageId).orElse(""));
     String repository = image.replaceFirst(":[^/]*$", "");
