@@ -9,7 +9,7 @@ import io.nodewright.sandbox.Sandbox;
 public final class MetricsReaderAccount {
 
   /// Grants the ServiceAccount the same access as the chart's metrics reader role.
-  static final String ROLE =
+  public static final String ROLE =
       """
       apiVersion: rbac.authorization.k8s.io/v1
       kind: ClusterRole

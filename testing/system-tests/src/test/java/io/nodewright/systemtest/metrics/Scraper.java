@@ -36,6 +36,15 @@ public final class Scraper implements AutoCloseable {
     boolean hasSeries(String series) {
       return status == 200 && body.lines().anyMatch(line -> line.startsWith(series));
     }
+
+    /// The value of a series, given with all its labels. Fails if there is none.
+    public double value(String series) {
+      return body.lines()
+          .filter(line -> line.startsWith(series + " "))
+          .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+          .findFirst()
+          .orElseThrow(() -> new AssertionError("no series " + series));
+    }
   }
 
   /// Requests `/metrics`; an empty `token` sends no credentials.

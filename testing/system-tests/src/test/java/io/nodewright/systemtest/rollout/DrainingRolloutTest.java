@@ -8,8 +8,12 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.ConflictRetryingEdits;
 import io.nodewright.sandbox.Deployments;
+import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.workload.WorkloadEnd;
+import io.nodewright.systemtest.metrics.MetricsReaderAccount;
+import io.nodewright.systemtest.metrics.Scraper;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +23,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Reboots every node under a running workload. Checks that its PodDisruptionBudget is respected,
-/// each pod gets its grace period, and cordons set by others remain.
+/// each pod gets its grace period, cordons set by others remain, and the durations are exported.
 @Tag("sandbox")
 @Tag("slow")
 class DrainingRolloutTest {
   private static final int NODES = 20;
   private static final int REPLICAS = 40;
+  private static final int GRACE_SECONDS = 5;
 
   /// The number of replicas that `maxUnavailable: 10%` keeps available.
   private static final int MIN_HEALTHY = 36;
@@ -48,14 +53,16 @@ class DrainingRolloutTest {
 
   @Test
   @DisplayName("twenty nodes reboot without violating a workload's PodDisruptionBudget")
-  void twentyNodesRebootUnderAWorkload() throws IOException {
+  void twentyNodesRebootUnderAWorkload() throws IOException, GeneralSecurityException {
+    String metrics = OperatorProcess.freeAddress();
     try (RolloutCluster cluster =
-        new RolloutCluster(options -> options.withNodes(NODES).withWorkloads(), Map.of())) {
+        new RolloutCluster(
+            options -> options.withNodes(NODES).withWorkloads(), Map.of("METRICS_PORT", metrics))) {
       cluster.image("p", TrivialPackage.files());
       ConflictRetryingEdits.cordon(cluster.client(), FOREIGN);
       cluster
-          .apply(Deployments.yaml("web", REPLICAS, "1", "1", 5))
-          .apply(Deployments.yaml("slow", 4, "1", "600", 5));
+          .apply(Deployments.yaml("web", REPLICAS, "1", "1", GRACE_SECONDS))
+          .apply(Deployments.yaml("slow", 4, "1", "600", GRACE_SECONDS));
       cluster.apply(
           """
           apiVersion: policy/v1
@@ -84,6 +91,28 @@ class DrainingRolloutTest {
       rebootedOnce(cluster, boots);
       everyPodHadItsGrace(cluster);
       cordonsAreAsBefore(cluster);
+      durationsAreExported(cluster, metrics);
+    }
+  }
+
+  private static void durationsAreExported(RolloutCluster cluster, String address)
+      throws GeneralSecurityException {
+    String token = MetricsReaderAccount.token(cluster.sandbox());
+    cluster.apply(MetricsReaderAccount.ROLE);
+    try (Scraper scraper = new Scraper(address)) {
+      cluster.until("metrics may be read", () -> scraper.scrape(token).status() == 200);
+      Scraper.Response scrape = scraper.scrape(token);
+      String series = "nodewright_%s{nodewright_name=\"kernel\"%s}";
+      assertEquals(NODES, scrape.value(series.formatted("reboot_duration_seconds_count", "")));
+      for (String stage : List.of("apply", "config", "post-interrupt")) {
+        String labels = ",package_name=\"pkg\",stage=\"%s\"".formatted(stage);
+        assertEquals(NODES, scrape.value(series.formatted("stage_duration_seconds_count", labels)));
+      }
+      // A node without pods drains in no time, and is not counted.
+      double drains = scrape.value(series.formatted("drain_duration_seconds_count", ""));
+      assertTrue(drains >= 1 && drains <= NODES, () -> "drains: " + drains);
+      double seconds = scrape.value(series.formatted("drain_duration_seconds_sum", ""));
+      assertTrue(seconds >= GRACE_SECONDS, () -> "all drains took " + seconds);
     }
   }
 
