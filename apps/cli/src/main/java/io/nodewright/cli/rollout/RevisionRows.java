@@ -60,10 +60,11 @@ public final class RevisionRows {
   public Row row(RevisionView revision) {
     RevisionState state = revision.state();
     boolean open = state.result() == RevisionState.Result.PROGRESSING;
+    Instant since = revisions.runsSince(revision);
     List<NodeRun> runs =
         open
             ? histories.stream()
-                .flatMap(history -> history.find(revision.id(), state.started()).stream())
+                .flatMap(history -> history.find(revision.id(), since).stream())
                 .toList()
             : List.of();
     return new Row(

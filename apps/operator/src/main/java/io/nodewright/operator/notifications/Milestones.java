@@ -6,7 +6,6 @@ import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.operator.notifications.Notification.Content;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +19,6 @@ final class Milestones {
 
   /// Exceeds the number of milestones that the recent revisions can have.
   private static final int MAX_REMEMBERED = 20;
-
-  /// Nodes do not wait for their revision to be stored, which a status write or a failover delays.
-  private static final Duration MAX_STORE_DELAY = Duration.ofMinutes(5);
 
   private final ObservedRollout rollout;
   private final List<String> known;
@@ -109,23 +105,12 @@ final class Milestones {
     return revision.id() + "-" + revision.state().sequence() + "/" + milestone;
   }
 
-  /// A run from before the previous rollout belongs to an earlier rollout of the same revision.
   private boolean reachedNode(RevisionView revision) {
-    Instant earliest = revision.state().started().minus(MAX_STORE_DELAY);
-    Instant previous = previous(revision).started();
-    return rollout.hasRun().test(revision.id(), previous.isAfter(earliest) ? previous : earliest);
+    return rollout.hasRun().test(revision.id(), rollout.revisions().runsSince(revision));
   }
 
   private boolean isRollback(RevisionView revision) {
-    return previous(revision).result() == RevisionState.Result.ROLLED_BACK;
-  }
-
-  private RevisionState previous(RevisionView revision) {
-    return rollout.revisions().all().stream()
-        .map(RevisionView::state)
-        .filter(each -> each.sequence() == revision.state().sequence() - 1)
-        .findFirst()
-        .orElse(RevisionState.NONE);
+    return rollout.revisions().before(revision).result() == RevisionState.Result.ROLLED_BACK;
   }
 
   private static Content started(RevisionView revision) {

@@ -2,6 +2,7 @@ package io.nodewright.engine.revision;
 
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Version;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ import java.util.TreeSet;
 ///
 /// @param all ordered by when they were last rolled out, latest first
 public record Revisions(List<RevisionView> all) {
+  /// Nodes do not wait for their revision to be stored, which a status write or a failover delays.
+  private static final Duration MAX_STORE_DELAY = Duration.ofMinutes(5);
+
   public Revisions {
     all =
         all.stream()
@@ -83,6 +87,32 @@ public record Revisions(List<RevisionView> all) {
         .completed(stored.completed())
         .baseline(baseline)
         .build();
+  }
+
+  /// The rollout before the revision's latest; [RevisionState#NONE] if it is no longer stored.
+  public RevisionState before(RevisionView revision) {
+    return all.stream()
+        .map(RevisionView::state)
+        .filter(each -> each.sequence() == revision.state().sequence() - 1)
+        .findFirst()
+        .orElse(RevisionState.NONE);
+  }
+
+  /// The time from which a node's run of the revision belongs to its latest rollout. That can be
+  /// before the rollout's recorded start, but not before the previous rollout's.
+  public Instant runsSince(RevisionView revision) {
+    Instant earliest = revision.state().started().minus(MAX_STORE_DELAY);
+    Instant previous = before(revision).started();
+    return previous.isAfter(earliest) ? previous : earliest;
+  }
+
+  /// The `pauseAt` step that the annotation `approved` names, if that is for the revision's current
+  /// rollout.
+  public Optional<PauseStep> approvedStep(String id, String annotation) {
+    return Approval.parse(annotation)
+        .filter(each -> each.revisionId().equals(id))
+        .filter(each -> each.sequence() == rollout(id, Instant.EPOCH).sequence())
+        .map(Approval::step);
   }
 
   public boolean anyRolledBack() {
