@@ -20,7 +20,6 @@ import io.nodewright.engine.snapshot.PolicyView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 
 /// A copy of the cluster in memory, on which the engine's actions take effect immediately.
@@ -66,7 +65,7 @@ record ClusterModel(
         ByName.empty(),
         Map.of(),
         ByName.empty(),
-        pods.snapshot(nodeWrights.all().values()),
+        pods.snapshot(nodeWrights.all().values(), nodeViews.keySet()),
         ByName.empty(),
         maintenance.all(),
         revisions.all());
@@ -139,7 +138,7 @@ record ClusterModel(
       return true;
     }
     // A recheck that stayed due would keep a batch member from its repair's preflight.
-    NodeWrightView owner = Objects.requireNonNull(nodeWrights.all().get(job.key().nodeWright()));
+    NodeWrightView owner = nodeWrights.get(job.key().nodeWright());
     if (job.key().inspection() == Inspection.RECHECK
         && owner.status().nodePriority().containsKey(node.name())) {
       nodes.putRollout(node.name(), owner.name(), InspectionModel.postponed(job, node, now));

@@ -216,7 +216,7 @@ final class Forecast {
 
   /// Repeats a decision on the whole cluster if it would act or report on more than the sample.
   private Decision decide(String nodeWright) {
-    Decision decision = engine.decide(cluster.snapshot(), nodeWright, clock.now(), decisionCache);
+    Decision decision = engine.decide(sample.snapshot(), nodeWright, clock.now(), decisionCache);
     if (sample.partial()
         && (!NodeSample.suffices(decision)
             || waits.hasNew(decision)

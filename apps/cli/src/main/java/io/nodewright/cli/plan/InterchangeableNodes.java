@@ -2,8 +2,11 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.gate.RuntimeTaint;
+import io.nodewright.engine.inspection.InspectionOutcome;
+import io.nodewright.engine.inspection.InspectionResult;
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.maintenance.ControlPlane;
-import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;
@@ -12,23 +15,24 @@ import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Status;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// Groups the idle nodes that the engine tells apart only by name. A node is in no group if a
+/// Finds the idle nodes that the engine tells apart only by name. A node is not among them if a
 /// rollout depends on its presence, such as for a percentage.
 final class InterchangeableNodes {
   private final ClusterModel cluster;
@@ -36,33 +40,44 @@ final class InterchangeableNodes {
   /// What a forecast never changes about a node, as a number that equal nodes share.
   private final Map<String, Integer> kinds = new HashMap<>();
 
+  private final Map<Object, Integer> numbers = new HashMap<>();
+  private final List<NodeWrightSpec> orderedByWorkloads = new ArrayList<>();
+  private final List<NextApproval> approvals = new ArrayList<>();
+  private final NodeGroups groups;
   private int largestBatch;
+
+  /// Nodes of one class can stand in for each other.
+  ///
+  /// @param node numbers the node's own state
+  /// @param group numbers the states of the nodes that are sampled with it
+  /// @param first whether it has the first name among those with its state, and so may rank the
+  ///   group
+  record NodeClass(int node, int group, boolean first) {}
 
   InterchangeableNodes(ClusterModel cluster, Set<String> idle) {
     this.cluster = cluster;
+    List<NodeWrightView> active =
+        cluster.nodeWrights().all().values().stream()
+            .filter(view -> !idle.contains(view.name()))
+            .toList();
+    // Groups by different labels overlap, so only one label's can be sampled.
+    String label =
+        active.stream()
+            .map(view -> view.spec().rollout().scheduling().groupBy())
+            .max(Comparator.naturalOrder())
+            .orElse("");
+    groups = new NodeGroups(label, cluster.nodes().all().values());
     Set<String> needed = new HashSet<>();
-    List<LabelSelector> selectors = new ArrayList<>();
-    for (NodeWrightView view : cluster.nodeWrights().all().values()) {
-      selectors.add(view.spec().nodeSelector());
-      if (!idle.contains(view.name())) {
-        Set<String> selected = cluster.nodes().selectedBy(view).keySet();
-        OptionalInt size =
-            startsInNameOrder(view, selected.size()) ? fixedBatchSize(view) : OptionalInt.empty();
-        largestBatch = Math.max(largestBatch, size.orElse(0));
-        if (size.isEmpty()) {
-          needed.addAll(selected);
-        }
+    for (NodeWrightView view : active) {
+      SortedMap<String, NodeView> selected = cluster.nodes().selectedBy(view);
+      if (!addIfSampled(view, selected.values(), label)) {
+        needed.addAll(selected.keySet());
       }
     }
-    cluster
-        .policies()
-        .all()
-        .values()
-        .forEach(policy -> policy.compartments().forEach(each -> selectors.add(each.selector())));
-    Map<List<Object>, Integer> numbers = new HashMap<>();
+    List<LabelSelector> selectors = selectors();
     for (NodeView node : cluster.nodes().all().values()) {
       if (!needed.contains(node.name())) {
-        kinds.put(node.name(), numbers.computeIfAbsent(kind(node, selectors), _ -> numbers.size()));
+        kinds.put(node.name(), number(kind(node, selectors)));
       }
     }
   }
@@ -71,8 +86,41 @@ final class InterchangeableNodes {
     return largestBatch;
   }
 
-  /// The groups among the visible nodes, keyed by what their members have in common.
-  Map<List<Object>, NavigableSet<String>> group() {
+  NodeGroups groups() {
+    return groups;
+  }
+
+  /// Those of the sampled rollouts that have `pauseAt`.
+  List<NextApproval> approvals() {
+    return approvals;
+  }
+
+  /// The class of each visible node that may be hidden.
+  Map<String, NodeClass> classify() {
+    Set<String> busy = busy();
+    Map<String, Integer> states = new HashMap<>();
+    for (NodeView node : cluster.nodes().visible().values()) {
+      Integer kind = kinds.get(node.name());
+      if (kind != null && !busy.contains(node.name()) && isIdle(node) && !countsForPolicies(node)) {
+        states.put(node.name(), number(state(kind, node)));
+      }
+    }
+    Map<String, NodeClass> classes = new HashMap<>();
+    for (String name : states.keySet()) {
+      List<String> group = groups.sampledWith(name);
+      if (group.getFirst().equals(name) && states.keySet().containsAll(group)) {
+        List<Integer> members = group.stream().map(states::get).toList();
+        int whole = number(members.stream().sorted().toList());
+        for (int i = 0; i < group.size(); i++) {
+          boolean first = members.indexOf(members.get(i)) == i;
+          classes.put(group.get(i), new NodeClass(members.get(i), whole, first));
+        }
+      }
+    }
+    return classes;
+  }
+
+  private Set<String> busy() {
     Set<String> busy = new HashSet<>(cluster.jobs().all().keySet());
     for (NodeWrightView view : cluster.nodeWrights().all().values()) {
       busy.addAll(view.status().nodePriority().keySet());
@@ -86,33 +134,45 @@ final class InterchangeableNodes {
         .all()
         .values()
         .forEach(policy -> busy.addAll(policy.status().slots().keySet()));
-    Map<List<Object>, NavigableSet<String>> groups = new HashMap<>();
-    for (NodeView node : cluster.nodes().visible().values()) {
-      Integer kind = kinds.get(node.name());
-      if (kind != null && !busy.contains(node.name()) && isIdle(node) && !countsForPolicies(node)) {
-        groups.computeIfAbsent(key(kind, node), _ -> new TreeSet<>()).add(node.name());
-      }
-    }
-    return groups;
+    return busy;
   }
 
-  private boolean startsInNameOrder(NodeWrightView view, int selected) {
+  /// Returns false if the rollout must see all its nodes.
+  private boolean addIfSampled(NodeWrightView view, Collection<NodeView> selected, String label) {
     RolloutSettings rollout = view.spec().rollout();
-    return !rollout.preflight()
-        && rollout.scheduling().byName()
-        && rollout.pauseAt().stream().allMatch(step -> approved(view, step, selected));
+    String groupBy = rollout.scheduling().groupBy();
+    OptionalInt size = fixedBatchSize(view);
+    if (size.isEmpty()
+        || !(groupBy.isEmpty() || groupBy.equals(label))
+        || selected.stream().anyMatch(node -> failedPreflight(view, node))) {
+      return false;
+    }
+    if (!rollout.pauseAt().isEmpty()) {
+      int compartments =
+          cluster
+              .policies()
+              .find(view.spec().deploymentPolicy())
+              .map(policy -> policy.compartments().size() + 1)
+              .orElse(1);
+      NextApproval approval =
+          new NextApproval(cluster, view, selected, (long) size.orElseThrow() * compartments);
+      if (approval.inReach(selected)) {
+        return false;
+      }
+      approvals.add(approval);
+    }
+    if (rollout.scheduling().leastDisruptive()) {
+      orderedByWorkloads.add(view.spec());
+    }
+    largestBatch = Math.max(largestBatch, size.orElseThrow());
+    return true;
   }
 
-  /// Whether the step counts as approved in a sample of any size.
-  private boolean approved(NodeWrightView view, PauseStep step, int selected) {
-    return cluster
-        .nodeWrights()
-        .assumedApproval(view.name())
-        .filter(
-            given ->
-                IntStream.rangeClosed(1, selected)
-                    .allMatch(size -> step.nodes(size) <= given.step().nodes(size)))
-        .isPresent();
+  /// Whether batches skip such a node depends on how many others have passed.
+  private static boolean failedPreflight(NodeWrightView view, NodeView node) {
+    return node.record(view.name()).rollout().value().inspections().packages().values().stream()
+        .flatMap(each -> each.results().values().stream())
+        .anyMatch(result -> result.outcome() == InspectionOutcome.INVALID);
   }
 
   /// The largest batch; empty if it depends on the number of nodes, or on their progress.
@@ -145,8 +205,22 @@ final class InterchangeableNodes {
     };
   }
 
+  private List<LabelSelector> selectors() {
+    return Stream.concat(
+            cluster.nodeWrights().all().values().stream().map(view -> view.spec().nodeSelector()),
+            cluster.policies().all().values().stream()
+                .flatMap(policy -> policy.compartments().stream())
+                .map(CompartmentSpec::selector))
+        .toList();
+  }
+
+  private int number(Object value) {
+    return numbers.computeIfAbsent(value, _ -> numbers.size());
+  }
+
   private List<Object> kind(NodeView node, List<LabelSelector> selectors) {
     List<Object> kind = new ArrayList<>(List.of(node.linux(), node.ready(), node.ignored()));
+    kind.add(groups.largeGroup(node.name()));
     selectors.forEach(each -> kind.add(each.matches(node.labels())));
     for (String policy : cluster.maintenance().selecting(node)) {
       kind.add(policy);
@@ -156,18 +230,32 @@ final class InterchangeableNodes {
     return kind;
   }
 
-  private static List<Object> key(int kind, NodeView node) {
-    List<Object> key = new ArrayList<>(List.of(kind, node.taints()));
+  private List<Object> state(int kind, NodeView node) {
+    List<Object> state = new ArrayList<>(List.of(kind, node.taints()));
+    orderedByWorkloads.forEach(spec -> state.add(cluster.pods().traits(node.name(), spec)));
     node.records()
         .forEach(
             (name, record) ->
                 Collections.addAll(
-                    key,
+                    state,
                     name,
                     record.stateText(),
                     record.managed().text(),
-                    record.statusText().equals(Status.COMPLETE.word())));
-    return key;
+                    record.statusText().equals(Status.COMPLETE.word()),
+                    preflights(record)));
+    return state;
+  }
+
+  /// Leaves out when they ran, and the rechecks, which a forecast does not run.
+  private static List<Object> preflights(NodeRecord record) {
+    List<Object> results = new ArrayList<>();
+    for (PackageInspections each : record.rollout().value().inspections().packages().values()) {
+      for (Inspection inspection : List.of(Inspection.PREFLIGHT, Inspection.NEEDS_INTERRUPT)) {
+        InspectionResult result = each.latest(inspection);
+        Collections.addAll(results, result.specHash(), result.outcome());
+      }
+    }
+    return results;
   }
 
   private static boolean isIdle(NodeView node) {

@@ -1,13 +1,18 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.cli.plan.InterchangeableNodes.NodeClass;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// The others wait in queues, as do the nodes that have finished.
 final class NodeSample {
   private final ClusterModel cluster;
-  private final Map<List<Object>, NavigableSet<String>> hidden = new HashMap<>();
+  private final Map<NodeClass, NavigableSet<String>> queues = new HashMap<>();
+  private final Map<String, NodeClass> hidden = new HashMap<>();
   private @Nullable InterchangeableNodes rules;
-  private Map<String, String> basis = Map.of();
+  private List<Object> basis = List.of();
   private boolean suspended = true;
 
   NodeSample(ClusterModel cluster) {
@@ -36,10 +42,23 @@ final class NodeSample {
     return !hidden.isEmpty();
   }
 
+  /// The snapshot to decide on.
+  FleetSnapshot snapshot() {
+    if (rules == null || !partial() || rules.approvals().isEmpty()) {
+      return cluster.snapshot();
+    }
+    SortedMap<String, NodeWrightView> views = new TreeMap<>(cluster.nodeWrights().all());
+    rules.approvals().stream()
+        .map(NextApproval::forSample)
+        .forEach(view -> views.put(view.name(), view));
+    return cluster.snapshot(cluster.nodes().visible(), views, cluster.jobs().all());
+  }
+
   /// Shows every node until [#resume].
   void showAll() {
-    hidden.values().forEach(queue -> queue.forEach(cluster.nodes()::show));
+    hidden.keySet().forEach(cluster.nodes()::show);
     hidden.clear();
+    queues.clear();
     rules = null;
     suspended = true;
   }
@@ -52,15 +71,7 @@ final class NodeSample {
   ///
   /// @param idle the NodeWrights that are no longer reconciled
   void update(Set<String> idle) {
-    // A NodeWright that ends or passes its last approval may no longer need all its nodes.
-    Map<String, String> approvals = new HashMap<>();
-    cluster
-        .nodeWrights()
-        .all()
-        .forEach((name, view) -> approvals.put(name, view.annotations().approved()));
-    approvals.keySet().removeAll(idle);
-    if (!approvals.equals(basis)) {
-      basis = approvals;
+    if (basisChanged(idle) || approvalInReach()) {
       showAll();
     }
     if (suspended) {
@@ -70,18 +81,12 @@ final class NodeSample {
       cluster.maintenance().resolveBudgets(cluster.nodes().all().values());
       rules = new InterchangeableNodes(cluster, idle);
     }
-    Map<List<Object>, NavigableSet<String>> shown = rules.group();
-    hidden.keySet().forEach(key -> shown.putIfAbsent(key, new TreeSet<>()));
-    boolean shrunk = false;
-    for (var group : shown.entrySet()) {
-      shrunk |=
-          keepFirst(
-              rules.largestBatch() + 1L,
-              group.getValue(),
-              hidden.computeIfAbsent(group.getKey(), _ -> new TreeSet<>()));
-    }
-    hidden.values().removeIf(Set::isEmpty);
-    if (shrunk) {
+    Map<String, NodeClass> shown = rules.classify();
+    Set<String> wanted = next(shown, rules);
+    wanted.forEach(this::show);
+    shown.keySet().removeAll(wanted);
+    shown.forEach(this::hide);
+    if (!shown.isEmpty()) {
       Set<String> visible = cluster.nodes().visible().keySet();
       for (NodeWrightView view : cluster.nodeWrights().all().values()) {
         cluster
@@ -91,21 +96,52 @@ final class NodeSample {
     }
   }
 
-  /// Shows the first `count` names of both sets, and returns whether it hid any.
-  private boolean keepFirst(long count, NavigableSet<String> shown, NavigableSet<String> queue) {
-    boolean shrunk = false;
-    while (true) {
-      if (shown.size() > count) {
-        cluster.nodes().hide(shown.last());
-        queue.add(shown.removeLast());
-        shrunk = true;
-      } else if (!queue.isEmpty()
-          && (shown.size() < count || queue.first().compareTo(shown.last()) < 0)) {
-        cluster.nodes().show(queue.first());
-        shown.add(queue.removeFirst());
-      } else {
-        return shrunk;
-      }
+  /// A NodeWright that ends or passes an approval may no longer need all its nodes, and listed
+  /// workloads can set nodes apart.
+  private boolean basisChanged(Set<String> idle) {
+    Map<String, String> approvals = new HashMap<>();
+    cluster
+        .nodeWrights()
+        .all()
+        .forEach((name, view) -> approvals.put(name, view.annotations().approved()));
+    approvals.keySet().removeAll(idle);
+    List<Object> before = basis;
+    basis = List.of(approvals, cluster.pods().workloadsListed());
+    return !basis.equals(before);
+  }
+
+  private boolean approvalInReach() {
+    return rules != null
+        && rules.approvals().stream()
+            .anyMatch(each -> each.inReach(cluster.nodes().visible().values()));
+  }
+
+  /// The first nodes of each class, shown or hidden, and those that are sampled with them.
+  private Set<String> next(Map<String, NodeClass> shown, InterchangeableNodes classes) {
+    long count = classes.largestBatch() + 1L;
+    Map<NodeClass, NavigableSet<String>> candidates = new HashMap<>();
+    queues.forEach(
+        (key, queue) -> candidates.put(key, new TreeSet<>(queue.stream().limit(count).toList())));
+    shown.forEach((name, key) -> candidates.computeIfAbsent(key, _ -> new TreeSet<>()).add(name));
+    Set<String> next = new HashSet<>();
+    for (NavigableSet<String> names : candidates.values()) {
+      names.stream().limit(count).forEach(name -> next.addAll(classes.groups().sampledWith(name)));
+    }
+    return next;
+  }
+
+  private void hide(String name, NodeClass key) {
+    cluster.nodes().hide(name);
+    hidden.put(name, key);
+    queues.computeIfAbsent(key, _ -> new TreeSet<>()).add(name);
+  }
+
+  private void show(String name) {
+    NodeClass key = hidden.remove(name);
+    if (key != null) {
+      cluster.nodes().show(name);
+      queues.computeIfPresent(
+          key, (_, queue) -> queue.remove(name) && queue.isEmpty() ? null : queue);
     }
   }
 }

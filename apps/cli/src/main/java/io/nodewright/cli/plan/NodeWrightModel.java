@@ -1,21 +1,16 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.cli.cluster.NodeWrightClient;
-import io.nodewright.engine.revision.Approval;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.NodeWrightViewBuilder;
 import io.nodewright.engine.status.PublishedStatus;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 final class NodeWrightModel {
   private final SnapshotCachingMap<NodeWrightView> views = new SnapshotCachingMap<>();
-  private final Map<String, String> approvals = new HashMap<>();
 
   void add(NodeWrightView view) {
     views.put(view.name(), view);
@@ -25,10 +20,13 @@ final class NodeWrightModel {
     return views.all();
   }
 
+  NodeWrightView get(String name) {
+    return views.find(name).orElseThrow();
+  }
+
   /// Applies the spec and the annotations, and returns whether they changed. Ignores the status of
   /// `wanted`, because only the model's own status matches the model's nodes.
   boolean apply(NodeWrightView wanted) {
-    approvals.remove(wanted.name());
     NodeWrightView before = views.find(wanted.name()).orElse(wanted);
     return store(
         before,
@@ -77,13 +75,7 @@ final class NodeWrightModel {
                     rollback)));
   }
 
-  /// The last approval that the forecast gave. A stored one may be for an earlier revision.
-  Optional<Approval> assumedApproval(String name) {
-    return Approval.parse(approvals.getOrDefault(name, ""));
-  }
-
   void approve(NodeWrightView view, String approval) {
-    approvals.put(view.name(), approval);
     edit(
         view,
         builder ->
@@ -99,7 +91,7 @@ final class NodeWrightModel {
   }
 
   private void edit(NodeWrightView view, UnaryOperator<NodeWrightViewBuilder> change) {
-    NodeWrightView before = views.find(view.name()).orElseThrow();
+    NodeWrightView before = get(view.name());
     store(before, change.apply(before.toBuilder()).build());
   }
 

@@ -9,6 +9,7 @@ import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.Refused;
 import io.nodewright.engine.drain.Workloads;
 import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -33,13 +34,14 @@ final class PodModel {
   private final Function<String, List<PodView>> podsOfNode;
   private final Function<PodRef, Optional<DisruptionBudgets.Denial>> denials;
   private final Supplier<List<ExhaustedBudget>> exhaustedBudgets;
-  private final SnapshotCachingMap<List<Workloads.Member>> workloads = new SnapshotCachingMap<>();
+  private final Map<String, List<Workloads.Member>> workloads = new HashMap<>();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<String, Set<String>> watched = new HashMap<>();
   private final SortedMap<String, List<Refused>> refused = new TreeMap<>();
   private final Map<String, List<Plan.Eviction>> evictions = new HashMap<>();
 
   private final Map<String, List<Evicted>> permitted = new HashMap<>();
+  private SortedMap<String, List<LabelSelector>> exhausted = ByName.empty();
   private boolean workloadsListed;
 
   /// @param down the nodes that were cordoned for a rollout at the time
@@ -68,12 +70,13 @@ final class PodModel {
       return false;
     }
     workloadsListed = true;
+    exhausted = ExhaustedBudget.byNamespace(exhaustedBudgets.get());
     read(nodes.all().keySet(), now);
     byNode.keySet().forEach(this::updateWorkloads);
     return true;
   }
 
-  PodsSeen snapshot(Collection<NodeWrightView> nodeWrights) {
+  PodsSeen snapshot(Collection<NodeWrightView> nodeWrights, Set<String> shown) {
     SortedMap<String, List<PodView>> onNodes = new TreeMap<>();
     watched.values().forEach(nodes -> nodes.forEach(node -> onNodes.put(node, on(node))));
     SortedMap<String, PodsSeen.Guarded> guarded = new TreeMap<>();
@@ -85,10 +88,33 @@ final class PodModel {
         onNodes,
         guarded,
         ByName.copyOf(refused),
-        workloadsListed
-            ? new Workloads(
-                true, workloads.all(), ExhaustedBudget.byNamespace(exhaustedBudgets.get()))
-            : Workloads.UNKNOWN);
+        workloadsListed ? new Workloads(true, workloadsOn(shown), exhausted) : Workloads.UNKNOWN);
+  }
+
+  private SortedMap<String, List<Workloads.Member>> workloadsOn(Set<String> nodes) {
+    SortedMap<String, List<Workloads.Member>> some = new TreeMap<>();
+    nodes.forEach(node -> some.put(node, workloads.getOrDefault(node, List.of())));
+    return some;
+  }
+
+  boolean workloadsListed() {
+    return workloadsListed;
+  }
+
+  /// All that `nodeOrder: LeastDisruptive` tells the node's workloads apart by.
+  List<Boolean> traits(String node, NodeWrightSpec spec) {
+    List<Workloads.Member> pods = workloads.getOrDefault(node, List.of());
+    return List.of(
+        pods.isEmpty(),
+        pods.stream().anyMatch(pod -> spec.protectedPods().matches(pod.labels())),
+        pods.stream().anyMatch(Workloads.Member::unmanaged),
+        pods.stream().anyMatch(Workloads.Member::emptyDir),
+        pods.stream().anyMatch(this::budgetExhausted));
+  }
+
+  private boolean budgetExhausted(Workloads.Member pod) {
+    return exhausted.getOrDefault(pod.namespace(), List.of()).stream()
+        .anyMatch(selector -> selector.matches(pod.labels()));
   }
 
   /// Whether a drain involves a pod of the operator, for which the engine looks for another node.

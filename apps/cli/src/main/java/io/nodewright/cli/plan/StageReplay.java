@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +95,7 @@ final class StageReplay {
   /// checks, or a Job whose identity is stored.
   private Optional<State> state(String nodeWright, String name, Instant now) {
     NodeView node = cluster.nodes().get(name);
-    NodeWrightView view = Objects.requireNonNull(cluster.nodeWrights().all().get(nodeWright));
+    NodeWrightView view = cluster.nodeWrights().get(nodeWright);
     List<JobFacts> jobs = cluster.jobs().all().getOrDefault(name, List.of());
     RolloutRecord rollout = node.record(nodeWright).rollout().value();
     if (cluster.pods().anyToDrain(name, view.spec())

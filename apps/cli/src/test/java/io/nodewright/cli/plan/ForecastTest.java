@@ -97,11 +97,12 @@ class ForecastTest {
   }
 
   static ClusterModel cluster(String maintenance, int nodes, Function<String, List<PodView>> pods) {
+    return cluster(maintenance, nodes, new PodModel(pods, _ -> Optional.empty(), List::of));
+  }
+
+  static ClusterModel cluster(String maintenance, int nodes, PodModel pods) {
     ClusterModel cluster =
-        new ClusterModel(
-            EngineSettings.standard("agent", "v0.21.0"),
-            new NodeModel(),
-            new PodModel(pods, _ -> Optional.empty(), List::of));
+        new ClusterModel(EngineSettings.standard("agent", "v0.21.0"), new NodeModel(), pods);
     for (int i = 0; i < nodes; i++) {
       String node =
           """

@@ -1,0 +1,107 @@
+package io.nodewright.cli.plan;
+
+import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.revision.PauseStep;
+import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// How far a rollout is from its next `pauseAt` step. The engine counts towards a step from the
+/// nodes that it sees, so a [NodeSample] stands in for the cluster only while the step is out of
+/// reach.
+final class NextApproval {
+  private static final PauseStep UNREACHABLE = new PauseStep(Integer.MAX_VALUE, false);
+
+  private final ClusterModel cluster;
+  private final String nodeWright;
+  private final String revision;
+  private final long mayJoin;
+  private final int limit;
+  private final Set<String> begun = new HashSet<>();
+
+  /// @param mayJoin the most nodes that one reconcile can admit
+  NextApproval(
+      ClusterModel cluster, NodeWrightView view, Collection<NodeView> selected, long mayJoin) {
+    this.cluster = cluster;
+    this.nodeWright = view.name();
+    this.revision = RevisionId.of(view.spec().packages());
+    this.mayJoin = mayJoin;
+    this.limit = limit(view, selected);
+  }
+
+  /// Whether the step could affect the next reconcile. Every call must include the nodes that have
+  /// changed since the last.
+  boolean inReach(Collection<NodeView> nodes) {
+    begun.addAll(cluster.nodeWrights().get(nodeWright).status().nodePriority().keySet());
+    for (NodeView node : nodes) {
+      if (node.record(nodeWright)
+          .rollout()
+          .value()
+          .history()
+          .last()
+          .revisionId()
+          .equals(revision)) {
+        begun.add(node.name());
+      }
+    }
+    return begun.size() + mayJoin >= limit;
+  }
+
+  /// The NodeWright with steps that a sample of any size treats as the whole cluster does.
+  NodeWrightView forSample() {
+    NodeWrightView view = cluster.nodeWrights().get(nodeWright);
+    RolloutSettings real = view.spec().rollout();
+    RolloutSettings rollout =
+        new RolloutSettings(
+            limit == UNREACHABLE.value() ? List.of() : List.of(UNREACHABLE),
+            real.onFailure(),
+            real.historyLimit(),
+            real.preflight(),
+            real.scheduling());
+    return view.toBuilder().spec(view.spec().toBuilder().rollout(rollout).build()).build();
+  }
+
+  /// How many nodes may begin before the next approval; 0 if other runs than this revision's count.
+  private int limit(NodeWrightView view, Collection<NodeView> selected) {
+    if (view.deleting()) {
+      return UNREACHABLE.value();
+    }
+    if (view.rollback().automatic()
+        || editHeld(view)
+        || selected.stream().anyMatch(this::drifted)) {
+      return 0;
+    }
+    int approved =
+        Revisions.of(cluster.revisions().all().values(), nodeWright, view.uid())
+            .approvedStep(revision, view.annotations().approved())
+            .map(step -> step.nodes(selected.size()))
+            .orElse(0);
+    return view.spec().rollout().pauseAt().stream()
+        .mapToInt(step -> step.nodes(selected.size()))
+        .filter(nodes -> nodes > approved)
+        .min()
+        .orElse(UNREACHABLE.value());
+  }
+
+  private boolean editHeld(NodeWrightView view) {
+    return cluster.configMaps().all().values().stream()
+        .filter(map -> map.nodeWright().equals(nodeWright))
+        .anyMatch(
+            map ->
+                view.spec().packages().values().stream()
+                    .anyMatch(
+                        spec ->
+                            spec.ref().equals(map.ref()) && !spec.configMap().equals(map.data())));
+  }
+
+  private boolean drifted(NodeView node) {
+    return node.record(nodeWright).rollout().value().inspections().packages().values().stream()
+        .anyMatch(PackageInspections::drifted);
+  }
+}
