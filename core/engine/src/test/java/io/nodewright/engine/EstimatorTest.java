@@ -4,12 +4,14 @@ import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.estimate.Estimate;
 import io.nodewright.engine.estimate.Estimator;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -72,12 +74,39 @@ class EstimatorTest extends MaintenancePolicyFixture {
   }
 
   @Test
+  void anApprovalThatWasGivenIsNotMentioned() {
+    fleet.nodeWright(oneByOne().pauseAt("1"));
+    runForFortyMinutes("n1");
+    String pending = fleet.published("nw").rollout().pendingApproval();
+    fleet.annotate("nw", old -> new RevisionAnnotations("", pending, old.automatic()));
+    List<Verdict> waits = new Engine().decide(fleet.snapshot(), "nw", fleet.now()).verdicts();
+    assertFalse(assertInstanceOf(Estimate.Range.class, estimate(waits)).approvals());
+  }
+
+  @Test
+  void aRevertDoesNotTakeTheRevisionsOldRunsForItsOwn() {
+    fleet.nodeWright(oneByOne()).runToCompletion().wait(Duration.ofDays(1));
+    fleet.edit("nw", oneByOne().with(aPackage("kernel", "9.0.0"))).settle();
+    fleet.edit("nw", oneByOne());
+    assertTrue(range().earlierRollouts());
+  }
+
+  @Test
   void runsWithoutARebootSayNothingAboutOneWithIt() {
     fleet.nodeWright(aNodeWright("nw").with(aPackage("kernel", "0.8.0"))).runToCompletion();
     fleet.edit("nw", aNodeWright("nw").with(aPackage("kernel", "0.9.0")));
     assertTrue(range().earlierRollouts());
     fleet.runToCompletion().edit("nw", oneByOne());
     assertEquals(new Estimate.NoHistory(), estimate());
+  }
+
+  @Test
+  void aConfigEditThatRebootsIsRecognizedBeforeItsFirstDrain() {
+    Fixtures.PackageBuilder tuned = kernel().onChange("a", Interrupt.Type.REBOOT);
+    fleet.nodeWright(aNodeWright("nw").with(tuned.config("a", "1"))).runToCompletion();
+    fleet.edit("nw", aNodeWright("nw").with(tuned.config("a", "2"))).reconcile("nw");
+    List<Verdict> waits = new Engine().decide(fleet.snapshot(), "nw", fleet.now()).verdicts();
+    assertInstanceOf(Estimate.Range.class, estimate(waits));
   }
 
   private void runForFortyMinutes(String node) {
@@ -98,18 +127,11 @@ class EstimatorTest extends MaintenancePolicyFixture {
 
   private Estimate estimate() {
     fleet.settle();
-    return Estimator.estimate(
-        fleet.snapshot(), "nw", fleet.last().verdicts(), fleet.now(), new Random(1)::nextDouble);
+    return estimate(fleet.last().verdicts());
   }
 
-  @Test
-  void aConfigEditThatRebootsIsRecognizedBeforeItsFirstDrain() {
-    Fixtures.PackageBuilder tuned = kernel().onChange("a", Interrupt.Type.REBOOT);
-    fleet.nodeWright(aNodeWright("nw").with(tuned.config("a", "1"))).runToCompletion();
-    fleet.edit("nw", aNodeWright("nw").with(tuned.config("a", "2"))).reconcile("nw");
-    List<Verdict> waits = new Engine().decide(fleet.snapshot(), "nw", fleet.now()).verdicts();
-    assertInstanceOf(
-        Estimate.Range.class,
-        Estimator.estimate(fleet.snapshot(), "nw", waits, fleet.now(), new Random(1)::nextDouble));
+  private Estimate estimate(List<Verdict> waits) {
+    return Estimator.estimate(
+        fleet.snapshot(), "nw", waits, fleet.now(), new Random(1)::nextDouble);
   }
 }

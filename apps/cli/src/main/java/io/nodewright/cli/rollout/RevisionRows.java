@@ -60,7 +60,7 @@ public final class RevisionRows {
   public Row row(RevisionView revision) {
     RevisionState state = revision.state();
     boolean open = state.result() == RevisionState.Result.PROGRESSING;
-    Instant since = revisions.runsSince(revision);
+    Instant since = revisions.runsSince(state);
     List<NodeRun> runs =
         open
             ? histories.stream()

@@ -106,11 +106,11 @@ final class Milestones {
   }
 
   private boolean reachedNode(RevisionView revision) {
-    return rollout.hasRun().test(revision.id(), rollout.revisions().runsSince(revision));
+    return rollout.hasRun().test(revision.id(), rollout.revisions().runsSince(revision.state()));
   }
 
   private boolean isRollback(RevisionView revision) {
-    return rollout.revisions().before(revision).result() == RevisionState.Result.ROLLED_BACK;
+    return rollout.revisions().before(revision.state()).result() == RevisionState.Result.ROLLED_BACK;
   }
 
   private static Content started(RevisionView revision) {

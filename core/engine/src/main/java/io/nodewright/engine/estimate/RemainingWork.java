@@ -10,6 +10,8 @@ import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.Compartments;
@@ -47,6 +49,8 @@ final class RemainingWork {
   private final NodeWrightView view;
   private final Instant now;
   private final String revision;
+  private final Revisions revisions;
+  private final Instant runsSince;
   private final List<NodeView> selected;
   private final SortedMap<String, NodeView> pending = new TreeMap<>();
   private final List<NodeRun> completed;
@@ -86,6 +90,12 @@ final class RemainingWork {
       }
     }
     revision = RevisionId.of(view.spec().packages());
+    revisions = snapshot.revisionsOf(view);
+    // After a rollback, untouched nodes have runs of this revision from its earlier rollout.
+    runsSince =
+        revisions.find(revision).isPresent()
+            ? revisions.runsSince(revisions.rollout(revision, now))
+            : Instant.EPOCH;
     completed =
         selected.stream().filter(this::completedThis).map(node -> history(node).last()).toList();
 
@@ -130,10 +140,19 @@ final class RemainingWork {
 
   boolean approvalAhead() {
     int started = selected.size() - pending.size() + running.size();
-    return !view.rollback().active()
+    int approved =
+        revisions
+            .approvedStep(revision, view.annotations().approved())
+            .map(step -> step.nodes(selected.size()))
+            .orElse(0);
+    RevisionState state = revisions.rollout(revision, now);
+    boolean restores = view.rollback().active() && state.completed() > 0;
+    return !restores
+        && !view.rollback().automatic()
+        && state.result() != RevisionState.Result.COMPLETE
         && view.spec().rollout().pauseAt().stream()
             .mapToInt(step -> step.nodes(selected.size()))
-            .anyMatch(nodes -> nodes >= started && nodes < selected.size());
+            .anyMatch(nodes -> nodes > approved && nodes >= started && nodes < selected.size());
   }
 
   /// The completed runs of this rollout, and each node's latest earlier run that had an interrupt
@@ -159,6 +178,7 @@ final class RemainingWork {
     NodeRun last = history(node).last();
     return !pending.containsKey(node.name())
         && last.revisionId().equals(revision)
+        && !last.started().isBefore(runsSince)
         && succeeded(last);
   }
 
@@ -216,11 +236,9 @@ final class RemainingWork {
   }
 
   private void add(CompartmentSpec spec, List<NodeView> nodes) {
-
     List<NodeView> queued = new ArrayList<>();
     int batchLeft = 0;
     for (NodeView node : nodes.stream().filter(each -> pending.containsKey(each.name())).toList()) {
-
       NodeRecord record = node.record(view.name());
       if (history(node).last().running()
           && (record.cordons() || hasStatus(node, Status.IN_PROGRESS))) {

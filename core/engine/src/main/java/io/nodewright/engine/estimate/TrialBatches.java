@@ -37,7 +37,6 @@ final class TrialBatches {
 
   void finish() {
     running--;
-
     if (idle() && (toStart == 0 || !scheduling.groupBy().isEmpty())) {
       size = sizeAfter(size);
       toStart = size;

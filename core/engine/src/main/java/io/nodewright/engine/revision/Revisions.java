@@ -89,20 +89,20 @@ public record Revisions(List<RevisionView> all) {
         .build();
   }
 
-  /// The rollout before the revision's latest; [RevisionState#NONE] if it is no longer stored.
-  public RevisionState before(RevisionView revision) {
+  /// The rollout before this one; [RevisionState#NONE] if it is no longer stored.
+  public RevisionState before(RevisionState rollout) {
     return all.stream()
         .map(RevisionView::state)
-        .filter(each -> each.sequence() == revision.state().sequence() - 1)
+        .filter(each -> each.sequence() == rollout.sequence() - 1)
         .findFirst()
         .orElse(RevisionState.NONE);
   }
 
-  /// The time from which a node's run of the revision belongs to its latest rollout. That can be
-  /// before the rollout's recorded start, but not before the previous rollout's.
-  public Instant runsSince(RevisionView revision) {
-    Instant earliest = revision.state().started().minus(MAX_STORE_DELAY);
-    Instant previous = before(revision).started();
+  /// The time from which a node's run of its revision belongs to this rollout. That can be before
+  /// the rollout's recorded start, but not before the previous rollout's.
+  public Instant runsSince(RevisionState rollout) {
+    Instant earliest = rollout.started().minus(MAX_STORE_DELAY);
+    Instant previous = before(rollout).started();
     return previous.isAfter(earliest) ? previous : earliest;
   }
 
