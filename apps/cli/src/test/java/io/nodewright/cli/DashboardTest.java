@@ -87,6 +87,7 @@ class DashboardTest {
     browser.open(dashboard.url() + "?group=zone");
     browser.awaitText("#attention", "DrainBlocked");
     browser.awaitText("#attention", "The download failed");
+    browser.awaitText("#attention .remedy code", "kubectl nodewright package rerun driver");
     browser.screenshot("6-nodes");
 
     browser.click(KERNEL_TUNE);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// A wait reason or drift finding, with the same remedy and diagnostic command as `explain`.
@@ -23,6 +24,7 @@ record WaitReasonDisplay(
     String age,
     String remedy,
     String command) {
+  private static final Pattern FINAL_COMMAND = Pattern.compile("kubectl nodewright [^`,;]*$");
 
   static WaitReasonDisplay of(Rollout rollout, Verdict verdict, Instant now) {
     boolean quotesError =
@@ -75,11 +77,11 @@ record WaitReasonDisplay(
     };
   }
 
-  /// A piece of a remedy: prose, or a command that the message has in backticks.
+  /// A piece of a remedy: prose, or a command that is in backticks or ends the remedy.
   record Part(String text, boolean code) {}
 
   List<Part> remedyParts() {
-    String[] parts = remedy.split("`", -1);
+    String[] parts = FINAL_COMMAND.matcher(remedy).replaceFirst("`$0`").split("`", -1);
     return IntStream.range(0, parts.length).mapToObj(i -> new Part(parts[i], i % 2 == 1)).toList();
   }
 }

@@ -7,6 +7,7 @@ import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongBinaryOperator;
@@ -34,8 +35,7 @@ public record TimeLeft(Estimate estimate) {
       case Estimate.Blocked(String cause) -> Optional.of("unknown while " + cause);
       case Estimate.Range range ->
           Optional.of(
-              "%s (based on %d %s in %s)"
-                  .formatted(
+              String.format(Locale.ROOT, "%s (based on %,d %s in %s)",
                       span(range),
                       range.runs(),
                       range.runs() == 1 ? "node" : "nodes",
