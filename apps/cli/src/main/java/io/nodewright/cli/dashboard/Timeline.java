@@ -83,7 +83,8 @@ record Timeline(
                 .map(RevisionView::id)
                 .findFirst()
                 .orElse("");
-    Instant since = revisions.find(id).map(RevisionView::state).map(revisions::runsSince).orElse(Instant.EPOCH);
+    Instant since =
+        revisions.find(id).map(RevisionView::state).map(revisions::runsSince).orElse(Instant.EPOCH);
     Predicate<NodeView> search = query.search();
     List<Rollout.Member> members =
         rollout.members().values().stream().filter(each -> search.test(each.node())).toList();

@@ -35,11 +35,13 @@ public record TimeLeft(Estimate estimate) {
       case Estimate.Blocked(String cause) -> Optional.of("unknown while " + cause);
       case Estimate.Range range ->
           Optional.of(
-              String.format(Locale.ROOT, "%s (based on %,d %s in %s)",
-                      span(range),
-                      range.runs(),
-                      range.runs() == 1 ? "node" : "nodes",
-                      range.earlierRollouts() ? "earlier rollouts" : "this rollout"));
+              String.format(
+                  Locale.ROOT,
+                  "%s (based on %,d %s in %s)",
+                  span(range),
+                  range.runs(),
+                  range.runs() == 1 ? "node" : "nodes",
+                  range.earlierRollouts() ? "earlier rollouts" : "this rollout"));
     };
   }
 

@@ -110,7 +110,8 @@ final class Milestones {
   }
 
   private boolean isRollback(RevisionView revision) {
-    return rollout.revisions().before(revision.state()).result() == RevisionState.Result.ROLLED_BACK;
+    return rollout.revisions().before(revision.state()).result()
+        == RevisionState.Result.ROLLED_BACK;
   }
 
   private static Content started(RevisionView revision) {

@@ -1,6 +1,5 @@
 package io.nodewright.operator.adapter;
 
-import io.nodewright.api.Keys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodListBuilder;
+import io.nodewright.api.Keys;
 import io.nodewright.api.seen.PodWatch;
 import io.nodewright.api.seen.PodWatches;
 import io.nodewright.controller.cache.PodCaches;
@@ -33,7 +33,8 @@ class PodWatchTest {
 
   private final FakeApiServer server = new FakeApiServer();
   private final PodWatches watches =
-      new PodCaches(new Fabric8Api(server.client(), server.leaderClient()), "nodewright", this::onChange);
+      new PodCaches(
+          new Fabric8Api(server.client(), server.leaderClient()), "nodewright", this::onChange);
   private final BlockingQueue<String> notifications = new LinkedBlockingQueue<>();
   private final AtomicInteger count = new AtomicInteger();
 

@@ -32,7 +32,11 @@ final class BenchCluster implements AutoCloseable {
       new ClusterPopulator(sandbox.client()).create(scenario);
       release =
           ChartRelease.install(
-              sandbox, build.chart(), List.of("estimatedNodeCount=" + scenario.nodes, "estimatedPackageCount=" + scenario.nodeWrights * scenario.packages));
+              sandbox,
+              build.chart(),
+              List.of(
+                  "estimatedNodeCount=" + scenario.nodes,
+                  "estimatedPackageCount=" + scenario.nodeWrights * scenario.packages));
     } catch (IOException | RuntimeException e) {
       close();
       throw e;

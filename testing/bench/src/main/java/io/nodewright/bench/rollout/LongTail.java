@@ -24,12 +24,13 @@ record LongTail(List<Double> seconds) {
     return new LongTail(
         IntStream.range(0, nodes)
             .mapToObj(
-                _ -> Math.min(MAX_SECONDS, MEDIAN_SECONDS * Math.exp(SIGMA * random.nextGaussian())))
+                _ ->
+                    Math.min(MAX_SECONDS, MEDIAN_SECONDS * Math.exp(SIGMA * random.nextGaussian())))
             .toList());
   }
 
-  /// The wall time if nodes start in name order the moment a slot is free, and take only the time of
-  /// their drain and stages.
+  /// The wall time if nodes start in name order the moment a slot is free, and take only the time
+  /// of their drain and stages.
   double idealSeconds(int slots, int stages) {
     Queue<Double> freeAt = new PriorityQueue<>(Collections.nCopies(slots, 0.0));
     IntStream.range(0, seconds.size())

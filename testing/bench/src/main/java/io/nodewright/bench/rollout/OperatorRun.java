@@ -60,7 +60,8 @@ final class OperatorRun {
       if (scenario.longTail) {
         results.put(
             "ideal schedule (s)",
-            LongTail.of(scenario.nodes).idealSeconds(scenario.batchSize(), scenario.stagesPerNode()));
+            LongTail.of(scenario.nodes)
+                .idealSeconds(scenario.batchSize(), scenario.stagesPerNode()));
       }
       results.put("peak resident memory (MiB)", (double) peakMemory(operator));
       results.put("memory limit (MiB)", memoryLimit);

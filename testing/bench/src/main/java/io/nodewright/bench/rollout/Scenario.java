@@ -1,9 +1,9 @@
 package io.nodewright.bench.rollout;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -109,9 +109,13 @@ final class Scenario {
             budget == 100 ? "" : "interruptionBudget: {percent: %d}".formatted(budget),
             rolling || leastDisruptive
                 ? "rollout: {strategy: %s, nodeOrder: %s}"
-                    .formatted(rolling ? "Rolling" : "Batches", leastDisruptive ? "LeastDisruptive" : "Name")
+                    .formatted(
+                        rolling ? "Rolling" : "Batches",
+                        leastDisruptive ? "LeastDisruptive" : "Name")
                 : "",
-            IntStream.rangeClosed(1, packages).mapToObj(this::pkg).collect(Collectors.joining(", ")));
+            IntStream.rangeClosed(1, packages)
+                .mapToObj(this::pkg)
+                .collect(Collectors.joining(", ")));
   }
 
   private String pkg(int number) {

@@ -1,9 +1,9 @@
 package io.nodewright.simulation.invariant;
 
-import io.nodewright.engine.lifecycle.PackageRef;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
@@ -88,13 +88,13 @@ final class LeftoverRecordInvariant implements Invariant {
   private static boolean succeeded(
       ClusterState state, PackageRecordChange entry, PackageRef ref, Stage stage) {
     return state.jobs().stream()
-            .anyMatch(
-                job ->
-                    job.key().stage() == stage
-                        && job.key().ref().equals(ref)
-                        && job.key().nodeWright().equals(entry.nodeWright())
-                        && job.key().node().equals(entry.nodeName())
-                        && job.phase() instanceof JobPhase.Complete);
+        .anyMatch(
+            job ->
+                job.key().stage() == stage
+                    && job.key().ref().equals(ref)
+                    && job.key().nodeWright().equals(entry.nodeWright())
+                    && job.key().node().equals(entry.nodeName())
+                    && job.phase() instanceof JobPhase.Complete);
   }
 
   private static boolean recordsItsJob(PackageRecordChange entry) {
