@@ -17,7 +17,7 @@ final class EventReference {
         Events are recorded in the `default` namespace; `kubectl nodewright events` lists them. This manual refers to an event
         by its action, except where several share one. A repeating warning is recorded every ten minutes.
 
-        After a burst of 100 similar Normal events, one per second is recorded, and the rest are summarized on the NodeWright
+        After a burst of 25 similar Normal events, one in ten seconds is recorded, and the rest are summarized on the NodeWright
         every 30 s. Warnings are never summarized. They are retried while the API server is unavailable, and logged if it
         rejects them.
         """);
