@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Finds, shows and repairs a hand edit on real hosts.
+/// Detects, reports and repairs a manual edit on real hosts.
 @Tag("sandbox")
 class DriftCommandsTest {
   private static final String CONFIG =
@@ -43,7 +43,8 @@ class DriftCommandsTest {
           app: {version: 1.0.0, image: nodewright.local/app, env: [{name: KEY, value: top-secret}], %s}
       """;
 
-  /// The check prints it, so these characters reach the Node's annotation and the dashboard.
+  /// A manual edit on the host. The package's check prints it, so these HTML characters reach the
+  /// Node's annotation and the dashboard.
   private static final String EDIT = "<b>edited</b> & saved";
 
   @AutoClose

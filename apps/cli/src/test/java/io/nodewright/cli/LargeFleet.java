@@ -196,7 +196,8 @@ final class LargeFleet {
     return node;
   }
 
-  /// The last batch that started still has twelve nodes draining.
+  /// Records the node's progress in the upgrade. Twelve nodes of the latest batch are still
+  /// draining.
   private void upgrade(Node node, int index) {
     int batchesAgo = BATCHES_STARTED - index / BATCH;
     if (batchesAgo <= 0) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `plan` names what would stall the input's rollouts, and nothing that stalls only others.
+/// `plan` reports what would stall the input's rollouts, but not what stalls only other rollouts.
 @Tag("sandbox")
 @ExtendWith(PlanCluster.Shared.class)
 class PlanStallsTest {
@@ -161,8 +161,8 @@ class PlanStallsTest {
         .formatted(spec);
   }
 
-  /// Starts pods that can run only on their first and last node, under a budget that allows one
-  /// disruption.
+  /// Starts a pod on each of `nodes`, under a PodDisruptionBudget that allows one disruption. Node
+  /// affinity restricts the pods to the first and last of these nodes.
   private void startGuardedPods(String app, String owner, int... nodes) {
     for (int i = 0; i < nodes.length; i++) {
       cluster.sandbox.apply(

@@ -26,11 +26,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plants values, lets a real step print them and fail, and searches the bundle for them.
+/// Gives packages marked values, has a real step print them and fail, and checks that the support
+/// bundle contains none of them.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SupportBundleTest {
-  /// Every planted value has this part, which no generated name or hash can have.
+  /// Marks each sensitive test value. No generated name or hash can contain it.
   private static final String PLANTED = "ZqX";
 
   private static final String SECRET = "secret-ZqX-1";
@@ -57,7 +58,8 @@ class SupportBundleTest {
       [ -z "$FAIL" ] && [ ! -e /etc/drifted ]
       """;
 
-  /// Its arguments are the name, a suffix for its values, and whether its step fails.
+  /// A NodeWright template. Its arguments are the name, a suffix for its values, and whether its
+  /// step fails.
   private static final String NODE_WRIGHT =
       """
       apiVersion: nodewright.nvidia.com/v1alpha1
@@ -138,7 +140,7 @@ class SupportBundleTest {
     Files.writeString(cluster.sandbox().node("node-0").file("/etc/drifted"), "");
     assertTrue(cluster.run("verify", "drifts").out().contains("confZqXa"));
 
-    // Only the events of this one remain, so its values cannot be looked up.
+    // Delete this NodeWright, so that its events remain but its values cannot be looked up.
     failWith("gone", "b");
     cluster
         .client()
@@ -219,7 +221,7 @@ class SupportBundleTest {
     assertEquals("mine", Files.readString(file));
   }
 
-  /// The files of a new bundle, which must have no planted value.
+  /// Creates a bundle, asserts that it contains no marked value, and returns its files.
   private Map<String, String> bundle(Path folder, String... flags) throws IOException {
     Path file = folder.resolve("bundle.zip");
     CommandResult result =

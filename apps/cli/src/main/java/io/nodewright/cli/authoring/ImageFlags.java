@@ -49,7 +49,8 @@ final class ImageFlags {
         .fetch(platform.split("/", -1)[1], work);
   }
 
-  /// Returns `folder`, or its merge with the base image if that image is itself a package.
+  /// Returns `folder` merged with the base image if that image is itself a package, and otherwise
+  /// `folder` unchanged.
   Path merge(AuthoringContext context, Path folder, Path work) throws IOException {
     return given() ? fetch(context, work).merge(folder, work) : folder;
   }

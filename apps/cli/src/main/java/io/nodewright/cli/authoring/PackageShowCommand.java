@@ -43,7 +43,7 @@ public final class PackageShowCommand implements Callable<Integer> {
     return 0;
   }
 
-  /// An entry of `spec.packages`, with the descriptions as comments.
+  /// Renders the package as a YAML entry of `spec.packages`, with its descriptions as comments.
   private static String text(LibraryPackage shown) {
     StringBuilder text = new StringBuilder(comment(shown.summary() + ".\n" + shown.description()));
     text.append(

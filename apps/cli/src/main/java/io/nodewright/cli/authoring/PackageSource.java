@@ -23,7 +23,8 @@ final class PackageSource {
     }
   }
 
-  /// The directory itself, or a copy of the library package below `work`.
+  /// Returns `argument` if it is a directory path. If it names a library package, returns a copy of
+  /// that package under `work`.
   static Path directory(Path argument, Path work) throws IOException {
     if (!inLibrary(argument.toString())) {
       return argument;

@@ -100,8 +100,8 @@ public final class NodeClient {
 
   /// Extends a patch that removes a cordon annotation. If a previous operator (another field
   /// manager) set the annotation, the patch also drops that manager's ownership of
-  /// `spec.unschedulable`. Otherwise other NodeWrights would take the cordon for a third party's
-  /// and never lift it.
+  /// `spec.unschedulable`. Otherwise the operator would assume that a third party cordoned the
+  /// node, and never uncordon it.
   private void disownCordon(String name, String annotation, ObjectNode metadata) {
     byte[] stored = api.get(path(name));
     JsonNode node = JsonMapper.shared().readTree(stored);

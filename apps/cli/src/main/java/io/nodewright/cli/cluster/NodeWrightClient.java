@@ -36,9 +36,10 @@ public final class NodeWrightClient {
     this(api, List::of);
   }
 
-  /// A client that returns a rolled-back NodeWright with the packages in effect.
+  /// A client that returns each rolled-back NodeWright with the packages of the revision that it
+  /// was rolled back to, instead of those in its spec.
   ///
-  /// @param revisions called only for such a NodeWright
+  /// @param revisions called only for a rolled-back NodeWright
   public NodeWrightClient(ApiClient api, Supplier<Collection<RevisionView>> revisions) {
     this.api = api;
     this.revisions = revisions;
@@ -49,7 +50,8 @@ public final class NodeWrightClient {
     return view.annotations().automatic().from().isEmpty() ? view : view.inEffect(revisions.get());
   }
 
-  /// A NodeWright as JSON, and its view with the spec's own packages.
+  /// A stored NodeWright, as JSON and parsed. Both have the spec's packages, even after an
+  /// automatic rollback.
   public record Manifest(ObjectNode json, NodeWrightView view) {}
 
   /// The NodeWright as it is stored.

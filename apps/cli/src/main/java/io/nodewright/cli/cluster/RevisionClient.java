@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 
 /// Reads the ControllerRevisions in the operator's namespace.
 public record RevisionClient(Lister api, String namespace) {
-  /// Whether the engine's decisions about the NodeWright are known to depend on its revisions. Only
-  /// then is a missing RBAC permission for them an error.
+  /// Whether the NodeWright declares a rollback or its rollout can halt partway, so that the engine
+  /// needs its revisions. Only then is a missing RBAC permission for revisions an error.
   public static boolean neededFor(NodeWrightView nodeWright) {
     return nodeWright.mayRollBack() || nodeWright.spec().rollout().mayHalt();
   }
@@ -30,8 +30,9 @@ public record RevisionClient(Lister api, String namespace) {
     return byName(api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view));
   }
 
-  /// The revisions for a snapshot of these NodeWrights. Any of them may still owe the uninstalls of
-  /// a rollback whose annotation is gone.
+  /// The revisions for a snapshot of these NodeWrights. They are read, if RBAC allows, even when
+  /// [#neededFor] is false: a rollback can still have pending uninstalls after its annotation has
+  /// been removed.
   public SortedMap<String, RevisionView> forSnapshot(Collection<NodeWrightView> nodeWrights) {
     return nodeWrights.stream().anyMatch(RevisionClient::neededFor)
         ? all()

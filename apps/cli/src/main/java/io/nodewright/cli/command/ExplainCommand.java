@@ -132,7 +132,7 @@ final class ExplainCommand implements Callable<Integer> {
       session.console().result("  no node matches spec.nodeSelectors");
       return;
     }
-    // Without a range, the wait reasons below are the answer.
+    // If there is no estimate, say why only with --verbose: the wait reasons below explain it.
     timeLeft
         .text()
         .map("  time left: "::concat)

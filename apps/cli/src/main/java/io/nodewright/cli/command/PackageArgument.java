@@ -22,7 +22,8 @@ record PackageArgument(String name, String version) {
     return version.isEmpty() ? name : name + ":" + version;
   }
 
-  /// Whether the node state may contain the package: true if it has any version or is unreadable.
+  /// Whether the node state may contain the package: true if it has any version of the package, or
+  /// cannot be parsed.
   boolean mayBeIn(NodeState state) {
     return switch (state) {
       case NodeState.Known known ->

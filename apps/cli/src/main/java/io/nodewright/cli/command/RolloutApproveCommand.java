@@ -39,7 +39,8 @@ final class RolloutApproveCommand implements Callable<Integer> {
       description = "Fail unless this is the revision that waits.")
   private @Nullable Long revision;
 
-  /// Accepted like on the other commands that change a rollout. This one asks no question.
+  /// Unused, because this command never prompts. Accepted for consistency with the other commands
+  /// that change a rollout.
   @Option(
       names = {"-y", "--confirm", "--yes"},
       hidden = true)
@@ -60,7 +61,8 @@ final class RolloutApproveCommand implements Callable<Integer> {
     String specId = RevisionId.of(nodeWright.spec().packages());
     AutomaticRollback rollback = nodeWright.annotations().automatic();
     String id = rollback.from().equals(specId) ? rollback.to() : specId;
-    // A round of repairs appends its start time to the revision's ID.
+    // Match by prefix: an approval for drift repairs has their start time appended to the revision
+    // ID.
     Approval approval =
         Approval.parse(status.pendingApproval())
             .filter(each -> each.revisionId().startsWith(id))

@@ -133,7 +133,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
       }
       lines.addAll(PlanText.lines(plan, session.format()));
     } catch (ApiFailure e) {
-      lines.add("The plan cannot be shown: " + e.line()); // that must not prevent an urgent undo
+      lines.add("The plan cannot be shown: " + e.line()); // do not block an urgent undo
     }
     return lines;
   }

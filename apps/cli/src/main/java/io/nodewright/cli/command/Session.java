@@ -133,7 +133,7 @@ public final class Session implements AutoCloseable {
     try {
       return revisions().all().values();
     } catch (ApiFailure e) {
-      console.detail(e.line()); // the spec's packages are the best that is known
+      console.detail(e.line()); // fall back to the packages in the spec
       return List.of();
     }
   }

@@ -8,14 +8,15 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/// Prints a rollout's estimate while `wait` runs, whenever it has changed.
+/// Prints the estimated time left while `wait` runs, whenever the estimate has changed.
 final class TimeLeftPrinter {
-  /// Spares a short wait the read of the whole cluster.
+  /// Delays the first estimate, which reads the whole cluster, so that a short wait skips it.
   private static final Duration FIRST_DELAY = Duration.ofSeconds(3);
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
-  /// On a large cluster, the interval grows to this many times the duration of a read.
+  /// The interval is at least this many times as long as the last cluster read took, which limits
+  /// the load on a large cluster.
   private static final int INTERVAL_PER_READ = 20;
 
   private final Session session;
@@ -36,7 +37,7 @@ final class TimeLeftPrinter {
     try {
       print();
     } catch (ApiFailure e) {
-      // The wait itself needs fewer permissions, and must not fail for want of an estimate.
+      // Do not fail the command: waiting needs fewer RBAC permissions than estimating does.
       session.console().detail("cannot estimate the time left: " + e.line());
       if (e.forbidden()) {
         due = Instant.MAX;

@@ -17,7 +17,7 @@ final class TimeoutFlag {
     return timeout;
   }
 
-  /// Zero means no limit.
+  /// The timeout; zero means no limit.
   Duration value() {
     return Durations.parse(timeout)
         .filter(each -> !each.isNegative())

@@ -148,7 +148,8 @@ final class VerifyCommand implements Callable<Integer> {
         .toList();
   }
 
-  /// A node given by its exact name is never skipped, so that it cannot pass unchecked.
+  /// The nodes to check. Skips those that are ignored or that the NodeWright does not select,
+  /// unless they were given by exact name: `verify` must not succeed without checking a named node.
   private List<NodeSummary> nodes(NodeWrightView view, NodePatterns chosen) {
     Set<String> named = patterns.stream().map(ResourceKind.NODE::strip).collect(Collectors.toSet());
     List<NodeSummary> nodes = new ArrayList<>();
@@ -171,8 +172,8 @@ final class VerifyCommand implements Callable<Integer> {
     return nodes;
   }
 
-  /// An older operator would never answer. Its CRD's schema identifies it, and every user may read
-  /// that.
+  /// Fails if the operator is too old to run rechecks, because it would never answer the request.
+  /// Detects this from the CRD's OpenAPI schema, which every user may read.
   private void requireRechecks() {
     try {
       JsonNode schema = session.api().json("/openapi/v3/apis/" + Keys.GROUP_VERSION);

@@ -145,8 +145,8 @@ final class WaitCommand implements Callable<Integer> {
             });
   }
 
-  /// Keeps waiting while the failed nodes are being retried, and for nodes given with `--node` as
-  /// long as any other node can still run.
+  /// Fails if the rollout has stopped and either is `Stalled` or has an erroring node. With
+  /// `--node`, only `Stalled` counts, because the given nodes may still get to run.
   private void failIfStopped(NodeWrightView nodeWright) {
     boolean failing =
         nodes.isEmpty() && nodeWright.status().nodeStatus().containsValue(Status.ERRORING);
@@ -205,7 +205,7 @@ final class WaitCommand implements Callable<Integer> {
           .allMatch(
               node -> PublishedNodeStatus.complete(nodeWright, node.state(nodeWright.name())));
     } catch (ApiFailure e) {
-      session.console().detail(e.line()); // the user may not read nodes, so trust the status
+      session.console().detail(e.line()); // the nodes cannot be read, so trust the status
       return true;
     }
   }

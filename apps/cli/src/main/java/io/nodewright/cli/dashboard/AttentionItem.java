@@ -72,13 +72,15 @@ record AttentionItem(
     };
   }
 
-  /// Whether nodes that no rollout will bring back take the whole budget.
+  /// Whether nodes that are unavailable for reasons other than a rollout use up all of
+  /// `maxUnavailable`.
   private static boolean filledByOthers(MaintenanceStatus status) {
     return status.maxUnavailable() > 0
         && status.unavailable() - status.slots().size() >= status.maxUnavailable();
   }
 
-  /// An approval's remedy only repeats its command.
+  /// Whether to show the remedy. A wait for approval omits it if `commands` is shown, because the
+  /// remedy would only repeat the approve command.
   boolean showsRemedy() {
     return commands.isEmpty() || !cause.title().equals(Verdict.Reason.APPROVAL.word());
   }
@@ -126,7 +128,7 @@ record AttentionItem(
     return links;
   }
 
-  /// The first node, if its message is not that of all other nodes; otherwise empty.
+  /// The name of the first node if the nodes' messages differ; otherwise empty.
   static String exampleOf(List<Verdict> same) {
     Verdict first = same.getFirst();
     return same.stream()

@@ -57,7 +57,8 @@ public final class Dashboard implements AutoCloseable {
     }
   }
 
-  /// Accepts a state that is a few seconds old, so that a click does not wait for the engine.
+  /// Like [#fleet], but accepts a snapshot that is a few seconds old, so that a click does not wait
+  /// for the engine.
   DashboardSnapshot recentFleet() {
     CachedFleet current = cached;
     return current == null || current.expired(Instant.now()) ? fleet() : current.fleet();

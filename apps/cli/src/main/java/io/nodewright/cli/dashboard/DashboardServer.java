@@ -137,7 +137,7 @@ public final class DashboardServer implements AutoCloseable {
   }
 
   private Response overview(HttpExchange exchange, ViewQuery query) {
-    // Only a poll sends a tag.
+    // Only polls send an ETag. Other requests, such as clicks, accept an older snapshot.
     String known = exchange.getRequestHeaders().getFirst("If-None-Match");
     DashboardSnapshot fleet =
         known == null || known.isEmpty() ? dashboard.recentFleet() : dashboard.fleet();

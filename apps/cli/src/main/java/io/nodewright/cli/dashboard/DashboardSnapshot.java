@@ -25,7 +25,7 @@ record DashboardSnapshot(
     boolean complete,
     Instant time) {
 
-  /// @param flags what a command needs to reach the same cluster
+  /// @param flags the connection flags that suggested commands need to reach the same cluster
   static DashboardSnapshot of(
       Explanation explanation, WatchCache.CachedLister read, String flags, Instant now) {
     FleetSnapshot snapshot = explanation.snapshot().inEffect();
@@ -52,7 +52,7 @@ record DashboardSnapshot(
         snapshot, rollouts, read.failures(), read.failuresByResource(), read.complete(), now);
   }
 
-  /// Why a view lacks these resources, such as `jobs`, and what to do; empty if all can be read.
+  /// An error message for each of these resources, such as `jobs`, that cannot be read.
   List<String> unreadable(String... resources) {
     List<String> lines = new ArrayList<>();
     for (String resource : resources) {

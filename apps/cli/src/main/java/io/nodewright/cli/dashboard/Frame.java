@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What every view shares: the tabs, the connection's state and the selected node.
+/// The part of the page that all views share: the tabs, the connection state and the selected node.
 ///
 /// @param choices links that select a NodeWright
-/// @param content the HTML of the view's template, which has escaped its values
+/// @param content the view's rendered HTML, in which values are already escaped
 /// @param detail the selected node's details; at most one element
 record Frame(
     List<Banner> banners,

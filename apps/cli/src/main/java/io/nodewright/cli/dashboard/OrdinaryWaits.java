@@ -9,11 +9,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the nodes of one NodeWright that need no attention are doing or waiting for.
+/// The routine activity and wait reasons of one NodeWright's nodes, for which no user action is
+/// needed.
 record OrdinaryWaits(String nodeWright, List<Row> rows) {
 
-  /// @param nodes 0 if unknown
-  /// @param cause that of the first node
+  /// @param nodes how many nodes have this wait reason; 0 if unknown
+  /// @param cause the wait reason of the first of these nodes
   record Row(Link link, int nodes, WaitReasonDisplay cause, String example) {
     String unit() {
       return nodes == 1 ? "node" : "nodes";

@@ -5,8 +5,8 @@ import java.util.function.Function;
 
 /// One page of a table that can have a row for every node.
 ///
-/// @param previous a link's target; empty on the first page
-/// @param next a link's target; empty on the last page
+/// @param previous the URL of the previous page; empty on the first page
+/// @param next the URL of the next page; empty on the last page
 record Paged<T>(List<T> items, int first, int last, int size, String previous, String next) {
   private static final int ROWS = 25;
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A MaintenancePolicy with its budget, windows and slots.
+/// A MaintenancePolicy with its budget, windows and slots (permits to disrupt a node).
 ///
 /// @param others unavailable nodes that have no slot
 /// @param closes the end of the open window; at most one element
@@ -49,7 +49,7 @@ record PolicyPanel(
       Moment since,
       String message) {}
 
-  /// Those with warnings first.
+  /// A panel for each MaintenancePolicy, those with warnings first.
   static List<PolicyPanel> all(DashboardSnapshot fleet, ViewQuery query) {
     return fleet.snapshot().maintenancePolicies().values().stream()
         .map(each -> of(each, slots(each.status(), fleet, query), fleet.time()))
@@ -112,7 +112,8 @@ record PolicyPanel(
     return rules;
   }
 
-  /// Troubled slots first, then the oldest.
+  /// The policy's slots that match the search. Those of stuck, unhealthy or missing nodes come
+  /// first, then the oldest.
   private static List<Slot> slots(
       MaintenanceStatus status, DashboardSnapshot fleet, ViewQuery query) {
     Predicate<NodeView> search = query.search();

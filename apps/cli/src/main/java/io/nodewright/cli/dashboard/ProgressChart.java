@@ -12,11 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// How many nodes had started and completed a revision over time. Its size does not depend on the
-/// number of nodes.
+/// How many nodes had started and completed a revision over time. The chart's size does not depend
+/// on the number of nodes.
 ///
-/// @param started the points of a polygon in a square of 100 by 100, as is `completed`
-/// @param scale the number of nodes at the top
+/// @param started the points of an SVG polygon in a 100 by 100 square; `completed` has the same
+///   form
+/// @param scale the node count at the top of the y-axis
 record ProgressChart(
     String started,
     String completed,

@@ -45,7 +45,8 @@ record Redaction(List<String> values) {
             .toList());
   }
 
-  /// A password can be an ordinary word, so the name of the variable or file counts too.
+  /// The lines of `value` to mask. Lines of ordinary words and numbers are left out, unless the
+  /// line or the variable or file `name` suggests a credential.
   static Stream<String> sensitiveLines(String name, String value) {
     return value
         .lines()

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// The revisions of one NodeWright, latest rollout first.
 record RevisionTable(String nodeWright, List<Row> rows, List<RolloutCommands.Suggestion> commands) {
 
-  /// @param timeline a link's target
-  /// @param took empty while it is in progress
+  /// @param timeline the URL of the revision's timeline
+  /// @param took how long the revision's rollout took; empty while it is in progress
   record Row(
       long number,
       boolean current,

@@ -63,7 +63,7 @@ record Rollout(
       return drift.stream().anyMatch(each -> each.state().drifted());
     }
 
-    /// The names of its wait reasons, and then of its drift states.
+    /// The names of the node's wait reasons, followed by those of its drift states.
     Stream<String> reasonWords() {
       return Stream.concat(
           reasons.stream().map(each -> each.reason().word()),
@@ -123,7 +123,8 @@ record Rollout(
         redaction(view, snapshot));
   }
 
-  /// Includes earlier revisions, whose steps may still run or be quoted as a rollback's cause.
+  /// Collects the values to mask. Includes those of earlier revisions, whose steps may still be
+  /// running or be quoted as the cause of a rollback.
   private static Redaction redaction(NodeWrightView view, FleetSnapshot snapshot) {
     List<PackageSpec> packages = new ArrayList<>(view.spec().packages().values());
     packages.addAll(view.rollback().abandoned());
@@ -158,13 +159,13 @@ record Rollout(
         : List.of();
   }
 
-  /// The wait reasons of its nodes, and then its own.
+  /// The wait reasons of all nodes, followed by those of the NodeWright as a whole.
   Stream<Verdict> allReasons() {
     return Stream.concat(
         members.values().stream().flatMap(each -> each.reasons().stream()), reasons.stream());
   }
 
-  /// Whether no work is left. A selector that matches no node is more likely a mistake.
+  /// Whether no work is left. False if the selector matches no node, which is probably a mistake.
   boolean finished() {
     return view.status().status() == Status.COMPLETE
         && !view.deleting()

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /// @param kind `drain`, `stages`, `failed` or the stage's name; selects the color
 record RunSpan(String kind, String label, Instant from, Instant to) {
 
-  /// Takes each stage's times from its Job. Once a Job has expired, only the node's totals are
-  /// left, and they are laid end to end.
+  /// Splits a run into spans, taking each stage's times from its Job. If a Job has been deleted,
+  /// falls back to the total durations that the node records, placed one after another.
   ///
   /// @param jobs the NodeWright's Jobs on the node
   static List<RunSpan> of(NodeRun run, List<JobFacts> jobs, NodeRecord record, Instant now) {
@@ -74,7 +74,8 @@ record RunSpan(String kind, String label, Instant from, Instant to) {
     };
   }
 
-  /// Only a drain's length is recorded. It goes in the first gap between Jobs that can hold it.
+  /// The span of a finished drain. Only its duration is recorded, so it is placed in the first gap
+  /// before a Job that is long enough.
   private static RunSpan finishedDrain(NodeRun run, List<RunSpan> jobs) {
     Instant free = run.started();
     for (RunSpan job : jobs) {

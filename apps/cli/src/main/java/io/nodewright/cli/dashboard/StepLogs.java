@@ -45,7 +45,7 @@ record StepLogs(ApiClient api, String namespace, Rollout rollout, NodeView node)
                         each.ref().name(),
                         each.stage().word(),
                         each.state() == StageState.ERRORING));
-    // The node's records do not show retries and inspections.
+    // Add running Jobs, because the node state does not show retries or inspection Jobs.
     Stream<Step> active =
         snapshot.jobsOn(node.name()).stream()
             .filter(JobFacts::active)

@@ -28,7 +28,7 @@ record TimeAxis(Instant from, Instant to) {
     return Math.round(Math.clamp(share, 0, 1) * 10_000) / 100.0;
   }
 
-  /// Round times, apart from those whose label would cross an edge.
+  /// Tick marks at round times. Omits those whose label would extend past an edge of the chart.
   List<Tick> ticks() {
     long least = Math.ceilDiv(length().toSeconds(), MAX_TICKS);
     long step =

@@ -34,7 +34,7 @@ record Timeline(
     List<TimeAxis.Tick> ticks,
     Paged<Row> rows) {
 
-  /// Keeps a short stage visible, in percent.
+  /// The minimum width of a bar, in percent, so that a short stage stays visible.
   private static final double MIN_WIDTH = 0.4;
 
   record Row(
@@ -42,7 +42,8 @@ record Timeline(
 
   /// `start` and `width` are percentages.
   record Bar(String kind, String title, double start, double width) {
-    /// The longest name that fits inside at a usual window size; empty if none does.
+    /// The title or else the kind, whichever fits inside the bar at a typical window size; empty if
+    /// neither does.
     String caption() {
       return Stream.of(title, kind)
           .filter(text -> !kind.equals("run") && width > 1 + 0.55 * text.length())
@@ -90,7 +91,7 @@ record Timeline(
     List<Lane> lanes = new ArrayList<>();
     for (Rollout.Member member : members) {
       NodeHistory history = rollout.historyOf(member);
-      // A node that is still on an earlier revision is part of the current rollout.
+      // Unless a revision was requested, also show nodes that are still running an earlier one.
       Optional<NodeRun> found =
           asked.isEmpty() && history.last().running()
               ? Optional.of(history.last())
@@ -134,7 +135,8 @@ record Timeline(
     return links;
   }
 
-  /// Cuts off the start of nodes that have been stuck for long, which would shrink all other bars.
+  /// The time axis for these runs. It may omit the start of nodes that have been stuck for a long
+  /// time, because including it would shrink all other bars.
   private static TimeAxis axis(List<Lane> lanes) {
     Instant to = lanes.stream().map(Lane::end).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     Instant first = firstStart(lanes.stream()).orElse(to);

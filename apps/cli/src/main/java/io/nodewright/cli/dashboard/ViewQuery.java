@@ -47,7 +47,7 @@ record ViewQuery(SortedMap<String, String> parameters) {
     return new ViewQuery(changed);
   }
 
-  /// Another view of the same NodeWright and search.
+  /// The query for another view, keeping the NodeWright filter and the search text.
   ViewQuery in(View view) {
     return parse("")
         .with("view", view.key())
@@ -55,7 +55,8 @@ record ViewQuery(SortedMap<String, String> parameters) {
         .with("q", get("q"));
   }
 
-  /// The search. A term that contains `=` matches labels; any other matches the node name.
+  /// The filter for the search text. A term that contains `=` matches labels; any other matches the
+  /// node name.
   Predicate<NodeView> search() {
     List<String> terms = List.of(get("q").toLowerCase(Locale.ROOT).split("\\s+", -1));
     return node -> terms.stream().allMatch(term -> matches(node, term));

@@ -67,7 +67,7 @@ record WaitReasonDisplay(
         DriftText.details(finding));
   }
 
-  /// The severity of the wait reasons with which a drift state is sorted and colored.
+  /// Maps a drift state to a wait reason severity, so that both are sorted and colored alike.
   static Verdict.Severity rank(DriftFinding.State state) {
     return switch (state) {
       case CLEAN, NOT_CHECKED -> Verdict.Severity.NONE;

@@ -36,12 +36,12 @@ public final class ChangeReport {
     batchReset = true;
   }
 
-  /// Passes each skipped object's name, and the reason.
+  /// Calls `action` with each skipped object's name and the reason.
   public void forEachSkipped(BiConsumer<String, String> action) {
     skipped.forEach(each -> action.accept(each.node(), each.text()));
   }
 
-  /// Passes each failed object's name, and the error.
+  /// Calls `action` with each failed object's name and the error.
   public void forEachFailed(BiConsumer<String, String> action) {
     failed.forEach(each -> action.accept(each.node(), each.text()));
   }

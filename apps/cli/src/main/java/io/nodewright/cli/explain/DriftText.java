@@ -25,7 +25,7 @@ public final class DriftText {
         .toList();
   }
 
-  /// The end of a headline, such as `, 2 drifted`; empty if nothing has drifted.
+  /// A suffix for a NodeWright's heading, such as `, 2 drifted`; empty if no node has drifted.
   public static String headline(List<DriftFinding> findings) {
     long nodes =
         findings.stream()
@@ -53,8 +53,8 @@ public final class DriftText {
     return "kubectl nodewright events " + finding.node();
   }
 
-  /// Renders indented lines. Nodes with the same output share one, which has the oldest check's
-  /// age.
+  /// Renders the findings as indented lines. Nodes with the same package and message share a line,
+  /// which shows the age of their oldest check.
   public static List<String> lines(List<DriftFinding> findings, Instant now) {
     Map<List<String>, List<DriftFinding>> groups =
         findings.stream()

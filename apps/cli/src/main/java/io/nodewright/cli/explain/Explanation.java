@@ -72,7 +72,7 @@ public final class Explanation {
       return DriftText.notable(checks);
     }
 
-    /// The part that concerns one node.
+    /// This report, limited to the findings about one node and about the NodeWright as a whole.
     public Report on(String node) {
       return new Report(
           nodeWright,

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.LongBinaryOperator;
 
-/// A rollout's [Estimate], in the words and the JSON that all commands use for it.
+/// Formats a rollout's [Estimate] as text or JSON, so that all commands show it the same way.
 public record TimeLeft(Estimate estimate) {
   /// Estimates from a snapshot and the wait reasons that the engine decided for it.
   public static TimeLeft of(
@@ -27,7 +27,8 @@ public record TimeLeft(Estimate estimate) {
     return estimate instanceof Estimate.Range range ? Optional.of(span(range)) : Optional.empty();
   }
 
-  /// The range and its basis, or why there is none; empty if the rollout has finished.
+  /// The estimated range and what it is based on, or why there is no estimate; empty if the rollout
+  /// has finished.
   public Optional<String> text() {
     return switch (estimate) {
       case Estimate.Finished _ -> Optional.empty();
@@ -47,7 +48,7 @@ public record TimeLeft(Estimate estimate) {
   public record Summary(
       long minSeconds, long maxSeconds, int minWindows, int maxWindows, String text) {}
 
-  /// Empty if there is no range.
+  /// The range for JSON or YAML output; empty if there is none.
   public Optional<Summary> summary() {
     return estimate instanceof Estimate.Range range
         ? text()
@@ -79,7 +80,7 @@ public record TimeLeft(Estimate estimate) {
     return min.equals(max) ? min : min + " to " + max;
   }
 
-  /// Rounds to a step that suggests no more precision than an estimate has.
+  /// Formats a duration, rounded so that it does not look more precise than the estimate is.
   private static String rounded(Duration time, LongBinaryOperator divide) {
     long step = step(time).toSeconds();
     Duration shown = Duration.ofSeconds(step * divide.applyAsLong(time.toSeconds(), step));

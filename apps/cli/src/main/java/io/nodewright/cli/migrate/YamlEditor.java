@@ -67,8 +67,8 @@ final class YamlEditor {
     }
   }
 
-  /// A likely cause that the parser's message does not reveal. It notices a broken key one line
-  /// late.
+  /// A suffix for a parse error that names a likely cause; empty if none is found. Also checks the
+  /// previous line, because the parser reports a malformed key one line late.
   private String hint(int line) {
     if (text.lines()
         .limit(line)

@@ -130,14 +130,15 @@ record ClusterModel(
     return ignored < sequence.size();
   }
 
-  /// Returns whether the model changed.
+  /// Creates the inspection Job if the forecast runs it. Returns whether the model changed.
   private boolean inspect(InspectionJob job, Instant now) {
     NodeView node = nodes.get(job.key().node());
     if (InspectionModel.runs(job, node)) {
       jobs.create(job, settings.agentImage(), now);
       return true;
     }
-    // A recheck that stayed due would keep a batch member from its repair's preflight.
+    // Postpone the recheck of a node in the current batch. While the recheck is due, the engine
+    // does not start the preflight for that node's drift repair.
     NodeWrightView owner = nodeWrights.get(job.key().nodeWright());
     if (job.key().inspection() == Inspection.RECHECK
         && owner.status().nodePriority().containsKey(node.name())) {

@@ -62,7 +62,7 @@ final class ClusterReader implements Lister {
       return List.of(); // workload pods are read on demand, and node metadata affects no rollout
     }
     if (kind == ControllerRevision.class) {
-      return List.of(); // whether they are needed depends on the input
+      return List.of(); // whether the revisions are needed depends on the input
     }
     for (PlanInputKind each : PlanInputKind.values()) {
       if (each.path().equals(path)) {

@@ -80,7 +80,8 @@ final class DisruptionBudgets {
                 .formatted(only.name(), healthy, required)));
   }
 
-  /// The budget that an eviction of this pod uses up until a replacement is Ready.
+  /// The PodDisruptionBudget that evicting this pod counts against until a replacement is Ready;
+  /// empty if there is none or the pod is not Ready.
   Optional<Allowance> allowance(Pod pod) {
     return matching(pod).stream()
         .findFirst()

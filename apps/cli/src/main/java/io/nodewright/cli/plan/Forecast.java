@@ -38,7 +38,7 @@ final class Forecast {
   /// The forecast counts as looping if a stage runs this often on one node, far above normal.
   private static final int MAX_RUNS_OF_A_STAGE = 50;
 
-  /// Wait reasons that nothing in a forecast ends.
+  /// Wait reasons that never clear during a forecast.
   private static final Set<Reason> PERMANENT =
       EnumSet.of(
           Reason.PAUSED,
@@ -190,7 +190,7 @@ final class Forecast {
     return round() || approve();
   }
 
-  /// Lists each pending approval as a wait, and assumes that it is given.
+  /// Records each pending approval as a delay, and grants it. Returns whether any was pending.
   private boolean approve() {
     boolean approved = false;
     for (NodeWrightView view : cluster.nodeWrights().all().values()) {
@@ -214,7 +214,8 @@ final class Forecast {
     return clock.advance(latest.values());
   }
 
-  /// Repeats a decision on the whole cluster if it would act or report on more than the sample.
+  /// Runs the engine on the [NodeSample], and again on the whole cluster if the decision's actions
+  /// or reported waits could involve nodes outside the sample.
   private Decision decide(String nodeWright) {
     Decision decision = engine.decide(sample.snapshot(), nodeWright, clock.now(), decisionCache);
     if (sample.partial()

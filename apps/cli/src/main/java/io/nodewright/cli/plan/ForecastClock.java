@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The time of a forecast. It moves only when nodes wait for a MaintenancePolicy, and then straight
-/// to the end of the shortest wait.
+/// The simulated clock of a forecast. It moves only when nodes wait for a MaintenancePolicy, and
+/// then jumps to the end of the shortest wait.
 final class ForecastClock {
   /// Limits the search for a time at which the windows of several policies overlap.
   private static final int MAX_OPENINGS = 10_000;
@@ -52,7 +52,8 @@ final class ForecastClock {
     jumps = 0;
   }
 
-  /// Returns false if waiting would not help any of these decisions.
+  /// Moves the clock to the next window opening or slot expiry. Returns false if waiting would not
+  /// unblock any of these decisions.
   boolean advance(Collection<Decision> decisions) {
     if (cluster.maintenance().all().isEmpty() || ++jumps > MAX_JUMPS_WITHOUT_JOB) {
       return false;
@@ -85,7 +86,7 @@ final class ForecastClock {
       return false;
     }
     if (opened.isEmpty()) {
-      tried.clear(); // the slot that expires may be what they lacked
+      tried.clear(); // the expiring slot may unblock policies that were already tried
     } else {
       tried.add(opened);
     }

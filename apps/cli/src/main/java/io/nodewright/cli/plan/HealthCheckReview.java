@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reports the health checks that fail today. They are warnings rather than blockers, because the
-/// rollout may be what makes them pass.
+/// Reports the health checks that currently fail. They are warnings rather than blockers, because
+/// the rollout may be what makes them pass.
 record HealthCheckReview(NodeModel nodes, PlanWarnings notices) {
-  /// The fields that [NodeModel] drops.
+  /// Matches the names of the Node fields that [NodeModel] drops. Checks that use them cannot be
+  /// evaluated.
   private static final Pattern DROPPED =
       Pattern.compile("\\b(images|volumesAttached|volumesInUse|managedFields)\\b");
 

@@ -143,8 +143,8 @@ final class InputApplier {
             JSON.treeToValue(before, MaintenancePolicy.class).getSpec(), after.getSpec());
   }
 
-  /// Like the webhook, accepts a stored expression. One that may work without types is left to
-  /// [HealthCheckReview].
+  /// Rejects invalid `node` health check expressions. Like the webhook, accepts one that is already
+  /// stored. One that may work without type checking is left to [HealthCheckReview].
   private static void requireValidChecks(MaintenancePolicyView policy, Map<String, String> stored) {
     policy
         .spec()

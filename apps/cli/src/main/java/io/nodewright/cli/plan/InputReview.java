@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Warns about the input's objects, and lists what their forecast had to assume.
+/// Adds warnings about the objects passed to `plan`, and lists the assumptions that the forecast
+/// made about them.
 final class InputReview {
   private final ClusterModel cluster;
   private final InputScope input;
   private final PlanWarnings notices;
 
-  /// The policies with their real status, which a forecast overwrites.
+  /// The policies as they were before the forecast, which overwrites their status.
   private final Collection<MaintenancePolicyView> policies;
 
   InputReview(ClusterModel cluster, InputScope input, PlanWarnings notices) {

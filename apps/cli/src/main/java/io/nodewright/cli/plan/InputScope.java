@@ -11,7 +11,7 @@ record InputScope(List<Plan.Resource> resources) {
         .anyMatch(each -> each.kind().equals(kind.kind()) && each.name().equals(name));
   }
 
-  /// Whether it has the NodeWright or its DeploymentPolicy.
+  /// Whether the input contains the NodeWright or its DeploymentPolicy.
   boolean concerns(NodeWrightView view) {
     return has(PlanInputKind.NODEWRIGHT, view.name())
         || has(PlanInputKind.DEPLOYMENT_POLICY, view.spec().deploymentPolicy());

@@ -17,14 +17,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// The results that a forecast assumes for inspections, which only a host can really give.
+/// The results that a forecast assumes for inspection Jobs, such as preflights. The real results
+/// are known only after running on the host.
 final class InspectionModel {
   private static final Duration BEYOND_ANY_FORECAST = Duration.ofDays(36_500);
 
   private InspectionModel() {}
 
-  /// Whether the forecast runs this Job. An assumed result must not replace what the host has
-  /// reported, so it runs no recheck, and does not retry a package that cannot run.
+  /// Whether the forecast runs this Job. An assumed result must not replace one that the host has
+  /// reported, so the forecast skips rechecks, and inspections that already found that the package
+  /// cannot run.
   static boolean runs(InspectionJob job, NodeView node) {
     JobKey key = job.key();
     PackageInspections stored =
@@ -33,7 +35,8 @@ final class InspectionModel {
         && stored.result(key.inspection(), job.pod().spec()).outcome() != InspectionOutcome.INVALID;
   }
 
-  /// The node's record with this recheck no longer due, and with the same outcome as before.
+  /// The node's rollout record with this recheck postponed past the end of the forecast. The last
+  /// outcome is kept.
   static RolloutRecord postponed(InspectionJob job, NodeView node, Instant now) {
     RolloutRecord rollout = node.record(job.key().nodeWright()).rollout().value();
     PackageSpec spec = job.pod().spec();

@@ -32,12 +32,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// Finds the idle nodes that the engine tells apart only by name. A node is not among them if a
-/// rollout depends on its presence, such as for a percentage.
+/// Finds idle nodes that, for the engine, differ only by name, so that a [NodeSample] can hide most
+/// of them. Excludes nodes that a rollout must see, for example to compute a percentage.
 final class InterchangeableNodes {
   private final ClusterModel cluster;
 
-  /// What a forecast never changes about a node, as a number that equal nodes share.
+  /// By node name, an ID for the node's properties that never change during a forecast. Nodes with
+  /// equal properties have the same ID.
   private final Map<String, Integer> kinds = new HashMap<>();
 
   private final Map<Object, Integer> numbers = new HashMap<>();
@@ -46,12 +47,12 @@ final class InterchangeableNodes {
   private final NodeGroups groups;
   private int largestBatch;
 
-  /// Nodes of one class can stand in for each other.
+  /// An equivalence class: nodes with equal values are interchangeable.
   ///
-  /// @param node numbers the node's own state
-  /// @param group numbers the states of the nodes that are sampled with it
-  /// @param first whether it has the first name among those with its state, and so may rank the
-  ///   group
+  /// @param node an ID for the node's own state
+  /// @param group an ID for the states of all nodes that are shown or hidden together with it
+  /// @param first whether the node is the first by name among those in its group with the same
+  ///   state, and so may determine the group's position in the rollout order
   record NodeClass(int node, int group, boolean first) {}
 
   InterchangeableNodes(ClusterModel cluster, Set<String> idle) {
@@ -60,7 +61,7 @@ final class InterchangeableNodes {
         cluster.nodeWrights().all().values().stream()
             .filter(view -> !idle.contains(view.name()))
             .toList();
-    // Groups by different labels overlap, so only one label's can be sampled.
+    // Groups formed by different labels overlap, so sampling supports only one `groupBy` label.
     String label =
         active.stream()
             .map(view -> view.spec().rollout().scheduling().groupBy())
@@ -90,7 +91,7 @@ final class InterchangeableNodes {
     return groups;
   }
 
-  /// Those of the sampled rollouts that have `pauseAt`.
+  /// The next approval of each sampled rollout that has `pauseAt`.
   List<NextApproval> approvals() {
     return approvals;
   }
@@ -137,7 +138,7 @@ final class InterchangeableNodes {
     return busy;
   }
 
-  /// Returns false if the rollout must see all its nodes.
+  /// Registers the rollout for sampling. Returns false instead if it must see all its nodes.
   private boolean addIfSampled(NodeWrightView view, Collection<NodeView> selected, String label) {
     RolloutSettings rollout = view.spec().rollout();
     String groupBy = rollout.scheduling().groupBy();
@@ -168,14 +169,15 @@ final class InterchangeableNodes {
     return true;
   }
 
-  /// Whether batches skip such a node depends on how many others have passed.
+  /// Whether an inspection found that a package cannot run on the node. This prevents sampling,
+  /// because whether batches skip the node depends on how many other nodes have passed.
   private static boolean failedPreflight(NodeWrightView view, NodeView node) {
     return node.record(view.name()).rollout().value().inspections().packages().values().stream()
         .flatMap(each -> each.results().values().stream())
         .anyMatch(result -> result.outcome() == InspectionOutcome.INVALID);
   }
 
-  /// The largest batch; empty if it depends on the number of nodes, or on their progress.
+  /// The largest batch size; empty if it depends on the number of nodes, or on their progress.
   private OptionalInt fixedBatchSize(NodeWrightView view) {
     if (view.spec().deploymentPolicy().isEmpty()) {
       return view.spec().budget() instanceof Budget.Count(int nodes)
@@ -246,7 +248,8 @@ final class InterchangeableNodes {
     return state;
   }
 
-  /// Leaves out when they ran, and the rechecks, which a forecast does not run.
+  /// The node's inspection results, for comparing nodes. Omits timestamps, and omits rechecks
+  /// because a forecast does not run them.
   private static List<Object> preflights(NodeRecord record) {
     List<Object> results = new ArrayList<>();
     for (PackageInspections each : record.rollout().value().inspections().packages().values()) {

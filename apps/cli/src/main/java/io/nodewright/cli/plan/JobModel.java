@@ -36,8 +36,8 @@ final class JobModel {
     store(job.key().node(), jobs);
   }
 
-  /// Drops the cluster's inspection Jobs. The engine asks for them again, so that
-  /// [InspectionModel#runs] applies to them too.
+  /// Removes the inspection Jobs that were read from the cluster. The engine then requests them
+  /// again, so that [InspectionModel#runs] decides whether they run.
   void removeInspections() {
     all().values().stream()
         .flatMap(List::stream)

@@ -42,7 +42,8 @@ record Kustomization(Path directory, Set<Path> ownFiles) {
     return "kubectl kustomize %s | kubectl nodewright plan -f -".formatted(directory);
   }
 
-  /// A generator's file may be written as `key=file`.
+  /// The YAML and JSON file names anywhere in `json`. Strips the `key=` prefix that a ConfigMap or
+  /// Secret generator allows.
   private static Stream<String> fileNames(JsonNode json) {
     return json.isString()
         ? Stream.of(json.stringValue())

@@ -50,7 +50,7 @@ final class MaintenanceModel {
     return !allocation.updates().isEmpty() || !allocation.unverified().isEmpty();
   }
 
-  /// When the next slot's phase ends by itself.
+  /// The next time at which a slot's soak time or deadline ends; empty if there is none.
   Optional<Instant> nextSlotExpiry(Instant now) {
     return all().values().stream()
         .flatMap(
@@ -71,7 +71,8 @@ final class MaintenanceModel {
     return policies.find(name).orElseThrow();
   }
 
-  /// Turns each `maxUnavailable` into a count, so that it stays the same in a [NodeSample].
+  /// Converts each percentage `maxUnavailable` to a node count, so that it does not shrink when a
+  /// [NodeSample] hides nodes.
   void resolveBudgets(Collection<NodeView> nodes) {
     for (MaintenancePolicyView policy : all().values()) {
       Guardrails spec = policy.spec();

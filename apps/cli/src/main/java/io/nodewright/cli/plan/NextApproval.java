@@ -12,9 +12,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// How far a rollout is from its next `pauseAt` step. The engine counts towards a step from the
-/// nodes that it sees, so a [NodeSample] stands in for the cluster only while the step is out of
-/// reach.
+/// Tracks how close a rollout is to its next `pauseAt` step. The engine measures progress from the
+/// nodes in its snapshot, so a [NodeSample] gives correct decisions only while the next reconcile
+/// cannot reach that step.
 final class NextApproval {
   private static final PauseStep UNREACHABLE = new PauseStep(Integer.MAX_VALUE, false);
 
@@ -53,7 +53,8 @@ final class NextApproval {
     return begun.size() + mayJoin >= limit;
   }
 
-  /// The NodeWright with steps that a sample of any size treats as the whole cluster does.
+  /// The NodeWright with its `pauseAt` steps removed or made unreachable, so that the engine does
+  /// not pause early when it sees only a sample of the nodes.
   NodeWrightView forSample() {
     NodeWrightView view = cluster.nodeWrights().get(nodeWright);
     RolloutSettings real = view.spec().rollout();
@@ -67,7 +68,8 @@ final class NextApproval {
     return view.toBuilder().spec(view.spec().toBuilder().rollout(rollout).build()).build();
   }
 
-  /// How many nodes may begin before the next approval; 0 if other runs than this revision's count.
+  /// How many nodes may start before the next approval. Returns 0, which disables sampling, if an
+  /// automatic rollback, a pending config edit or drift could add other runs to the count.
   private int limit(NodeWrightView view, Collection<NodeView> selected) {
     if (view.deleting()) {
       return UNREACHABLE.value();

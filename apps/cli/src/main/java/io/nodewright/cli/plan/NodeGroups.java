@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The groups of `groupBy`, as a [NodeSample] treats them. Many small groups are sampled whole. Of
-/// the few large ones, each is always shown, but with only some of its nodes.
+/// Splits the node groups of `groupBy` into small and large ones for a [NodeSample]. A small group
+/// is shown to the engine or hidden as a whole. A large group is always shown, but with only some
+/// of its nodes.
 final class NodeGroups {
   private final Map<String, List<String>> small = new HashMap<>();
   private final Map<String, String> large = new HashMap<>();

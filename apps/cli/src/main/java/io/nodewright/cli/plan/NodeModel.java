@@ -104,7 +104,7 @@ final class NodeModel {
     refresh(node);
   }
 
-  /// Stores the annotations of `source` that stages change.
+  /// Copies the annotations that change as stages run from `source` to the node.
   void putProgress(String name, String nodeWright, NodeRecord source) {
     Node node = object(name);
     Map.of(

@@ -16,9 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a [Forecast] with small batches linear in the number of nodes. Of idle nodes that differ
-/// only by name, the engine takes the first, so it is shown one more of them than a batch can take.
-/// The others wait in queues, as do the nodes that have finished.
+/// Shows the engine only a subset of the nodes, so that the cost of a [Forecast] with small batches
+/// stays linear in the number of nodes. Among idle nodes that differ only by name, the engine picks
+/// in name order, so it only needs to see one more of them than fit in a batch. The rest are hidden
+/// until their turn. Finished nodes are hidden in the same way.
 final class NodeSample {
   private final ClusterModel cluster;
   private final Map<NodeClass, NavigableSet<String>> queues = new HashMap<>();
@@ -31,8 +32,8 @@ final class NodeSample {
     this.cluster = cluster;
   }
 
-  /// Whether the decision concerns only the nodes that it saw. One that completes a revision or
-  /// delivers a config edit depends on all of them.
+  /// Whether a decision made on the sample also holds for the whole cluster. It does not if, for
+  /// example, it completes a revision or applies a config edit, which depends on all nodes.
   static boolean suffices(Decision decision) {
     return decision.own().stream()
         .allMatch(each -> each instanceof Action.WriteStatus || each instanceof Action.RecordEvent);
@@ -42,7 +43,7 @@ final class NodeSample {
     return !hidden.isEmpty();
   }
 
-  /// The snapshot to decide on.
+  /// The snapshot to pass to the engine.
   FleetSnapshot snapshot() {
     if (rules == null || !partial() || rules.approvals().isEmpty()) {
       return cluster.snapshot();
@@ -67,7 +68,7 @@ final class NodeSample {
     suspended = false;
   }
 
-  /// Hides the idle nodes that are not next, and shows those that are.
+  /// Shows the idle nodes that could join the next batch, and hides the other idle nodes.
   ///
   /// @param idle the NodeWrights that are no longer reconciled
   void update(Set<String> idle) {
@@ -96,8 +97,8 @@ final class NodeSample {
     }
   }
 
-  /// A NodeWright that ends or passes an approval may no longer need all its nodes, and listed
-  /// workloads can set nodes apart.
+  /// Whether the nodes must be classified again. A NodeWright that has ended or been approved may
+  /// no longer need all its nodes, and newly listed workloads can make equal nodes differ.
   private boolean basisChanged(Set<String> idle) {
     Map<String, String> approvals = new HashMap<>();
     cluster
@@ -116,7 +117,8 @@ final class NodeSample {
             .anyMatch(each -> each.inReach(cluster.nodes().visible().values()));
   }
 
-  /// The first nodes of each class, shown or hidden, and those that are sampled with them.
+  /// The nodes to show: the first few by name of each class, whether or not they are hidden now,
+  /// and the nodes that are sampled together with them.
   private Set<String> next(Map<String, NodeClass> shown, InterchangeableNodes classes) {
     long count = classes.largestBatch() + 1L;
     Map<NodeClass, NavigableSet<String>> candidates = new HashMap<>();

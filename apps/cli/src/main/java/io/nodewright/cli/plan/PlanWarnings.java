@@ -50,8 +50,9 @@ final class PlanWarnings {
         .toList();
   }
 
-  /// The part of a warning used to detect duplicates. The details after the semicolon may depend on
-  /// the current time, and the server may truncate them. Its counts of nodes come from a sample.
+  /// The part of a warning used to detect duplicates. Omits the details after the semicolon, which
+  /// may depend on the current time or be truncated by the API server, and node counts, which the
+  /// webhook takes from a sample.
   private static String finding(String warning) {
     return warning.split(";| on \\d+ of \\d+ ", 2)[0];
   }

@@ -101,7 +101,7 @@ final class PodModel {
     return workloadsListed;
   }
 
-  /// All that `nodeOrder: LeastDisruptive` tells the node's workloads apart by.
+  /// The properties of a node's workloads by which `nodeOrder: LeastDisruptive` ranks it.
   List<Boolean> traits(String node, NodeWrightSpec spec) {
     List<Workloads.Member> pods = workloads.getOrDefault(node, List.of());
     return List.of(
@@ -117,7 +117,8 @@ final class PodModel {
         .anyMatch(selector -> selector.matches(pod.labels()));
   }
 
-  /// Whether a drain involves a pod of the operator, for which the engine looks for another node.
+  /// Whether a node that is being drained runs an operator pod. The engine then looks for another
+  /// node that can run that pod.
   boolean watchesOperator() {
     return watched.values().stream()
         .flatMap(Set::stream)
@@ -134,7 +135,7 @@ final class PodModel {
                         || !(PodClass.of(pod, spec.drain()) instanceof PodClass.Ignored));
   }
 
-  /// The pods that were evicted with their budget's consent.
+  /// The evictions that no PodDisruptionBudget denied.
   List<Evicted> permitted(String nodeWright) {
     return permitted.getOrDefault(nodeWright, List.of());
   }

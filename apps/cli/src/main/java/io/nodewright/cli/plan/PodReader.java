@@ -68,12 +68,13 @@ final class PodReader {
     return Optional.ofNullable(denials.get(pod));
   }
 
-  /// Empty if no budget counts the pod.
+  /// The pod that must replace this one after its eviction; empty if no PodDisruptionBudget counts
+  /// it.
   Optional<Replacement> replacement(PodRef pod) {
     return Optional.ofNullable(replacements.get(pod));
   }
 
-  /// Empty until [#on] has been called.
+  /// The PodDisruptionBudgets that allow no disruption. Empty until [#on] has been called.
   List<ExhaustedBudget> exhaustedBudgets() {
     return budgets.exhausted();
   }

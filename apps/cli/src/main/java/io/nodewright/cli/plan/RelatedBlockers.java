@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Selects the blockers that hold up the input's NodeWrights, or that the input causes. Any other
-/// would fail the CI gate of someone who cannot fix it.
+/// Selects the blockers that delay the NodeWrights passed to `plan`, or that the planned change
+/// causes. Reporting unrelated blockers would fail the CI check of a user who cannot fix them.
 final class RelatedBlockers {
   private static final Set<Reason> SHARED_LIMITS =
       EnumSet.of(
@@ -23,10 +23,10 @@ final class RelatedBlockers {
   private final Forecast.Result forecast;
   private final List<NodeWrightView> all;
 
-  /// The input's NodeWrights, and those that they wait for, directly or not.
+  /// The input's NodeWrights, and the NodeWrights that they wait for, directly or indirectly.
   private final Set<String> awaited = new HashSet<>();
 
-  /// The MaintenancePolicies whose limits those wait for.
+  /// The MaintenancePolicies whose limits delay a NodeWright in `awaited`.
   private final Set<String> contended = new HashSet<>();
 
   RelatedBlockers(ClusterModel cluster, InputScope input, Forecast.Result forecast) {
@@ -37,7 +37,7 @@ final class RelatedBlockers {
     all.stream().filter(input::concerns).forEach(this::follow);
   }
 
-  /// Whether the input has this NodeWright or waits for it.
+  /// Whether this NodeWright is in the input, or one in the input waits for it.
   boolean awaits(NodeWrightView view) {
     return awaited.contains(view.name());
   }
@@ -55,7 +55,7 @@ final class RelatedBlockers {
       return policies(blocker)
           .anyMatch(name -> changed.has(PlanInputKind.MAINTENANCE_POLICY, name));
     }
-    // A node that is stuck under a cordon keeps its slot.
+    // A stuck, cordoned node keeps its MaintenancePolicy slot, which delays other rollouts.
     boolean down =
         reason.category() == Verdict.Category.DRAIN
             || nodes(blocker).anyMatch(node -> node.record(view.name()).cordons());
@@ -77,7 +77,7 @@ final class RelatedBlockers {
     }
   }
 
-  /// Whether `earlier` has work that must end before that of `later` on the waiting nodes.
+  /// Whether `earlier` has work that must finish before `later` can run on the waiting nodes.
   private boolean precedes(NodeWrightView earlier, NodeWrightView later, Plan.WaitCause wait) {
     if (earlier.place().compareTo(later.place()) >= 0
         || (earlier.disabled() && !earlier.paused())) {

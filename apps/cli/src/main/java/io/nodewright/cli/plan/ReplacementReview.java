@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Finds the drains that use up one PodDisruptionBudget, and then wait for replacement pods that
-/// cannot start.
+/// Finds drains that exhaust a PodDisruptionBudget and then wait for replacement pods that cannot
+/// start. Each instance reviews one budget.
 final class ReplacementReview {
   private final String nodeWright;
   private final DisruptionBudgets.Allowance allowance;
@@ -22,11 +22,11 @@ final class ReplacementReview {
   private final Map<String, List<PodModel.Evicted>> drains = new LinkedHashMap<>();
 
   private enum Outlook {
-    /// The drain ends without any replacement.
+    /// The drain finishes without waiting for a replacement pod.
     FINISHES,
-    /// It needs a replacement, which only the scheduler can place.
+    /// The drain needs a replacement pod, and `plan` cannot tell whether it will be scheduled.
     UNKNOWN,
-    /// It deadlocks if the drains split the budget between them.
+    /// The drain deadlocks if concurrent drains each use part of the budget.
     RACES,
     DEADLOCKS
   }
@@ -76,7 +76,7 @@ final class ReplacementReview {
   }
 
   private Map<Outlook, List<String>> outlooks(NodeModel nodes) {
-    // One more than the drained nodes is enough to show that there is another place.
+    // Finding one more node than are drained proves that a replacement can run elsewhere.
     List<String> places =
         nodes.all().values().stream()
             .filter(node -> replacements.stream().anyMatch(each -> each.mayRunOn(node)))
@@ -94,7 +94,9 @@ final class ReplacementReview {
     return found;
   }
 
-  /// A placement that matches no node may be one that labels cannot express, such as `Gt`.
+  /// The outcome when no node matches the replacement pods. That is not a certain deadlock if they
+  /// have a controller: their node affinity may use an operator that is not evaluated, such as
+  /// `Gt`.
   private Outlook withoutPlaces(int evicted) {
     if (evicted <= allowance.disruptions()) {
       return Outlook.FINISHES;

@@ -63,9 +63,10 @@ final class RiskWarnings {
                 later.spec().runtimeRequired() ? " and keep new nodes tainted" : ""));
   }
 
-  /// What a rollback cannot do, now or after a failure.
+  /// Warns about changes that a rollback would leave on the hosts, and about `onFailure: Rollback`
+  /// with no revision to return to.
   ///
-  /// @param view with the revision in effect
+  /// @param view the NodeWright with the packages of the revision in effect
   static List<String> ofRollback(NodeWrightView view, Revisions revisions) {
     List<String> risks = new ArrayList<>();
     SortedMap<String, PackageSpec> packages = view.spec().packages();

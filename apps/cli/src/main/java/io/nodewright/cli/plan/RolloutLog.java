@@ -60,8 +60,8 @@ final class RolloutLog {
     addBatches(nodeWright.status(), true);
   }
 
-  /// Estimates from the first decision that shows the work, before the forecast's own instant runs
-  /// enter the nodes' history.
+  /// Estimates the time left from the first decision that has wait reasons. This must happen before
+  /// the forecast's stages, which take no time, are added to the nodes' history.
   void estimateAtStart(ClusterModel cluster, Decision decision, Instant now) {
     if (timeLeft == null
         && !ranStages()

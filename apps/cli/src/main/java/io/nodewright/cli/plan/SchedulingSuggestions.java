@@ -99,7 +99,7 @@ final class SchedulingSuggestions {
                 fits ? "" : ", and allow %d nodes at once".formatted(largest)));
   }
 
-  /// The batch number of each interrupted node, in ascending order.
+  /// For each NVLink domain, the batch numbers of its interrupted nodes, in ascending order.
   private SortedMap<String, List<Integer>> batchesByClique() {
     Set<String> interrupted = log.interruptedNodes().collect(Collectors.toCollection(HashSet::new));
     SortedMap<String, List<Integer>> found = new TreeMap<>();

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Memoizes a [MidBatchFastForward]. Drained nodes with the same state run the same stages, so what
-/// the engine did on one of them is copied to those of later batches. Admission, drains and
-/// completion are never copied.
+/// Memoizes a [MidBatchFastForward]. Drained nodes with the same state run the same stages, so the
+/// result for one node is recorded and copied to nodes of later batches. Joining a batch, draining
+/// and completing always go through the engine.
 final class StageReplay {
-  /// Limits the search on a cluster whose nodes all differ.
+  /// Limits the recordings to keep and search, for clusters whose nodes all differ.
   private static final int MAX_RECORDINGS = 16;
 
   private final ClusterModel cluster;
@@ -91,8 +91,9 @@ final class StageReplay {
     completed.clear();
   }
 
-  /// Empty if the node has anything that cannot be copied: pods to drain, another's cordon, health
-  /// checks, or a Job whose identity is stored.
+  /// The node's current state. Empty if the node has anything that cannot be copied: pods to drain,
+  /// a cordon that this NodeWright did not set, health checks, inspections, or an interrupt Job
+  /// whose identity is stored.
   private Optional<State> state(String nodeWright, String name, Instant now) {
     NodeView node = cluster.nodes().get(name);
     NodeWrightView view = cluster.nodeWrights().get(nodeWright);

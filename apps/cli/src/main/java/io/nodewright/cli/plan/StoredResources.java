@@ -27,7 +27,7 @@ final class StoredResources {
         PlanInputKind.NODEWRIGHT.path(), list(PlanInputKind.NODEWRIGHT.path())); // must succeed
   }
 
-  /// Returns a `MissingNode` if there is no such object.
+  /// The stored object, or a `MissingNode` if there is none.
   JsonNode get(PlanInputKind kind, String name) {
     return collection(kind.kind(), kind.path()).getOrDefault(name, MissingNode.getInstance());
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Wait reasons or drift met during a forecast, grouped by cause.
+/// The wait reasons or drift findings that occur during a forecast, grouped by cause.
 final class WaitReasonLog {
   private final Map<Cause, SortedSet<String>> nodes = new LinkedHashMap<>();
 

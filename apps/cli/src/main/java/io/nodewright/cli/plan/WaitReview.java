@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Sorts the wait reasons that a forecast meets into delays and blockers.
+/// Classifies the wait reasons that occur during a forecast as delays or blockers.
 final class WaitReview {
   /// Wait reasons that normally clear by themselves. They count as blockers only if they remain
   /// when the forecast ends.
@@ -48,7 +48,8 @@ final class WaitReview {
     return windows;
   }
 
-  /// Whether the decision has a delay whose nodes are yet to be listed.
+  /// Whether the decision has one of the [#DELAYS] that has not been recorded for its NodeWright
+  /// yet.
   boolean hasNew(Decision decision) {
     return Verdicts.perNode(decision.verdicts(), Severity.HELD).stream()
         .anyMatch(wait -> isNewDelay(decision.nodeWright(), wait));

@@ -16,7 +16,8 @@ public final class RevisionDiff {
 
   private RevisionDiff() {}
 
-  /// Compares a revision with the stored one that has the next lower number, or with nothing.
+  /// Compares a revision with the stored one that has the next lower number. If there is none, all
+  /// lines are shown as added.
   public static List<String> fromPrevious(RevisionView revision, RevisionClient.Stored stored) {
     Optional<RevisionView> previous =
         stored.revisions().all().stream()

@@ -45,7 +45,8 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
                             .formatted(nodeWright.name())));
   }
 
-  /// Whether the edit would change nothing that matters.
+  /// Whether the edit is unnecessary: the spec already has the target's packages, and that revision
+  /// is complete, is the only one, or is already declared as the rollback target.
   public boolean redundant(Revisions revisions) {
     NodeWrightView view = current.view();
     boolean complete =

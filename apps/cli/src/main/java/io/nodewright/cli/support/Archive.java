@@ -44,7 +44,7 @@ public final class Archive implements AutoCloseable {
     }
   }
 
-  /// An archive for a dry run, which leaves `file` alone.
+  /// An archive for a dry run. It discards its content and never touches `file`.
   public static Archive discarding(Path file) {
     return new Archive(file, OutputStream.nullOutputStream(), false);
   }
@@ -58,7 +58,7 @@ public final class Archive implements AutoCloseable {
     append(text);
   }
 
-  /// Continues the latest entry.
+  /// Appends text to the most recently added entry.
   void append(String text) {
     try {
       zip.write(text.getBytes(StandardCharsets.UTF_8));

@@ -12,7 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/// Gathers the values that packages were given, which their steps may have printed.
+/// Collects the packages' `env` and `configMap` values, which must be masked because a step may
+/// have printed them.
 final class PackageValues {
   private final ApiClient api;
   private final String namespace;

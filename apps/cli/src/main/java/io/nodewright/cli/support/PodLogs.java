@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/// The logs that one pod has.
+/// The container logs that are available for one pod.
 ///
-/// @param paths the request for each log, by file name
+/// @param paths the API path of each log, by file name
 record PodLogs(String pod, boolean succeeded, String created, SortedMap<String, String> paths) {
   /// Failed and running pods first, and among those the newest.
   static final Comparator<PodLogs> BY_RELEVANCE =

@@ -19,7 +19,8 @@ final class Redactor {
   private static final Set<String> OPAQUE =
       Set.of("configMap", "data", "binaryData", "args", "command", "httpHeaders", "configDigest");
 
-  /// Names and enumerations. Masking one that equals a value would reveal that value, not hide it.
+  /// Fields that hold names and enum values. They are never masked: a reader could guess the masked
+  /// text, and so learn the sensitive value that equals it.
   private static final Set<String> IDENTIFIERS =
       Set.of(
           "apiVersion",
@@ -39,8 +40,8 @@ final class Redactor {
           "waitReason",
           "version");
 
-  /// Fields that can quote a step or a health check. They are masked whole if some values are
-  /// unknown.
+  /// Fields that can quote the output of a step or a health check. They are masked entirely if some
+  /// of the values to mask could not be read.
   private static final Set<String> QUOTING =
       Set.of("message", "cause", "failure", Keys.FAILURE_CAUSE);
 
@@ -56,7 +57,7 @@ final class Redactor {
     return values.text().mask(text);
   }
 
-  /// A redacted copy.
+  /// Returns a redacted copy of the object.
   JsonNode object(JsonNode object) {
     return field("", object);
   }
@@ -72,7 +73,7 @@ final class Redactor {
       return IDENTIFIERS.contains(name) ? value : StringNode.valueOf(text(value.stringValue()));
     }
     return switch (name) {
-      // A package may have the name of a field.
+      // The keys are package names. Do not treat one such as "env" as a field name.
       case "packages" -> map(value, (_, each) -> object(each));
       case "env" ->
           map(

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Masks known values and the credentials of URLs in free text. Messages cut, escape and join what
-/// they quote, so it looks for parts of a value and not only for the whole.
+/// Masks known values and the credentials in URLs in free text. Also masks parts of a value,
+/// because a message may truncate, escape or join the text that it quotes.
 final class SensitiveText {
   static final String MASK = "*****";
 

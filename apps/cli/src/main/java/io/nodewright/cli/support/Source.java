@@ -14,7 +14,8 @@ record Source(String name, String path) {
   private static final String REVISIONS = "controllerrevisions";
   private static final String OPERATOR = "control-plane=controller-manager";
 
-  /// The collections that hold the values of packages, of the present spec or of earlier ones.
+  /// The collections that hold packages' `env` and `configMap` values, from the current spec or
+  /// earlier ones.
   static List<Source> withValues(String namespace) {
     return List.of(
         custom("nodewrights"),
@@ -43,7 +44,7 @@ record Source(String name, String path) {
     return new Source("operator-pods", labeled("/api/v1", namespace, "pods", OPERATOR));
   }
 
-  /// Those of cluster-scoped objects, and those of the Jobs and pods in the operator's namespace.
+  /// The events of cluster-scoped objects, and the events in the operator's namespace.
   static List<Source> events(String namespace) {
     return List.of(
         new Source(
@@ -66,7 +67,8 @@ record Source(String name, String path) {
         .formatted(group, namespace, resource, ApiClient.encoded(selector));
   }
 
-  /// Passes on each object. A revision gets the field `packages` in place of its compressed `data`.
+  /// Passes each object to `each`. In a ControllerRevision, a `packages` field replaces the
+  /// compressed `data`.
   void read(ApiClient api, Consumer<JsonNode> each) {
     api.items(
         path,

@@ -18,13 +18,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Writes the parts of a support bundle. A part that cannot be read is listed as omitted, because a
-/// bundle is needed most when the cluster is unwell.
+/// Writes the parts of a support bundle. A part that cannot be read is listed as omitted instead of
+/// failing the command, because a bundle is needed most when the cluster is unhealthy.
 public final class SupportBundle {
   private static final int MAX_PODS_WITH_LOGS = 50;
 
-  /// Events and the operator's log outlive NodeWrights and revisions, so the values that their
-  /// quotations of a step could contain may no longer be known. A quotation follows a colon.
+  /// Matches an event message or operator log line that quotes a step's output. Everything after
+  /// its first colon is masked, because events and logs outlive the NodeWrights and revisions from
+  /// which the sensitive values are read.
   private static final Pattern QUOTES_STEP =
       Pattern.compile("step \\\\*\"|\\[container |\\[truncated]|last error");
 

@@ -35,8 +35,9 @@ public final class AnswerWatch {
     this.console = console;
   }
 
-  /// Call after the requests are written: an earlier state of a node would look like a refusal. A
-  /// timeout or an error ends the wait, but keeps the results so far.
+  /// Waits for the results. Call only after the requests are written, because a node without its
+  /// request looks as if the operator had declined it. After a timeout or an error, returns the
+  /// results so far.
   ///
   /// @param timeout zero to wait indefinitely
   public List<CheckResult> await(Verification verification, Duration timeout) {

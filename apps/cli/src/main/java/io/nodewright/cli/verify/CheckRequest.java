@@ -14,17 +14,18 @@ import java.time.Instant;
 /// @param repairs the package's repairs when the request was made
 record CheckRequest(String node, PackageRef ref, long number, Repairs repairs) {
 
-  /// The time keeps the number unique after the operator has dropped the stored ones.
+  /// A request with a higher number than any stored one. The number is at least the current time in
+  /// milliseconds, so that it stays unique after the operator has dropped the stored numbers.
   static CheckRequest after(String node, PackageRef ref, PackageInspections stored, Instant now) {
     long next = Math.max(stored.requested(), stored.answered()) + 1;
     return new CheckRequest(node, ref, Math.max(next, now.toEpochMilli()), stored.repairs());
   }
 
-  /// @param stored as read after the request was written
+  /// @param stored the package's inspection state, read after the request was written
   CheckResult resultIn(PackageInspections stored) {
     InspectionResult last = stored.latest(Inspection.RECHECK);
     if (repairStarted(stored.repairs())) {
-      // A finished repair replaces the result that caused it.
+      // A repair implies drift, even if the repair has finished and overwritten that result.
       return result(
           Outcome.DRIFTED,
           last.outcome() == InspectionOutcome.DRIFTED

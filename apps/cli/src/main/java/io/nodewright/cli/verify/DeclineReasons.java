@@ -50,7 +50,7 @@ public final class DeclineReasons {
         && labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
   }
 
-  /// The obstacles that are certain without asking the operator.
+  /// Why the node cannot be checked, if that follows from the node and the NodeWright alone.
   static Optional<String> ofNode(NodeWrightView view, Map<String, String> labels, NodeState state) {
     if (!selects(view, labels)) {
       return Optional.of("the NodeWright does not select the node");
@@ -81,9 +81,10 @@ public final class DeclineReasons {
         .findFirst();
   }
 
-  /// Adds the reasons that depend on more than the node.
+  /// Fills in the reason of each declined result that has none, using the whole cluster's state.
   ///
-  /// @param cluster is only called if there are any; empty if the cluster cannot be read
+  /// @param cluster called only if such a result exists; returns empty if the cluster cannot be
+  ///   read
   public static List<CheckResult> explain(
       String nodeWright,
       List<CheckResult> results,
@@ -111,7 +112,8 @@ public final class DeclineReasons {
     return result.outcome() == Outcome.DECLINED && result.message().isEmpty();
   }
 
-  /// A complete node has no wait reason, so this asks the engine what would hold it if it were new.
+  /// Why each node is blocked, by node name. A complete node has no wait reason, so this runs the
+  /// engine as if the NodeWright had never run on the nodes.
   private static Map<String, String> holds(String nodeWright, FleetSnapshot seen, Instant now) {
     return Explanation.asIfNew(nodeWright, seen, now).stream()
         .filter(each -> HOLDS.contains(each.reason()))

@@ -110,7 +110,7 @@ public final class Verification {
     CheckResult result = request.resultIn(record.rollout().value().inspections().of(request.ref()));
     return switch (result.outcome()) {
       case CLEAN, DRIFTED, UNKNOWN -> result;
-      // The operator may not write to such a node at all, even to decline.
+      // The operator may never write to a node that it cannot check, so do not wait for it.
       case PENDING ->
           DeclineReasons.ofNode(view, node.labels(), record.state())
               .map(cause -> request.result(Outcome.DECLINED, cause))

@@ -178,7 +178,8 @@ class NodeSampleTest {
         .of(parse(pod, Pod.class)).stream().filter(_ -> load < 5).toList();
   }
 
-  /// Has nodes that cannot run, or that use up a policy's budget, among those that can.
+  /// A cluster that mixes ordinary nodes with some that cannot run packages or that use up a
+  /// policy's budget.
   private static ClusterModel mixedCluster(String maintenance) {
     ClusterModel cluster = ForecastTest.cluster(maintenance, 18, NodeSampleTest::pods);
     cluster.policies().put("fixed", PolicyViews.of(parse(POLICY, DeploymentPolicy.class)));

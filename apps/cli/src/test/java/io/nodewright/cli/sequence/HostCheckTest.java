@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Feeds faulty hosts to [HostSpecComparison], because a correct operator never exercises its
-/// failures.
+/// Tests [HostSpecComparison] with faulty hosts, because with a correct operator it never finds a
+/// difference.
 class HostCheckTest {
   private static final Spec INSTALLED =
       Spec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));

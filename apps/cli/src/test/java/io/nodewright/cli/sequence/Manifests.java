@@ -5,7 +5,7 @@ import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
 
-/// The NodeWright and the MaintenancePolicy of a sequence.
+/// Renders the NodeWright and MaintenancePolicy manifests of a [Sequence].
 record Manifests(Sequence sequence) {
   static final String POOL = "pool";
 
