@@ -182,7 +182,7 @@ final class ApiServerFixture implements AutoCloseable {
   }
 
   /// Injects the cluster into tests. It starts on first use and closes at the end of the run.
-  static final class Shared implements ParameterResolver {
+  static final class SharedResolver implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
       return parameter.getParameter().getType() == ApiServerFixture.class;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Authenticates to a real API server with client keys in the formats that common tools write.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class ClientKeysTest {
 
   private static final String DATA = "client-key-data: ";

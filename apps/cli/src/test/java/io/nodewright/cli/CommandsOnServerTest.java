@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The output and effects of commands against a real API server.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class CommandsOnServerTest {
 
   private static final JsonMapper JSON = new JsonMapper();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Arguments and flags that kubectl users expect, against a real API server.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class KubectlConventionsTest {
 
   private final ApiServerFixture cluster;

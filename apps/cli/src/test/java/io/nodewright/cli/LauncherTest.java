@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the plugin as a separate process: executable names, streams, signals and exit codes.
 /// Command output is covered by the in-process tests.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class LauncherTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

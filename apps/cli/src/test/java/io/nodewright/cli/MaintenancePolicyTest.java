@@ -61,7 +61,7 @@ class MaintenancePolicyTest extends MaintenancePolicyTestBase {
   @Test
   void twoRebootingNodeWrightsNeverHaveTwoNodesOut() {
     policy("shared", "maxUnavailable: 1");
-    Cordons cordons = new Cordons();
+    CordonCounter cordons = new CordonCounter();
     try (var _ = sandbox.client().nodes().withLabel("pool", "shared").watch(cordons)) {
       reboot("kernel", "shared", 2);
       reboot("driver", "shared", 2);
@@ -168,7 +168,7 @@ class MaintenancePolicyTest extends MaintenancePolicyTestBase {
   }
 
   /// Records how many nodes are cordoned after each new cordon.
-  private static final class Cordons implements Watcher<Node> {
+  private static final class CordonCounter implements Watcher<Node> {
     private final Set<String> cordoned = new HashSet<>();
     private final List<Integer> concurrent = new CopyOnWriteArrayList<>();
 

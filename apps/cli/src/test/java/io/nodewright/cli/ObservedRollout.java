@@ -31,8 +31,8 @@ final class ObservedRollout implements AutoCloseable {
     jobApi.list().getItems().forEach(job -> jobs.add(job.getMetadata().getUid()));
     watches =
         List.of(
-            jobApi.watch(new Events<>(this::onJob)),
-            client.resources(NodeWright.class).watch(new Events<>(this::onStatus)));
+            jobApi.watch(new ForwardingWatcher<>(this::onJob)),
+            client.resources(NodeWright.class).watch(new ForwardingWatcher<>(this::onStatus)));
   }
 
   /// The stages run, keyed by `node package:version`, and the interrupt types, keyed by node.
@@ -75,7 +75,7 @@ final class ObservedRollout implements AutoCloseable {
     watches.forEach(Watch::close);
   }
 
-  private record Events<T>(Consumer<T> consumer) implements Watcher<T> {
+  private record ForwardingWatcher<T>(Consumer<T> consumer) implements Watcher<T> {
     @Override
     public void eventReceived(Watcher.Action action, T object) {
       consumer.accept(object);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// The output of `node`, `package`, `events`, `wait` and `explain` against a real API server, and
 /// the fields that no command may change.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class OutputOnServerTest {
 
   private static final List<String> LEGACY =

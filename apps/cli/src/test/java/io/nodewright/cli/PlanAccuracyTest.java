@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A plan's batches, stages and interrupts equal those of the rollout that follows.
 @Tag("sandbox")
-@ExtendWith(PlanCluster.Shared.class)
+@ExtendWith(PlanCluster.SharedResolver.class)
 class PlanAccuracyTest {
   private final PlanCluster cluster;
 

@@ -204,7 +204,7 @@ final class PlanCluster implements AutoCloseable {
   }
 
   /// Starts one cluster for all test classes.
-  static final class Shared extends TypeBasedParameterResolver<PlanCluster> {
+  static final class SharedResolver extends TypeBasedParameterResolver<PlanCluster> {
     @Override
     public PlanCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
       return context

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The output of `plan` for blockers, risks, invalid input and missing permissions.
 @Tag("sandbox")
-@ExtendWith(PlanCluster.Shared.class)
+@ExtendWith(PlanCluster.SharedResolver.class)
 class PlanReportTest {
   private static final String ONE = "interruptionBudget: {count: 1}";
   private static final String PLAIN = "packages: {motd: {version: 1.0.0, image: example/motd}}";

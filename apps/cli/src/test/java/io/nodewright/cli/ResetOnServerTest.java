@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Checks what each kind of reset removes and keeps, against a real API server.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class ResetOnServerTest {
 
   private static final String UNINSTALLING =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// `verify` without an operator.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class VerifyOnServerTest {
   private static final String ROLLOUT = "rollout_kernel-tune";
   private static final Map<String, String> STATE =

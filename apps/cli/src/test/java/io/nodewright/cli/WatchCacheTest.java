@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /// The watch cache against a real API server.
 @Tag("sandbox")
-@ExtendWith(ApiServerFixture.Shared.class)
+@ExtendWith(ApiServerFixture.SharedResolver.class)
 class WatchCacheTest {
 
   /// The dashboard opens a pod watch for each draining node, so a large batch needs many.

@@ -101,13 +101,13 @@ final class PackageRunFlags {
       description = "Copy this directory's files to the trial host's / first; repeatable.")
   private List<Path> seeds = new ArrayList<>();
 
-  interface Loader {
+  interface PackageLoader {
     PackageFolder load(Path folder) throws IOException;
   }
 
   /// @throws IllegalArgumentException if a flag has an invalid value
   /// @throws IOException if a file cannot be read
-  TrialPlan plan(Path folder, Loader loader) throws IOException {
+  TrialPlan plan(Path folder, PackageLoader loader) throws IOException {
     PackageFolder tried = loader.load(folder);
     for (String stage : stages) {
       if (!STAGES.contains(stage)) {
@@ -146,7 +146,7 @@ final class PackageRunFlags {
         seeds);
   }
 
-  private List<PackageFolder> before(PackageFolder tried, Loader loader) throws IOException {
+  private List<PackageFolder> before(PackageFolder tried, PackageLoader loader) throws IOException {
     if (older.isEmpty()) {
       return List.of();
     }

@@ -50,13 +50,13 @@ public record RevisionClient(Lister api, String namespace) {
   /// A NodeWright's revisions.
   ///
   /// @param packages each revision's `spec.packages` as it was written, by revision ID
-  public record Stored(Revisions revisions, Map<String, JsonNode> packages) {
+  public record StoredRevisions(Revisions revisions, Map<String, JsonNode> packages) {
     public JsonNode packagesOf(RevisionView revision) {
       return Objects.requireNonNull(packages.get(revision.id()));
     }
   }
 
-  public Stored of(NodeWrightView nodeWright) {
+  public StoredRevisions of(NodeWrightView nodeWright) {
     List<RevisionView> views = new ArrayList<>();
     Map<String, JsonNode> packages = new HashMap<>();
     for (ControllerRevision each :
@@ -69,7 +69,7 @@ public record RevisionClient(Lister api, String namespace) {
                 packages.put(view.id(), ControllerRevisions.packages(each).orElseThrow());
               });
     }
-    return new Stored(Revisions.of(views, nodeWright.name(), nodeWright.uid()), packages);
+    return new StoredRevisions(Revisions.of(views, nodeWright.name(), nodeWright.uid()), packages);
   }
 
   private String path(String selector) {

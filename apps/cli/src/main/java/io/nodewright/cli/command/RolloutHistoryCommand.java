@@ -69,7 +69,7 @@ final class RolloutHistoryCommand implements Callable<Integer> {
       throw new UsageFailure("the value of --node is empty");
     }
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
-    RevisionClient.Stored stored = session.revisions().of(nodeWright);
+    RevisionClient.StoredRevisions stored = session.revisions().of(nodeWright);
     Optional<RevisionView> chosen =
         Optional.ofNullable(revision).map(number -> numbered(number, stored.revisions(), name));
     if (node != null) {
@@ -132,7 +132,8 @@ final class RolloutHistoryCommand implements Callable<Integer> {
     print(rows, NodeRunRows.table(rows));
   }
 
-  private void showRevision(RevisionRows.Row row, RevisionView view, RevisionClient.Stored stored) {
+  private void showRevision(
+      RevisionRows.Row row, RevisionView view, RevisionClient.StoredRevisions stored) {
     List<String> diff = RevisionDiff.fromPrevious(view, stored);
     if (session.format().machineReadable()) {
       ObjectNode document = JsonMapper.shared().valueToTree(row);

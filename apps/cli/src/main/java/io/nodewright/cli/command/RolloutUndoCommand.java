@@ -66,7 +66,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
     if (current.view().deleting()) {
       throw new Failure("nodewright \"%s\" is being deleted".formatted(name));
     }
-    RevisionClient.Stored stored = session.revisions().of(current.view());
+    RevisionClient.StoredRevisions stored = session.revisions().of(current.view());
     RevisionView target =
         toRevision == 0
             ? UndoEdit.defaultTarget(current.view(), stored.revisions())

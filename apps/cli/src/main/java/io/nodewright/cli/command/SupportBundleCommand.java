@@ -2,7 +2,7 @@ package io.nodewright.cli.command;
 
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.console.JsonYamlPrinter;
-import io.nodewright.cli.support.Archive;
+import io.nodewright.cli.support.BundleArchive;
 import io.nodewright.cli.support.SupportBundle;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -60,7 +60,8 @@ final class SupportBundleCommand implements Callable<Integer> {
     Path target = Path.of(file.isEmpty() ? DEFAULT_NAME.format(Instant.now()) : file);
     ApiClient api = session.api();
     List<String> omitted;
-    try (Archive archive = session.dryRun() ? Archive.discarding(target) : Archive.create(target)) {
+    try (BundleArchive archive =
+        session.dryRun() ? BundleArchive.discarding(target) : BundleArchive.create(target)) {
       SupportBundle bundle = new SupportBundle(api, session.operators(), archive);
       bundle.addClusterState();
       if (!noLogs) {

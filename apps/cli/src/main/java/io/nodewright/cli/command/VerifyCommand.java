@@ -10,9 +10,9 @@ import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.ResourceKind;
-import io.nodewright.cli.verify.AnswerWatch;
 import io.nodewright.cli.verify.CheckResult;
 import io.nodewright.cli.verify.DeclineReasons;
+import io.nodewright.cli.verify.RecheckWatch;
 import io.nodewright.cli.verify.Verification;
 import io.nodewright.cli.verify.VerifyReport;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -99,7 +99,7 @@ final class VerifyCommand implements Callable<Integer> {
     session.console().info("Requesting checks on %d node(s)".formatted(nodes.size()));
     request(verification, nodes, new NodeWriter.ResultPrinter(session.console(), false, false));
     List<CheckResult> results =
-        new AnswerWatch(session.api(), session.nodeWrights(), session.console())
+        new RecheckWatch(session.api(), session.nodeWrights(), session.console())
             .await(verification, limit);
     VerifyReport report =
         new VerifyReport(

@@ -43,15 +43,15 @@ public final class JsonYamlPrinter {
 
   /// YAML in block style.
   public static String yaml(JsonNode document) {
-    return yaml(document, new Quoting(false));
+    return yaml(document, new QuotingChecker(false));
   }
 
   /// Like [#yaml(JsonNode)], but keeps multi-line strings readable, as in a hand-written manifest.
   public static String manifest(JsonNode document) {
-    return yaml(document, new Quoting(true));
+    return yaml(document, new QuotingChecker(true));
   }
 
-  private static String yaml(JsonNode document, Quoting quoting) {
+  private static String yaml(JsonNode document, QuotingChecker quoting) {
     YAMLFactory factory =
         YAMLFactory.builder()
             .stringQuotingChecker(quoting)
@@ -62,14 +62,14 @@ public final class JsonYamlPrinter {
   }
 
   /// Quotes more strings than Jackson does, because Kubernetes reads `1_0` and `1:30` as numbers.
-  private static final class Quoting extends StringQuotingChecker {
+  private static final class QuotingChecker extends StringQuotingChecker {
     private static final long serialVersionUID = 1L;
     private static final Pattern PLAIN =
         Pattern.compile("(?i)(?!(null|true|false|yes|no|on|off|y|n)$)[a-z][\\w./-]*");
 
     private final boolean literalBlocks;
 
-    Quoting(boolean literalBlocks) {
+    QuotingChecker(boolean literalBlocks) {
       this.literalBlocks = literalBlocks;
     }
 

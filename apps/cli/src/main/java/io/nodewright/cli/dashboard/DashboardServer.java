@@ -145,7 +145,7 @@ public final class DashboardServer implements AutoCloseable {
     exchange.getResponseHeaders().set("ETag", tag);
     return tag.equals(known)
         ? new Response(304, "text/html", "")
-        : Response.html(Templates.render("frame", Frame.of(fleet, query)));
+        : Response.html(Templates.render("frame", PageFrame.of(fleet, query)));
   }
 
   @Override

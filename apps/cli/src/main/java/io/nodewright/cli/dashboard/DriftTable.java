@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.ViewQuery.Link;
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.InspectionSettings;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -28,12 +28,12 @@ record DriftTable(List<Summary> packages, Paged<Row> rows) {
 
   record Row(Link link, String nodeWright, WaitReasonDisplay cause) {}
 
-  private record Found(Rollout rollout, DriftFinding finding) {}
+  private record RolloutFinding(Rollout rollout, DriftFinding finding) {}
 
   static DriftTable of(List<Rollout> rollouts, ViewQuery query, Instant now) {
     Predicate<NodeView> search = query.search();
     List<Summary> packages = new ArrayList<>();
-    List<Found> found = new ArrayList<>();
+    List<RolloutFinding> found = new ArrayList<>();
     for (Rollout rollout : rollouts) {
       rollout
           .view()
@@ -44,11 +44,11 @@ record DriftTable(List<Summary> packages, Paged<Row> rows) {
       rollout.members().values().stream()
           .filter(each -> search.test(each.node()))
           .flatMap(each -> each.drift().stream())
-          .forEach(each -> found.add(new Found(rollout, each)));
+          .forEach(each -> found.add(new RolloutFinding(rollout, each)));
     }
     packages.sort(
         Comparator.comparingInt(Summary::drifted).thenComparingInt(Summary::failed).reversed());
-    found.sort(Comparator.comparing((Found each) -> each.finding().state()).reversed());
+    found.sort(Comparator.comparing((RolloutFinding each) -> each.finding().state()).reversed());
     return new DriftTable(
         packages,
         Paged.of(found, query)
@@ -79,7 +79,7 @@ record DriftTable(List<Summary> packages, Paged<Row> rows) {
         spec.name(),
         settings.rechecks()
             ? "Every "
-                + Elapsed.text(settings.recheckEvery())
+                + DurationText.text(settings.recheckEvery())
                 + (settings.repairs() ? ", repairs" : ", reports only")
             : "Not scheduled",
         drifted,

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 record Overview(
     boolean partial,
     String filter,
-    Folded<AttentionItem> attention,
-    Folded<RolloutCard> cards,
+    CollapsibleList<AttentionItem> attention,
+    CollapsibleList<RolloutCard> cards,
     NodeMap map,
     List<OrdinaryWaits> waits,
     List<NodeDetail> detail) {
@@ -40,12 +40,13 @@ record Overview(
     return new Overview(
         !fleet.complete(),
         filter,
-        Folded.after(
+        CollapsibleList.after(
             UNFOLDED_PROBLEMS,
             problems.stream()
                 .filter(each -> query.allows("nodewright", each.nodeWright()))
                 .toList()),
-        new Folded<>(folded.getOrDefault(false, List.of()), folded.getOrDefault(true, List.of())),
+        new CollapsibleList<>(
+            folded.getOrDefault(false, List.of()), folded.getOrDefault(true, List.of())),
         NodeMap.of(selected, query),
         selected.stream()
             .map(each -> OrdinaryWaits.of(fleet, each, query))

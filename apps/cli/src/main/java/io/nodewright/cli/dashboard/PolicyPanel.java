@@ -2,7 +2,7 @@ package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.ViewQuery.Link;
 import io.nodewright.cli.explain.SelectorText;
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
@@ -34,9 +34,9 @@ record PolicyPanel(
     int others,
     List<String> rules,
     boolean scheduled,
-    List<Moment> closes,
-    List<Moment> openings,
-    Folded<Slot> slots) {
+    List<DisplayTime> closes,
+    List<DisplayTime> openings,
+    CollapsibleList<Slot> slots) {
 
   private static final int UNFOLDED_SLOTS = 10;
 
@@ -46,7 +46,7 @@ record PolicyPanel(
       String phase,
       boolean troubled,
       String domain,
-      Moment since,
+      DisplayTime since,
       String message) {}
 
   /// A panel for each MaintenancePolicy, those with warnings first.
@@ -77,11 +77,11 @@ record PolicyPanel(
         Math.max(0, status.unavailable() - status.slots().size()),
         rules(spec),
         scheduled,
-        scheduled && window.open() ? List.of(Moment.of(window.until(), now)) : List.of(),
+        scheduled && window.open() ? List.of(DisplayTime.of(window.until(), now)) : List.of(),
         Window.nextOpenings(spec.windows(), now).stream()
-            .map(each -> Moment.of(each, now))
+            .map(each -> DisplayTime.of(each, now))
             .toList(),
-        Folded.after(UNFOLDED_SLOTS, slots));
+        CollapsibleList.after(UNFOLDED_SLOTS, slots));
   }
 
   int percent() {
@@ -105,7 +105,7 @@ record PolicyPanel(
       rules.add(spec.maxDomains() + " of " + spec.topologyKey() + " at a time");
     }
     if (spec.soak().isPositive()) {
-      rules.add("Soak for " + Elapsed.text(spec.soak()));
+      rules.add("Soak for " + DurationText.text(spec.soak()));
     }
     spec.nodeChecks().keySet().forEach(name -> rules.add("Node check: " + name));
     spec.prometheusChecks().keySet().forEach(name -> rules.add("Prometheus check: " + name));
@@ -146,7 +146,7 @@ record PolicyPanel(
             || slot.phase() == MaintenanceSlot.Phase.UNHEALTHY
             || slot.phase() == MaintenanceSlot.Phase.MISSING,
         slot.location().domain(),
-        Moment.of(slot.since(), fleet.time()),
+        DisplayTime.of(slot.since(), fleet.time()),
         slot.message().isEmpty() ? stuck.orElse("") : slot.message());
   }
 }

@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.revision.NodeRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ record ProgressChart(
     String completed,
     int scale,
     List<TimeAxis.Tick> ticks,
-    Moment began,
+    DisplayTime began,
     List<Median> medians) {
 
   record Median(String label, String value) {}
@@ -44,7 +44,7 @@ record ProgressChart(
         area(done.stream().map(NodeRun::updated).toList(), axis, nodes),
         nodes,
         axis.ticks(),
-        Moment.of(axis.from(), now),
+        DisplayTime.of(axis.from(), now),
         done.isEmpty()
             ? List.of()
             : List.of(
@@ -56,7 +56,7 @@ record ProgressChart(
 
   private static Median median(String label, List<NodeRun> runs, Function<NodeRun, Duration> part) {
     return new Median(
-        label, Elapsed.text(runs.stream().map(part).sorted().toList().get(runs.size() / 2)));
+        label, DurationText.text(runs.stream().map(part).sorted().toList().get(runs.size() / 2)));
   }
 
   private static String area(List<Instant> times, TimeAxis axis, int nodes) {

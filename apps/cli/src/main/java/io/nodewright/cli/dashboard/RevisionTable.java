@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.cli.rollout.RevisionRows;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.RevisionState;
@@ -24,7 +24,7 @@ record RevisionTable(String nodeWright, List<Row> rows, List<RolloutCommands.Sug
       boolean current,
       String timeline,
       String result,
-      Moment started,
+      DisplayTime started,
       String took,
       int nodes,
       int failed,
@@ -55,10 +55,10 @@ record RevisionTable(String nodeWright, List<Row> rows, List<RolloutCommands.Sug
               row.current(),
               timeline.with("revision", Long.toString(row.revision())).href(),
               row.result(),
-              Moment.of(state.started(), fleet.time()),
+              DisplayTime.of(state.started(), fleet.time()),
               row.ended().isEmpty()
                   ? ""
-                  : Elapsed.text(Duration.between(state.started(), state.ended())),
+                  : DurationText.text(Duration.between(state.started(), state.ended())),
               row.nodes(),
               row.failedNodes(),
               changes,

@@ -24,7 +24,7 @@ record StepLogs(ApiClient api, String namespace, Rollout rollout, NodeView node)
   /// The last lines of a step's log. `note` names the container, or says why there is no text.
   record Log(String title, String note, String text) {}
 
-  private record Step(String packageName, String stage, boolean failed) {
+  private record PackageStage(String packageName, String stage, boolean failed) {
     Log log(String note, String text) {
       return new Log(
           "%s step: %s, %s".formatted(failed ? "failed" : "running", packageName, stage),
@@ -34,28 +34,28 @@ record StepLogs(ApiClient api, String namespace, Rollout rollout, NodeView node)
   }
 
   List<Log> read(FleetSnapshot snapshot) {
-    Stream<Step> recorded =
+    Stream<PackageStage> recorded =
         rollout.packagesOn(node).stream()
             .filter(
                 each ->
                     each.state() == StageState.ERRORING || each.state() == StageState.IN_PROGRESS)
             .map(
                 each ->
-                    new Step(
+                    new PackageStage(
                         each.ref().name(),
                         each.stage().word(),
                         each.state() == StageState.ERRORING));
     // Add running Jobs, because the node state does not show retries or inspection Jobs.
-    Stream<Step> active =
+    Stream<PackageStage> active =
         snapshot.jobsOn(node.name()).stream()
             .filter(JobFacts::active)
             .map(JobFacts::key)
             .filter(key -> key.nodeWright().equals(rollout.name()))
-            .map(key -> new Step(key.ref().name(), key.word(), false));
+            .map(key -> new PackageStage(key.ref().name(), key.word(), false));
     return Stream.concat(recorded, active).distinct().flatMap(step -> log(step).stream()).toList();
   }
 
-  private Optional<Log> log(Step step) {
+  private Optional<Log> log(PackageStage step) {
     try {
       List<PackagePod> pods =
           new PackagePods(api, namespace, true)
@@ -81,7 +81,7 @@ record StepLogs(ApiClient api, String namespace, Rollout rollout, NodeView node)
     }
   }
 
-  private Log tail(Step step, PackagePod pod) {
+  private Log tail(PackageStage step, PackagePod pod) {
     // Steps run in order, so the last one that started is the one that runs or has failed.
     List<StepContainer> started = pod.containers().stream().filter(StepContainer::started).toList();
     if (started.isEmpty()) {

@@ -41,7 +41,7 @@ record TimeAxis(Instant from, Instant to) {
             Instant.ofEpochSecond(Math.ceilDiv(from.getEpochSecond(), step) * step),
             to::isAfter,
             time -> time.plusSeconds(step))
-        .map(time -> new Tick(percent(time), Moment.format(time, pattern)))
+        .map(time -> new Tick(percent(time), DisplayTime.format(time, pattern)))
         .filter(tick -> tick.x() > 3 && tick.x() < 97)
         .toList();
   }

@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.ViewQuery.Link;
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.NodeRun;
@@ -52,7 +52,7 @@ record Timeline(
     }
   }
 
-  private record Lane(Rollout.Member member, NodeRun run, Instant end) {
+  private record MemberRun(Rollout.Member member, NodeRun run, Instant end) {
     boolean stuck() {
       return run.failing() || (run.running() && member.stuck());
     }
@@ -67,9 +67,9 @@ record Timeline(
   }
 
   /// Stuck nodes, then those that have been running longest, then the latest to finish.
-  private static final Comparator<Lane> ORDER =
-      Comparator.comparing(Lane::stuck)
-          .thenComparing(Lane::end)
+  private static final Comparator<MemberRun> ORDER =
+      Comparator.comparing(MemberRun::stuck)
+          .thenComparing(MemberRun::end)
           .reversed()
           .thenComparing(lane -> lane.run().started());
 
@@ -88,7 +88,7 @@ record Timeline(
     Predicate<NodeView> search = query.search();
     List<Rollout.Member> members =
         rollout.members().values().stream().filter(each -> search.test(each.node())).toList();
-    List<Lane> lanes = new ArrayList<>();
+    List<MemberRun> lanes = new ArrayList<>();
     for (Rollout.Member member : members) {
       NodeHistory history = rollout.historyOf(member);
       // Unless a revision was requested, also show nodes that are still running an earlier one.
@@ -97,9 +97,10 @@ record Timeline(
               ? Optional.of(history.last())
               : history.find(id, since);
       found.ifPresent(
-          run -> lanes.add(new Lane(member, run, run.running() ? fleet.time() : run.updated())));
+          run ->
+              lanes.add(new MemberRun(member, run, run.running() ? fleet.time() : run.updated())));
     }
-    Paged<Lane> page =
+    Paged<MemberRun> page =
         Paged.of(
             lanes.stream()
                 .filter(lane -> query.allows("status", lane.status().key()))
@@ -116,15 +117,15 @@ record Timeline(
             ? List.of()
             : List.of(
                 ProgressChart.of(
-                    lanes.stream().map(Lane::run).toList(), members.size(), fleet.time())),
+                    lanes.stream().map(MemberRun::run).toList(), members.size(), fleet.time())),
         filters(lanes, query.with("page", "")),
         axis.ticks(),
         page.map(lane -> row(lane, bars(fleet, rollout.name(), lane, axis), query)));
   }
 
-  private static List<Link> filters(List<Lane> lanes, ViewQuery query) {
+  private static List<Link> filters(List<MemberRun> lanes, ViewQuery query) {
     List<Link> links = new ArrayList<>(List.of(query.toggle("status", "", "All")));
-    StatusStyle.count(lanes.stream().map(Lane::status))
+    StatusStyle.count(lanes.stream().map(MemberRun::status))
         .forEach(
             (status, count) ->
                 links.add(
@@ -137,8 +138,9 @@ record Timeline(
 
   /// The time axis for these runs. It may omit the start of nodes that have been stuck for a long
   /// time, because including it would shrink all other bars.
-  private static TimeAxis axis(List<Lane> lanes) {
-    Instant to = lanes.stream().map(Lane::end).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+  private static TimeAxis axis(List<MemberRun> lanes) {
+    Instant to =
+        lanes.stream().map(MemberRun::end).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     Instant first = firstStart(lanes.stream()).orElse(to);
     Instant healthy = firstStart(lanes.stream().filter(lane -> !lane.stuck())).orElse(first);
     return new TimeAxis(
@@ -146,11 +148,11 @@ record Timeline(
         to);
   }
 
-  private static Optional<Instant> firstStart(Stream<Lane> lanes) {
+  private static Optional<Instant> firstStart(Stream<MemberRun> lanes) {
     return lanes.map(lane -> lane.run().started()).min(Comparator.naturalOrder());
   }
 
-  private static Row row(Lane lane, List<Bar> bars, ViewQuery query) {
+  private static Row row(MemberRun lane, List<Bar> bars, ViewQuery query) {
     NodeRun run = lane.run();
     String result = run.failing() ? "Failed" : run.result().word();
     return new Row(
@@ -158,12 +160,12 @@ record Timeline(
         lane.status(),
         lane.stuck(),
         run.running() ? lane.member().reasonWords().findFirst().orElse(result) : result,
-        Elapsed.text(Duration.between(run.started(), lane.end())),
+        DurationText.text(Duration.between(run.started(), lane.end())),
         bars);
   }
 
   private static List<Bar> bars(
-      DashboardSnapshot fleet, String nodeWright, Lane lane, TimeAxis axis) {
+      DashboardSnapshot fleet, String nodeWright, MemberRun lane, TimeAxis axis) {
     NodeView node = lane.member().node();
     List<JobFacts> jobs =
         fleet.snapshot().jobsOn(node.name()).stream()
@@ -180,7 +182,7 @@ record Timeline(
     double start = Math.min(axis.percent(span.from()), 100 - MIN_WIDTH);
     return new Bar(
         span.kind(),
-        span.label() + ": " + Elapsed.text(Duration.between(span.from(), span.to())),
+        span.label() + ": " + DurationText.text(Duration.between(span.from(), span.to())),
         start,
         Math.max(MIN_WIDTH, axis.percent(span.to()) - start));
   }

@@ -78,10 +78,12 @@ record WaitReasonDisplay(
   }
 
   /// A piece of a remedy: prose, or a command that is in backticks or ends the remedy.
-  record Part(String text, boolean code) {}
+  record RemedyFragment(String text, boolean code) {}
 
-  List<Part> remedyParts() {
+  List<RemedyFragment> remedyParts() {
     String[] parts = FINAL_COMMAND.matcher(remedy).replaceFirst("`$0`").split("`", -1);
-    return IntStream.range(0, parts.length).mapToObj(i -> new Part(parts[i], i % 2 == 1)).toList();
+    return IntStream.range(0, parts.length)
+        .mapToObj(i -> new RemedyFragment(parts[i], i % 2 == 1))
+        .toList();
   }
 }

@@ -10,11 +10,11 @@ import tools.jackson.databind.node.ObjectNode;
 /// The result of a command that changes the cluster.
 public final class ChangeReport {
 
-  private record Reason(String node, String text) {}
+  private record NodeMessage(String node, String text) {}
 
   private final List<String> changed = new ArrayList<>();
-  private final List<Reason> skipped = new ArrayList<>();
-  private final List<Reason> failed = new ArrayList<>();
+  private final List<NodeMessage> skipped = new ArrayList<>();
+  private final List<NodeMessage> failed = new ArrayList<>();
   private boolean batchReset;
 
   public ChangeReport() {}
@@ -25,11 +25,11 @@ public final class ChangeReport {
   }
 
   public void skipped(String name, String reason) {
-    skipped.add(new Reason(name, reason));
+    skipped.add(new NodeMessage(name, reason));
   }
 
   public void failed(String name, String error) {
-    failed.add(new Reason(name, error));
+    failed.add(new NodeMessage(name, error));
   }
 
   public void batchReset() {
@@ -77,8 +77,8 @@ public final class ChangeReport {
     return json;
   }
 
-  private static void reasons(ArrayNode array, List<Reason> reasons, String member) {
-    for (Reason each : reasons) {
+  private static void reasons(ArrayNode array, List<NodeMessage> reasons, String member) {
+    for (NodeMessage each : reasons) {
       array.addObject().put("node", each.node()).put(member, each.text());
     }
   }

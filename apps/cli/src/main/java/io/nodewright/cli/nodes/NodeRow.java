@@ -67,7 +67,7 @@ record NodeRow(
   /// Complete and total packages, such as `1/2`; `?` if the state annotation is malformed.
   String progress() {
     return switch (state) {
-      case NodeState.Known known -> Progress.of(known, nodeWright).shown();
+      case NodeState.Known known -> PackageCompletion.of(known, nodeWright).shown();
       case NodeState.Unreadable _ -> "?";
     };
   }

@@ -188,7 +188,7 @@ public final class NodeRows {
   private static void progress(ObjectNode json, NodeRow row) {
     switch (row.state()) {
       case NodeState.Known known -> {
-        Progress progress = Progress.of(known, row.nodeWright());
+        PackageCompletion progress = PackageCompletion.of(known, row.nodeWright());
         json.put("packagesComplete", progress.complete());
         json.put("packagesTotal", progress.total());
       }

@@ -29,8 +29,8 @@ final class PodReader {
   private final DisruptionBudgets budgets = new DisruptionBudgets();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<PodRef, DisruptionBudgets.Denial> denials = new HashMap<>();
-  private final Map<PodRef, Replacement> replacements = new HashMap<>();
-  private final Map<Replacement, Replacement> interned = new HashMap<>();
+  private final Map<PodRef, ReplacementPod> replacements = new HashMap<>();
+  private final Map<ReplacementPod, ReplacementPod> interned = new HashMap<>();
   private int requests;
   private boolean exhausted;
 
@@ -70,7 +70,7 @@ final class PodReader {
 
   /// The pod that must replace this one after its eviction; empty if no PodDisruptionBudget counts
   /// it.
-  Optional<Replacement> replacement(PodRef pod) {
+  Optional<ReplacementPod> replacement(PodRef pod) {
     return Optional.ofNullable(replacements.get(pod));
   }
 
@@ -89,7 +89,7 @@ final class PodReader {
               budgets
                   .allowance(pod)
                   .filter(_ -> !view.ofOperator())
-                  .map(allowance -> Replacement.of(pod, view, allowance))
+                  .map(allowance -> ReplacementPod.of(pod, view, allowance))
                   .ifPresent(
                       each ->
                           replacements.put(view.ref(), interned.computeIfAbsent(each, _ -> each)));

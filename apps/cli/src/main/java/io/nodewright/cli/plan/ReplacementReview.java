@@ -16,12 +16,12 @@ import java.util.Set;
 final class ReplacementReview {
   private final String nodeWright;
   private final DisruptionBudgets.Allowance allowance;
-  private final Set<Replacement> replacements = new HashSet<>();
+  private final Set<ReplacementPod> replacements = new HashSet<>();
 
   /// The budget's evicted pods by node, in the order of the drains.
   private final Map<String, List<PodModel.Evicted>> drains = new LinkedHashMap<>();
 
-  private enum Outlook {
+  private enum DrainOutcome {
     /// The drain finishes without waiting for a replacement pod.
     FINISHES,
     /// The drain needs a replacement pod, and `plan` cannot tell whether it will be scheduled.
@@ -75,7 +75,7 @@ final class ReplacementReview {
     return blockers;
   }
 
-  private Map<Outlook, List<String>> outlooks(NodeModel nodes) {
+  private Map<DrainOutcome, List<String>> outlooks(NodeModel nodes) {
     // Finding one more node than are drained proves that a replacement can run elsewhere.
     List<String> places =
         nodes.all().values().stream()
@@ -83,11 +83,11 @@ final class ReplacementReview {
             .map(NodeView::name)
             .limit(drains.size() + 1L)
             .toList();
-    Map<Outlook, List<String>> found = new EnumMap<>(Outlook.class);
+    Map<DrainOutcome, List<String>> found = new EnumMap<>(DrainOutcome.class);
     int evicted = 0;
     for (var drain : drains.entrySet()) {
       evicted += drain.getValue().size();
-      Outlook outlook =
+      DrainOutcome outlook =
           places.isEmpty() ? withoutPlaces(evicted) : outlook(drain.getValue().getFirst(), places);
       found.computeIfAbsent(outlook, _ -> new ArrayList<>()).add(drain.getKey());
     }
@@ -97,26 +97,26 @@ final class ReplacementReview {
   /// The outcome when no node matches the replacement pods. That is not a certain deadlock if they
   /// have a controller: their node affinity may use an operator that is not evaluated, such as
   /// `Gt`.
-  private Outlook withoutPlaces(int evicted) {
+  private DrainOutcome withoutPlaces(int evicted) {
     if (evicted <= allowance.disruptions()) {
-      return Outlook.FINISHES;
+      return DrainOutcome.FINISHES;
     }
-    return replaced() ? Outlook.UNKNOWN : Outlook.DEADLOCKS;
+    return replaced() ? DrainOutcome.UNKNOWN : DrainOutcome.DEADLOCKS;
   }
 
-  private Outlook outlook(PodModel.Evicted first, List<String> places) {
+  private DrainOutcome outlook(PodModel.Evicted first, List<String> places) {
     Set<String> draining = new HashSet<>(Set.of(first.node()));
     drains.keySet().stream().filter(first.down()::contains).forEach(draining::add);
     // At worst, each drain evicts all its pods but one.
     if (draining.stream().mapToInt(node -> pods(node) - 1).sum() < allowance.disruptions()) {
-      return Outlook.FINISHES;
+      return DrainOutcome.FINISHES;
     }
     if (!draining.containsAll(places)) {
-      return Outlook.UNKNOWN;
+      return DrainOutcome.UNKNOWN;
     }
     return draining.stream().allMatch(node -> pods(node) > allowance.disruptions())
-        ? Outlook.DEADLOCKS
-        : Outlook.RACES;
+        ? DrainOutcome.DEADLOCKS
+        : DrainOutcome.RACES;
   }
 
   private int pods(String node) {
@@ -124,7 +124,7 @@ final class ReplacementReview {
   }
 
   private boolean replaced() {
-    return replacements.stream().anyMatch(Replacement::created);
+    return replacements.stream().anyMatch(ReplacementPod::created);
   }
 
   private String race(List<String> nodes) {

@@ -25,17 +25,18 @@ final class StageReplay {
   private final ClusterModel cluster;
   private final List<Recording> recordings = new ArrayList<>();
   private final List<JobFacts> completed = new ArrayList<>();
-  private @Nullable State started;
+  private @Nullable ReplayState started;
 
-  private record Recording(State from, List<JobFacts> completed, State to) {}
+  private record Recording(ReplayState from, List<JobFacts> completed, ReplayState to) {}
 
   /// @param inputs what the node's next stages depend on, besides its history
-  private record State(String nodeWright, NodeView node, List<JobFacts> jobs, List<Object> inputs) {
+  private record ReplayState(
+      String nodeWright, NodeView node, List<JobFacts> jobs, List<Object> inputs) {
     RolloutRecord rollout() {
       return node.record(nodeWright).rollout().value();
     }
 
-    boolean sameAs(State other) {
+    boolean sameAs(ReplayState other) {
       return inputs.equals(other.inputs) && rollout().history().sameWork(other.rollout().history());
     }
   }
@@ -52,7 +53,7 @@ final class StageReplay {
       return List.of();
     }
     Decision decision = active.getFirst();
-    List<State> states =
+    List<ReplayState> states =
         decision.nodes().stream()
             .flatMap(each -> state(decision.nodeWright(), each.node(), now).stream())
             .toList();
@@ -78,7 +79,7 @@ final class StageReplay {
   }
 
   void endRecording(Instant now) {
-    State from = started;
+    ReplayState from = started;
     if (from != null && !completed.isEmpty()) {
       state(from.nodeWright(), from.node().name(), now)
           .filter(to -> to.node().marks().equals(from.node().marks()))
@@ -94,7 +95,7 @@ final class StageReplay {
   /// The node's current state. Empty if the node has anything that cannot be copied: pods to drain,
   /// a cordon that this NodeWright did not set, health checks, inspections, or an interrupt Job
   /// whose identity is stored.
-  private Optional<State> state(String nodeWright, String name, Instant now) {
+  private Optional<ReplayState> state(String nodeWright, String name, Instant now) {
     NodeView node = cluster.nodes().get(name);
     NodeWrightView view = cluster.nodeWrights().get(nodeWright);
     List<JobFacts> jobs = cluster.jobs().all().getOrDefault(name, List.of());
@@ -135,10 +136,10 @@ final class StageReplay {
         job ->
             Collections.addAll(
                 inputs, keyOn("", job.key()), job.phase(), job.template(), job.processed()));
-    return Optional.of(new State(nodeWright, node, jobs, inputs));
+    return Optional.of(new ReplayState(nodeWright, node, jobs, inputs));
   }
 
-  private List<JobFacts> copy(Recording recording, State target) {
+  private List<JobFacts> copy(Recording recording, ReplayState target) {
     String name = target.node().name();
     cluster
         .nodes()

@@ -81,6 +81,6 @@ public final class NodeRunRows {
   }
 
   private static String time(long seconds, boolean happened) {
-    return happened || seconds > 0 ? Elapsed.text(Duration.ofSeconds(seconds)) : "";
+    return happened || seconds > 0 ? DurationText.text(Duration.ofSeconds(seconds)) : "";
   }
 }

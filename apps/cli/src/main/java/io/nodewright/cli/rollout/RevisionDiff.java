@@ -18,7 +18,8 @@ public final class RevisionDiff {
 
   /// Compares a revision with the stored one that has the next lower number. If there is none, all
   /// lines are shown as added.
-  public static List<String> fromPrevious(RevisionView revision, RevisionClient.Stored stored) {
+  public static List<String> fromPrevious(
+      RevisionView revision, RevisionClient.StoredRevisions stored) {
     Optional<RevisionView> previous =
         stored.revisions().all().stream()
             .filter(each -> each.number() < revision.number())

@@ -103,7 +103,7 @@ public final class RevisionRows {
       String took =
           row.ended().isEmpty()
               ? ""
-              : Elapsed.text(
+              : DurationText.text(
                   Duration.between(Instant.parse(row.started()), Instant.parse(row.ended())));
       table.add(
           List.of(

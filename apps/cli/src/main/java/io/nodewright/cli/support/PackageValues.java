@@ -39,7 +39,7 @@ final class PackageValues {
     return errors;
   }
 
-  void addFrom(Source source) {
+  void addFrom(ResourceCollection source) {
     try {
       source.read(
           api,

@@ -34,19 +34,19 @@ public final class SupportBundle {
   private final ApiClient api;
   private final OperatorDiscovery operator;
   private final String namespace;
-  private final Archive archive;
+  private final BundleArchive archive;
   private final PackageValues values;
   private final Redactor redactor;
   private final List<String> omitted = new ArrayList<>();
 
   /// Reads the values to mask, so that all are known before anything is written.
-  public SupportBundle(ApiClient api, OperatorDiscovery operator, Archive archive) {
+  public SupportBundle(ApiClient api, OperatorDiscovery operator, BundleArchive archive) {
     this.api = api;
     this.operator = operator;
     this.archive = archive;
     namespace = ApiClient.encoded(operator.namespace());
     values = new PackageValues(api, namespace);
-    Source.withValues(namespace).forEach(values::addFrom);
+    ResourceCollection.withValues(namespace).forEach(values::addFrom);
     redactor = new Redactor(values);
     values
         .errors()
@@ -59,9 +59,12 @@ public final class SupportBundle {
 
   /// Adds the objects, events and wait reasons.
   public void addClusterState() {
-    Stream.concat(Source.withValues(namespace).stream(), Source.others(namespace).stream())
+    Stream.concat(
+            ResourceCollection.withValues(namespace).stream(),
+            ResourceCollection.others(namespace).stream())
         .forEach(source -> addList("objects", source, UnaryOperator.identity()));
-    Source.events(namespace).forEach(source -> addList("events", source, SupportBundle::event));
+    ResourceCollection.events(namespace)
+        .forEach(source -> addList("events", source, SupportBundle::event));
     attempt("wait reasons", this::addWaitReasons);
   }
 
@@ -69,11 +72,11 @@ public final class SupportBundle {
   public void addLogs() {
     attempt(
         "operator logs",
-        () -> addPodLogs(Source.operatorPods(namespace), SupportBundle::operatorLog));
+        () -> addPodLogs(ResourceCollection.operatorPods(namespace), SupportBundle::operatorLog));
     if (values.complete()) {
       attempt(
           "package logs",
-          () -> addPodLogs(Source.packagePods(namespace), UnaryOperator.identity()));
+          () -> addPodLogs(ResourceCollection.packagePods(namespace), UnaryOperator.identity()));
     }
   }
 
@@ -104,7 +107,7 @@ public final class SupportBundle {
   }
 
   /// Streams the objects, as a large cluster's do not fit in memory.
-  private void addList(String folder, Source source, UnaryOperator<JsonNode> prepare) {
+  private void addList(String folder, ResourceCollection source, UnaryOperator<JsonNode> prepare) {
     String file = folder + "/" + source.name() + ".json";
     archive.add(file, "");
     attempt(
@@ -126,7 +129,7 @@ public final class SupportBundle {
     }
   }
 
-  private void addPodLogs(Source source, UnaryOperator<String> prepare) {
+  private void addPodLogs(ResourceCollection source, UnaryOperator<String> prepare) {
     List<PodLogs> pods = new ArrayList<>();
     source.read(api, pod -> pods.add(PodLogs.of(pod)));
     if (pods.size() > MAX_PODS_WITH_LOGS) {

@@ -32,7 +32,7 @@ final class ChartReference {
 
   /// The values by dotted key, in file order.
   static Map<String, Value> values() {
-    String text = Page.read(Page.ROOT.resolve("chart/values.yaml"));
+    String text = MarkdownPage.read(MarkdownPage.ROOT.resolve("chart/values.yaml"));
     List<String> lines = text.lines().map(String::strip).toList();
     YAMLMapper yaml = new YAMLMapper();
     JsonNode defaults = yaml.readTree(text);

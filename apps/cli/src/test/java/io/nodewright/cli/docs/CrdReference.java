@@ -35,7 +35,7 @@ final class CrdReference {
 
   static String render(String plural) {
     String file = "core/api/src/main/resources/crds/%s.%s.yaml".formatted(plural, Keys.GROUP);
-    JsonNode crd = new YAMLMapper().readTree(Page.ROOT.resolve(file));
+    JsonNode crd = new YAMLMapper().readTree(MarkdownPage.ROOT.resolve(file));
     JsonNode schema = crd.requiredAt("/spec/versions/0/schema/openAPIV3Schema");
     Markdown page = new Markdown(crd.requiredAt("/spec/names/kind").asString(), "the CRD");
     page.block(schema.required("description").asString());
@@ -94,7 +94,7 @@ final class CrdReference {
     if (section.equals(path)) {
       nested.put(path, field);
     }
-    return "[object](#%s)".formatted(Page.anchor(section));
+    return "[object](#%s)".formatted(MarkdownPage.anchor(section));
   }
 
   private static String description(JsonNode field) {

@@ -21,7 +21,7 @@ final class EventReference {
         every 30 s. Warnings are never summarized. They are retried while the API server is unavailable, and logged if it
         rejects them.
         """);
-    String source = Page.read(Page.ROOT.resolve(SOURCE));
+    String source = MarkdownPage.read(MarkdownPage.ROOT.resolve(SOURCE));
     page.table("Reason", "Action", "Type", "Recorded on", "When");
     for (EventType type : EventType.values()) {
       String comment =

@@ -51,11 +51,11 @@ class ManifestsTest {
         OperatorProcess _ = ChartRelease.install(sandbox, List.of()).startOperator()) {
       for (String image : List.of("motd:1.0.0", "kernel-modules:1.0.0", "sysctl-lite:2.0.0")) {
         Path source =
-            Page.ROOT.resolve("samples/packages/" + image.substring(0, image.indexOf(':')));
+            MarkdownPage.ROOT.resolve("samples/packages/" + image.substring(0, image.indexOf(':')));
         sandbox.images().addPackage("nodewright.local/" + image, source);
       }
-      for (Path sample : Page.files("samples/resources", ".yaml")) {
-        apply(sandbox, sample.toString(), Page.read(sample));
+      for (Path sample : MarkdownPage.files("samples/resources", ".yaml")) {
+        apply(sandbox, sample.toString(), MarkdownPage.read(sample));
       }
       List<NodeWright> samples = sandbox.client().resources(NodeWright.class).list().getItems();
       assertNotEquals(List.of(), samples);
@@ -65,7 +65,7 @@ class ManifestsTest {
           .filter(name -> !name.equals("gpu-tuning")) // selects another pool
           .forEach(name -> awaitRollout(sandbox, name));
 
-      for (Page page : Page.all()) {
+      for (MarkdownPage page : MarkdownPage.all()) {
         for (String manifest :
             page.codeBlocks("yaml").filter(block -> block.contains("apiVersion:")).toList()) {
           apply(sandbox, page.toString(), manifest);

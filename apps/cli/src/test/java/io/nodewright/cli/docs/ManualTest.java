@@ -29,7 +29,7 @@ class ManualTest {
   @Test
   void linksResolve() {
     assertAll(
-        Page.all().stream()
+        MarkdownPage.all().stream()
             .flatMap(
                 page ->
                     links(page)
@@ -43,7 +43,7 @@ class ManualTest {
 
   @Test
   void missingFilesAndHeadingsAreDetected() {
-    Path readme = Page.ROOT.resolve("README.md");
+    Path readme = MarkdownPage.ROOT.resolve("README.md");
     assertTrue(resolves(readme, "docs/README.md#getting-started"));
     assertFalse(resolves(readme, "docs/README.md#missing"));
     assertFalse(resolves(readme, "docs/missing.md"));
@@ -53,7 +53,7 @@ class ManualTest {
   @Test
   void everyPageIsLinked() {
     List<Path> linked =
-        Page.all().stream()
+        MarkdownPage.all().stream()
             .flatMap(
                 page ->
                     links(page)
@@ -63,18 +63,20 @@ class ManualTest {
             .toList();
     assertEquals(
         List.of(),
-        Page.files("docs", ".md").stream().filter(page -> !linked.contains(page)).toList());
+        MarkdownPage.files("docs", ".md").stream().filter(page -> !linked.contains(page)).toList());
   }
 
   @Test
   void pathsInCommandsAndTheChartExist() {
     Stream<String> chart =
-        Page.files("chart", "").stream().filter(Files::isRegularFile).map(Page::read);
+        MarkdownPage.files("chart", "").stream()
+            .filter(Files::isRegularFile)
+            .map(MarkdownPage::read);
     List<String> missing =
         Stream.concat(shellBlocks(), chart)
             .flatMap(text -> REPOSITORY_PATH.matcher(text).results())
             .map(MatchResult::group)
-            .filter(path -> !resolves(Page.ROOT.resolve("README.md"), path))
+            .filter(path -> !resolves(MarkdownPage.ROOT.resolve("README.md"), path))
             .toList();
     assertEquals(List.of(), missing);
   }
@@ -95,17 +97,17 @@ class ManualTest {
   @Test
   void namedTestsExist() throws IOException {
     List<String> tests;
-    try (Stream<Path> modules = Files.walk(Page.ROOT, 2)) {
+    try (Stream<Path> modules = Files.walk(MarkdownPage.ROOT, 2)) {
       tests =
           modules
               .map(module -> module.resolve("src/test"))
               .filter(Files::isDirectory)
-              .flatMap(sources -> Page.files(sources.toString(), "Test.java").stream())
+              .flatMap(sources -> MarkdownPage.files(sources.toString(), "Test.java").stream())
               .map(file -> file.toFile().getName())
               .toList();
     }
     List<String> named =
-        Page.all().stream()
+        MarkdownPage.all().stream()
             .flatMap(page -> page.nodes(Code.class))
             .map(Code::getLiteral)
             .filter(code -> code.matches("\\w+Test"))
@@ -116,10 +118,10 @@ class ManualTest {
   }
 
   private static Stream<String> shellBlocks() {
-    return Page.all().stream().flatMap(page -> page.codeBlocks("sh"));
+    return MarkdownPage.all().stream().flatMap(page -> page.codeBlocks("sh"));
   }
 
-  private static Stream<String> links(Page page) {
+  private static Stream<String> links(MarkdownPage page) {
     return page.nodes(Link.class)
         .map(Link::getDestination)
         .filter(link -> !URI.create(link).isAbsolute());
@@ -129,6 +131,7 @@ class ManualTest {
     URI uri = URI.create(link);
     Path target = uri.getPath().isEmpty() ? from : from.resolveSibling(uri.getPath());
     return Files.exists(target)
-        && (uri.getFragment() == null || new Page(target).anchors().contains(uri.getFragment()));
+        && (uri.getFragment() == null
+            || new MarkdownPage(target).anchors().contains(uri.getFragment()));
   }
 }

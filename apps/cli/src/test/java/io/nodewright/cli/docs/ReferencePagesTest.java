@@ -43,7 +43,7 @@ class ReferencePagesTest {
   }
 
   private static void assertCurrent(String name, String generated) throws IOException {
-    Path file = Page.ROOT.resolve("docs/reference").resolve(name);
+    Path file = MarkdownPage.ROOT.resolve("docs/reference").resolve(name);
     if (System.getProperty("golden.update") != null) {
       Files.writeString(file, generated);
     }

@@ -1,6 +1,6 @@
 package io.nodewright.cli.sequence;
 
-import io.nodewright.cli.sequence.HostState.Step;
+import io.nodewright.cli.sequence.HostState.JournalEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,18 +14,18 @@ final class HostSpecComparison {
   private final List<String> differences = new ArrayList<>();
   private final SortedMap<String, String> inEffect = new TreeMap<>();
   private final HostState host;
-  private Step last;
+  private JournalEntry last;
 
   private HostSpecComparison(HostState host) {
     this.host = host;
     String firstBoot = host.steps().isEmpty() ? host.bootId() : host.steps().getFirst().bootId();
-    last = new Step("", "", firstBoot, 0, new TreeMap<>());
+    last = new JournalEntry("", "", firstBoot, 0, new TreeMap<>());
   }
 
   /// Returns the differences between the host and the spec.
   ///
   /// @param interrupt the interrupt that the package itself declares
-  static List<String> differences(HostState host, Spec spec, Interrupt interrupt) {
+  static List<String> differences(HostState host, TestPackageSpec spec, Interrupt interrupt) {
     HostSpecComparison check = new HostSpecComparison(host);
     host.steps().forEach(check::replay);
     check.replayInterrupts(host.bootId(), host.calls().size());
@@ -41,7 +41,7 @@ final class HostSpecComparison {
     return check.differences;
   }
 
-  private void replay(Step step) {
+  private void replay(JournalEntry step) {
     replayInterrupts(step.bootId(), step.calls());
     // A first install triggers no config interrupt, so treat its config as in effect at once.
     if (last.files().keySet().stream().noneMatch(HostSpecComparison::declaresInterrupt)) {

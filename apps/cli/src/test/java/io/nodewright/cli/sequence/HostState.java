@@ -17,22 +17,22 @@ import java.util.stream.Stream;
 /// @param files the contents of the package's files, by name
 /// @param calls the arguments of each call of `systemctl`
 record HostState(
-    SortedMap<String, String> files, String bootId, List<Step> steps, List<String> calls) {
+    SortedMap<String, String> files, String bootId, List<JournalEntry> steps, List<String> calls) {
 
   /// A line of the package's journal.
   ///
   /// @param calls how many calls of `systemctl` preceded the step
   /// @param files the package's files after the step
-  record Step(
+  record JournalEntry(
       String mode, String version, String bootId, int calls, SortedMap<String, String> files) {
-    static Step parse(String line) {
+    static JournalEntry parse(String line) {
       List<String> words = List.of(line.split(" ", -1));
       SortedMap<String, String> files = new TreeMap<>();
       for (String file : words.subList(4, words.size())) {
         String[] parts = file.split(":", 2);
         files.put(parts[0], parts[1]);
       }
-      return new Step(
+      return new JournalEntry(
           words.get(0), words.get(1), words.get(2), Integer.parseInt(words.get(3)), files);
     }
   }
@@ -52,12 +52,15 @@ record HostState(
     return new HostState(files, Files.readString(bootId).strip(), steps(node), calls(node));
   }
 
-  static List<Step> steps(SandboxNode node) {
+  static List<JournalEntry> steps(SandboxNode node) {
     Path journal = node.file(TestPackage.JOURNAL);
     try {
       String text = Files.exists(journal) ? Files.readString(journal) : "";
       // Ignore an unterminated last line, which a step may still be writing.
-      return text.substring(0, text.lastIndexOf('\n') + 1).lines().map(Step::parse).toList();
+      return text.substring(0, text.lastIndexOf('\n') + 1)
+          .lines()
+          .map(JournalEntry::parse)
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -73,11 +76,11 @@ record HostState(
 
   /// The steps and the calls of `systemctl`, in order.
   static List<String> timeline(SandboxNode node) {
-    List<Step> steps = steps(node);
+    List<JournalEntry> steps = steps(node);
     List<String> calls = calls(node);
     List<String> lines = new ArrayList<>();
     int seen = 0;
-    for (Step step : steps) {
+    for (JournalEntry step : steps) {
       lines.addAll(calls.subList(seen, step.calls()));
       seen = step.calls();
       lines.add(

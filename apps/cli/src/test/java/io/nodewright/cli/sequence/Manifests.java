@@ -1,6 +1,6 @@
 package io.nodewright.cli.sequence;
 
-import io.nodewright.cli.sequence.Spec.UninstallMode;
+import io.nodewright.cli.sequence.TestPackageSpec.UninstallMode;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 record Manifests(Sequence sequence) {
   static final String POOL = "pool";
 
-  String nodeWright(Spec spec) {
+  String nodeWright(TestPackageSpec spec) {
     return """
         apiVersion: nodewright.nvidia.com/v1alpha1
         kind: NodeWright

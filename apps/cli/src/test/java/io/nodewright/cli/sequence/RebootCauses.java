@@ -17,7 +17,7 @@ final class RebootCauses {
     add(interrupt == Interrupt.REBOOT);
   }
 
-  void edited(Spec before, Spec after) {
+  void edited(TestPackageSpec before, TestPackageSpec after) {
     boolean reinstalls =
         !before.version().equals(after.version()) || before.uninstalling() != after.uninstalling();
     add(
@@ -49,7 +49,7 @@ final class RebootCauses {
     }
   }
 
-  private static List<Map.Entry<String, String>> kernelKeys(Spec spec) {
+  private static List<Map.Entry<String, String>> kernelKeys(TestPackageSpec spec) {
     return spec.config().entrySet().stream()
         .filter(entry -> entry.getKey().startsWith(TestPackage.KERNEL_KEYS))
         .toList();

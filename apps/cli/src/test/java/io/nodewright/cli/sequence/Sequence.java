@@ -8,9 +8,14 @@ import java.util.List;
 /// @param budgeted whether the NodeWright has an `interruptionBudget`, besides the
 ///   MaintenancePolicy
 public record Sequence(
-    long seed, int nodes, Interrupt interrupt, boolean budgeted, Spec initial, List<Step> steps) {
+    long seed,
+    int nodes,
+    Interrupt interrupt,
+    boolean budgeted,
+    TestPackageSpec initial,
+    List<ScheduledAction> steps) {
 
-  record Step(Milestone moment, UserAction action) {
+  record ScheduledAction(Milestone moment, UserAction action) {
     @Override
     public String toString() {
       return moment + ": " + action;

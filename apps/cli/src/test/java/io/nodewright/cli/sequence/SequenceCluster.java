@@ -19,11 +19,12 @@ import java.util.stream.IntStream;
 public final class SequenceCluster implements AutoCloseable {
   private final Sandbox sandbox;
   private final OperatorProcess operator;
-  private final Plugin plugin;
+  private final PluginRunner plugin;
   private final AtomicInteger usedNodes = new AtomicInteger();
 
   /// Starts the cluster in `folder`, with enough nodes to run each of `sequences` once.
-  public SequenceCluster(Path folder, List<Sequence> sequences, Plugin plugin) throws IOException {
+  public SequenceCluster(Path folder, List<Sequence> sequences, PluginRunner plugin)
+      throws IOException {
     this.plugin = plugin;
     int nodes = sequences.stream().mapToInt(Sequence::nodes).sum();
     sandbox =

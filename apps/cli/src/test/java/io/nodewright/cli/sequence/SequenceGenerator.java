@@ -1,6 +1,6 @@
 package io.nodewright.cli.sequence;
 
-import io.nodewright.cli.sequence.Sequence.Step;
+import io.nodewright.cli.sequence.Sequence.ScheduledAction;
 import io.nodewright.cli.sequence.UserAction.CancelUninstall;
 import io.nodewright.cli.sequence.UserAction.CloseWindow;
 import io.nodewright.cli.sequence.UserAction.Downgrade;
@@ -39,8 +39,8 @@ final class SequenceGenerator {
   private final long seed;
   private final SplittableRandom random;
   private final int nodes;
-  private final List<Step> steps = new ArrayList<>();
-  private Spec spec;
+  private final List<ScheduledAction> steps = new ArrayList<>();
+  private TestPackageSpec spec;
   private boolean windowOpen = true;
 
   SequenceGenerator(long seed) {
@@ -50,11 +50,11 @@ final class SequenceGenerator {
     SortedMap<String, String> config = new TreeMap<>();
     REQUIRED_KEYS.forEach(key -> config.put(key, "v0"));
     config.put(pick(OPTIONAL_KEYS), "v0");
-    spec = Spec.initial(config);
+    spec = TestPackageSpec.initial(config);
   }
 
   Sequence generate() {
-    Spec initial = spec;
+    TestPackageSpec initial = spec;
     while (steps.size() < ACTIONS) {
       add(action());
     }
@@ -69,7 +69,7 @@ final class SequenceGenerator {
   }
 
   private void add(UserAction action) {
-    steps.add(new Step(moment(), action));
+    steps.add(new ScheduledAction(moment(), action));
     if (action instanceof Edit edit) {
       spec = spec.after(edit);
     } else if (action instanceof CloseWindow || action instanceof OpenWindow) {

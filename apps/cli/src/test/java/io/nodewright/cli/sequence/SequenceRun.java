@@ -1,6 +1,6 @@
 package io.nodewright.cli.sequence;
 
-import io.nodewright.cli.sequence.Sequence.Step;
+import io.nodewright.cli.sequence.Sequence.ScheduledAction;
 import io.nodewright.cli.sequence.UserAction.Command;
 import io.nodewright.cli.sequence.UserAction.Edit;
 import io.nodewright.cli.sequence.UserAction.Rerun;
@@ -33,7 +33,7 @@ final class SequenceRun implements AutoCloseable {
   /// Idle time after which a rollout is stalled. The operator's longest timers here take 30 s.
   private static final Duration STALLED = Duration.ofSeconds(75);
 
-  private enum Progress {
+  private enum WaitState {
     PENDING,
     REACHED,
     READY,
@@ -54,7 +54,7 @@ final class SequenceRun implements AutoCloseable {
   private final List<String> log = new ArrayList<>();
   private final Instant started = Instant.now();
 
-  SequenceRun(Sandbox sandbox, Plugin plugin, Sequence sequence, List<SandboxNode> hosts) {
+  SequenceRun(Sandbox sandbox, PluginRunner plugin, Sequence sequence, List<SandboxNode> hosts) {
     this.sequence = sequence;
     this.hosts = hosts;
     user = new UserActionPerformer(sandbox, plugin, sequence, hosts);
@@ -68,12 +68,12 @@ final class SequenceRun implements AutoCloseable {
   String run() {
     try {
       user.createResources();
-      for (Step step : sequence.steps()) {
+      for (ScheduledAction step : sequence.steps()) {
         perform(step);
       }
       // If a downgrade was rejected, the spec may still have the failing version. Upgrade past it.
       if (!user.spec().canComplete()) {
-        perform(new Step(Milestone.IMMEDIATELY, new Upgrade()));
+        perform(new ScheduledAction(Milestone.IMMEDIATELY, new Upgrade()));
       }
       await(Milestone.SETTLED);
       return summary();
@@ -87,19 +87,19 @@ final class SequenceRun implements AutoCloseable {
     observer.close();
   }
 
-  private void perform(Step step) throws IOException {
+  private void perform(ScheduledAction step) throws IOException {
     await(step.moment());
     // Mid-install, `rerun --stage config` would skip `apply`, so rerun the whole package instead.
     UserAction action =
         step.action() instanceof RerunConfig(int node) && !ready()
             ? new Rerun(node)
             : step.action();
-    Spec before = user.spec();
+    TestPackageSpec before = user.spec();
     Map<SandboxNode, Integer> journalLengths = new LinkedHashMap<>();
     if (action instanceof Command command) {
       user.targets(command).forEach(host -> journalLengths.put(host, HostState.steps(host).size()));
     }
-    note(new Step(step.moment(), action).toString());
+    note(new ScheduledAction(step.moment(), action).toString());
     Optional<String> refusal = user.perform(action);
     observer.restart();
     refusal.ifPresent(message -> note("  refused: " + message));
@@ -119,12 +119,12 @@ final class SequenceRun implements AutoCloseable {
     if (moment == Milestone.IMMEDIATELY) {
       return;
     }
-    AtomicReference<Progress> progress = new AtomicReference<>();
+    AtomicReference<WaitState> progress = new AtomicReference<>();
     Await.until(
         "the rollout reaches " + moment,
         TIMEOUT,
         POLL,
-        () -> progress.updateAndGet(_ -> progress(moment)) != Progress.PENDING);
+        () -> progress.updateAndGet(_ -> progress(moment)) != WaitState.PENDING);
     switch (Objects.requireNonNull(progress.get())) {
       case READY -> {
         note("Ready");
@@ -142,17 +142,17 @@ final class SequenceRun implements AutoCloseable {
     }
   }
 
-  private Progress progress(Milestone moment) {
+  private WaitState progress(Milestone moment) {
     if (ready()) {
-      return Progress.READY;
+      return WaitState.READY;
     }
     if (observer.reached().compareTo(moment) >= 0) {
-      return Progress.REACHED;
+      return WaitState.REACHED;
     }
     if (user.expectsReady()) {
-      return observer.idleFor(STALLED) ? Progress.STALLED : Progress.PENDING;
+      return observer.idleFor(STALLED) ? WaitState.STALLED : WaitState.PENDING;
     }
-    return observer.idleFor(HELD) ? Progress.HELD : Progress.PENDING;
+    return observer.idleFor(HELD) ? WaitState.HELD : WaitState.PENDING;
   }
 
   private boolean ready() {

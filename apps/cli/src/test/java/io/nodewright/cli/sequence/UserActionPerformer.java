@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.cli.sequence.Spec.UninstallMode;
+import io.nodewright.cli.sequence.TestPackageSpec.UninstallMode;
 import io.nodewright.cli.sequence.UserAction.CloseWindow;
 import io.nodewright.cli.sequence.UserAction.Command;
 import io.nodewright.cli.sequence.UserAction.Downgrade;
@@ -29,15 +29,16 @@ import java.util.Optional;
 /// Performs the actions of one sequence, and remembers what the API server has accepted.
 final class UserActionPerformer {
   private final Sandbox sandbox;
-  private final Plugin plugin;
+  private final PluginRunner plugin;
   private final Manifests manifests;
   private final String name;
   private final List<SandboxNode> hosts;
-  private Spec spec;
+  private TestPackageSpec spec;
   private long generation;
   private boolean windowOpen = true;
 
-  UserActionPerformer(Sandbox sandbox, Plugin plugin, Sequence sequence, List<SandboxNode> hosts) {
+  UserActionPerformer(
+      Sandbox sandbox, PluginRunner plugin, Sequence sequence, List<SandboxNode> hosts) {
     this.sandbox = sandbox;
     this.plugin = plugin;
     this.manifests = new Manifests(sequence);
@@ -89,7 +90,7 @@ final class UserActionPerformer {
     };
   }
 
-  Spec spec() {
+  TestPackageSpec spec() {
     return spec;
   }
 
@@ -118,7 +119,7 @@ final class UserActionPerformer {
     }
   }
 
-  private void apply(Spec edited) {
+  private void apply(TestPackageSpec edited) {
     generation =
         sandbox
             .client()

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-class ApplyPatchTest {
+class KubectlApplyMergePatchTest {
   private final ObjectNode stored =
       yaml("{metadata: {annotations: {pause: p}}, spec: {applied: 1, patched: 1, kept: 1}}");
 

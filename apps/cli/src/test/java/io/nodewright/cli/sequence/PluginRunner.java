@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// Runs `kubectl nodewright`.
 @FunctionalInterface
-public interface Plugin {
+public interface PluginRunner {
   /// Returns the error output if the command fails.
   Optional<String> run(Path kubeconfig, String... arguments);
 }

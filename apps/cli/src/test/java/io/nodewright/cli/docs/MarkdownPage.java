@@ -15,14 +15,14 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.text.TextContentRenderer;
 
 /// A Markdown file in the repository.
-record Page(Path path) {
+record MarkdownPage(Path path) {
   static final Path ROOT =
       Path.of(System.getProperty("project.root", "../..")).toAbsolutePath().normalize();
 
-  static List<Page> all() {
+  static List<MarkdownPage> all() {
     return Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "docs", "samples")
         .flatMap(start -> files(start, ".md").stream())
-        .map(Page::new)
+        .map(MarkdownPage::new)
         .toList();
   }
 
@@ -51,7 +51,7 @@ record Page(Path path) {
   List<String> anchors() {
     return nodes(Heading.class)
         .map(TextContentRenderer.builder().build()::render)
-        .map(Page::anchor)
+        .map(MarkdownPage::anchor)
         .toList();
   }
 

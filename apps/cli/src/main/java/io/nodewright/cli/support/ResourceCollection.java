@@ -10,13 +10,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A collection of objects that becomes one file of the bundle.
-record Source(String name, String path) {
+record ResourceCollection(String name, String path) {
   private static final String REVISIONS = "controllerrevisions";
   private static final String OPERATOR = "control-plane=controller-manager";
 
   /// The collections that hold packages' `env` and `configMap` values, from the current spec or
   /// earlier ones.
-  static List<Source> withValues(String namespace) {
+  static List<ResourceCollection> withValues(String namespace) {
     return List.of(
         custom("nodewrights"),
         owned("/apis/apps/v1", namespace, REVISIONS),
@@ -25,41 +25,42 @@ record Source(String name, String path) {
         packagePods(namespace));
   }
 
-  static List<Source> others(String namespace) {
+  static List<ResourceCollection> others(String namespace) {
     return List.of(
         custom("deploymentpolicies"),
         custom("maintenancepolicies"),
-        new Source("nodes", "/api/v1/nodes"),
-        new Source("poddisruptionbudgets", "/apis/policy/v1/poddisruptionbudgets"),
-        new Source(
+        new ResourceCollection("nodes", "/api/v1/nodes"),
+        new ResourceCollection("poddisruptionbudgets", "/apis/policy/v1/poddisruptionbudgets"),
+        new ResourceCollection(
             "operator-deployments", labeled("/apis/apps/v1", namespace, "deployments", OPERATOR)),
         operatorPods(namespace));
   }
 
-  static Source packagePods(String namespace) {
+  static ResourceCollection packagePods(String namespace) {
     return owned("/api/v1", namespace, "pods");
   }
 
-  static Source operatorPods(String namespace) {
-    return new Source("operator-pods", labeled("/api/v1", namespace, "pods", OPERATOR));
+  static ResourceCollection operatorPods(String namespace) {
+    return new ResourceCollection("operator-pods", labeled("/api/v1", namespace, "pods", OPERATOR));
   }
 
   /// The events of cluster-scoped objects, and the events in the operator's namespace.
-  static List<Source> events(String namespace) {
+  static List<ResourceCollection> events(String namespace) {
     return List.of(
-        new Source(
+        new ResourceCollection(
             "cluster",
             "/api/v1/namespaces/default/events?fieldSelector="
                 + ApiClient.encoded("involvedObject.namespace=")),
-        new Source("operator-namespace", "/api/v1/namespaces/" + namespace + "/events"));
+        new ResourceCollection(
+            "operator-namespace", "/api/v1/namespaces/" + namespace + "/events"));
   }
 
-  private static Source custom(String resource) {
-    return new Source(resource, "/apis/" + Keys.GROUP_VERSION + "/" + resource);
+  private static ResourceCollection custom(String resource) {
+    return new ResourceCollection(resource, "/apis/" + Keys.GROUP_VERSION + "/" + resource);
   }
 
-  private static Source owned(String group, String namespace, String resource) {
-    return new Source(resource, labeled(group, namespace, resource, Keys.NAME));
+  private static ResourceCollection owned(String group, String namespace, String resource) {
+    return new ResourceCollection(resource, labeled(group, namespace, resource, Keys.NAME));
   }
 
   private static String labeled(String group, String namespace, String resource, String selector) {

@@ -3,7 +3,7 @@ package io.nodewright.cli.sequence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.nodewright.cli.sequence.HostState.Step;
+import io.nodewright.cli.sequence.HostState.JournalEntry;
 import io.nodewright.cli.sequence.UserAction.SetConfigKey;
 import io.nodewright.cli.sequence.UserAction.Uninstall;
 import java.util.ArrayList;
@@ -18,13 +18,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests [HostSpecComparison] with faulty hosts, because with a correct operator it never finds a
 /// difference.
-class HostCheckTest {
-  private static final Spec INSTALLED =
-      Spec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));
-  private static final Spec KERNEL = INSTALLED.after(new SetConfigKey("kernel.a", "v1"));
-  private static final Spec SERVICE = INSTALLED.after(new SetConfigKey("service.a", "v1"));
-  private static final Spec PLAIN = INSTALLED.after(new SetConfigKey("plain.a", "v1"));
-  private static final Spec UNINSTALLED = INSTALLED.after(new Uninstall());
+class HostSpecComparisonTest {
+  private static final TestPackageSpec INSTALLED =
+      TestPackageSpec.initial(new TreeMap<>(Map.of("kernel.a", "v0", "service.a", "v0")));
+  private static final TestPackageSpec KERNEL = INSTALLED.after(new SetConfigKey("kernel.a", "v1"));
+  private static final TestPackageSpec SERVICE =
+      INSTALLED.after(new SetConfigKey("service.a", "v1"));
+  private static final TestPackageSpec PLAIN = INSTALLED.after(new SetConfigKey("plain.a", "v1"));
+  private static final TestPackageSpec UNINSTALLED = INSTALLED.after(new Uninstall());
   private static final String NOT_IN_EFFECT = "in effect since the last boot or restart";
 
   static Stream<Arguments> histories() {
@@ -67,13 +68,14 @@ class HostCheckTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("histories")
-  void comparesAHostWithTheSpec(String title, History history, Spec spec, String difference) {
+  void comparesAHostWithTheSpec(
+      String title, HostHistory history, TestPackageSpec spec, String difference) {
     assertEquals(difference, history.differences(spec, Interrupt.NONE));
   }
 
   @Test
   void requiresThePackagesOwnInterruptAfterInstallAndUninstall() {
-    History history = installed();
+    HostHistory history = installed();
     assertEquals(NOT_IN_EFFECT, history.differences(INSTALLED, Interrupt.REBOOT));
     assertEquals("", history.reboot().differences(INSTALLED, Interrupt.REBOOT));
     assertEquals(
@@ -92,33 +94,33 @@ class HostCheckTest {
     assertEquals(List.of("rebooted 1 time(s) for 0 cause(s)"), causes.settle(2));
   }
 
-  private static History installed() {
-    return new History().step(INSTALLED);
+  private static HostHistory installed() {
+    return new HostHistory().step(INSTALLED);
   }
 
-  static final class History {
-    private final List<Step> steps = new ArrayList<>();
+  static final class HostHistory {
+    private final List<JournalEntry> steps = new ArrayList<>();
     private final List<String> calls = new ArrayList<>();
     private int boot;
 
-    History step(Spec result) {
-      steps.add(new Step("config", "1.0.0", "boot-" + boot, calls.size(), result.files()));
+    HostHistory step(TestPackageSpec result) {
+      steps.add(new JournalEntry("config", "1.0.0", "boot-" + boot, calls.size(), result.files()));
       return this;
     }
 
-    History reboot() {
+    HostHistory reboot() {
       calls.add("reboot");
       boot++;
       return this;
     }
 
-    History restart() {
+    HostHistory restart() {
       calls.add("restart " + TestPackage.CONFIG_SERVICE);
       return this;
     }
 
     /// The kinds of the differences, without their values.
-    String differences(Spec spec, Interrupt interrupt) {
+    String differences(TestPackageSpec spec, Interrupt interrupt) {
       HostState host = new HostState(steps.getLast().files(), "boot-" + boot, steps, calls);
       return String.join(
           "; ",

@@ -8,10 +8,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /// A time in UTC, like those in the operator's messages, and its distance from now.
-record Moment(String absolute, String relative) {
-  static Moment of(Instant time, Instant now) {
+record DisplayTime(String absolute, String relative) {
+  static DisplayTime of(Instant time, Instant now) {
     String distance = ExplainRenderer.formatAge(Duration.between(time, now).abs());
-    return new Moment(
+    return new DisplayTime(
         format(time, "EEE d MMM yyyy, HH:mm 'UTC'"),
         time.isAfter(now) ? "in " + distance : distance + " ago");
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Watches the Nodes until the operator has answered every request, and prints the progress.
-public final class AnswerWatch {
+public final class RecheckWatch {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(3);
   private static final Duration USUAL_FIRST_ANSWER = Duration.ofSeconds(20);
@@ -29,7 +29,7 @@ public final class AnswerWatch {
   private final NodeViews views = new NodeViews();
   private final Set<String> printed = new HashSet<>();
 
-  public AnswerWatch(ApiClient api, NodeWrightClient nodeWrights, Console console) {
+  public RecheckWatch(ApiClient api, NodeWrightClient nodeWrights, Console console) {
     this.api = api;
     this.nodeWrights = nodeWrights;
     this.console = console;

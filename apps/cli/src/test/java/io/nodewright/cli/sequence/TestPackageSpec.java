@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// The fields of the package that a sequence edits.
 ///
 /// @param previousConfig what a revert restores
-record Spec(
+record TestPackageSpec(
     PackageVersion version,
     SortedMap<String, String> config,
     SortedMap<String, String> previousConfig,
@@ -29,20 +29,20 @@ record Spec(
     REQUESTED
   }
 
-  Spec {
+  TestPackageSpec {
     config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
     previousConfig = Collections.unmodifiableSortedMap(new TreeMap<>(previousConfig));
   }
 
-  static Spec initial(SortedMap<String, String> config) {
-    return new Spec(PackageVersion.FIRST, config, config, UninstallMode.DISABLED);
+  static TestPackageSpec initial(SortedMap<String, String> config) {
+    return new TestPackageSpec(PackageVersion.FIRST, config, config, UninstallMode.DISABLED);
   }
 
-  Spec after(Edit edit) {
+  TestPackageSpec after(Edit edit) {
     return switch (edit) {
       case SetConfigKey(var key, var value) -> withEdit(keys -> keys.put(key, value));
       case RemoveConfigKey(var key) -> withEdit(keys -> keys.remove(key));
-      case Revert _ -> new Spec(version, previousConfig, config, uninstall);
+      case Revert _ -> new TestPackageSpec(version, previousConfig, config, uninstall);
       case Upgrade _ -> with(version.nextWorking());
       case UpgradeToFailingVersion _ -> with(version.nextFailing());
       case Downgrade _ ->
@@ -53,8 +53,8 @@ record Spec(
     };
   }
 
-  Spec with(UninstallMode mode) {
-    return new Spec(version, config, previousConfig, mode);
+  TestPackageSpec with(UninstallMode mode) {
+    return new TestPackageSpec(version, config, previousConfig, mode);
   }
 
   boolean uninstalling() {
@@ -77,13 +77,13 @@ record Spec(
     return files;
   }
 
-  private Spec with(PackageVersion other) {
-    return new Spec(other, config, previousConfig, uninstall);
+  private TestPackageSpec with(PackageVersion other) {
+    return new TestPackageSpec(other, config, previousConfig, uninstall);
   }
 
-  private Spec withEdit(Consumer<SortedMap<String, String>> edit) {
+  private TestPackageSpec withEdit(Consumer<SortedMap<String, String>> edit) {
     SortedMap<String, String> edited = new TreeMap<>(config);
     edit.accept(edited);
-    return new Spec(version, edited, config, uninstall);
+    return new TestPackageSpec(version, edited, config, uninstall);
   }
 }

@@ -9,11 +9,11 @@ import io.nodewright.engine.snapshot.NodeView;
 /// The pod that a PodDisruptionBudget needs in place of an evicted one.
 ///
 /// @param created false if the evicted pod has no controller
-record Replacement(
+record ReplacementPod(
     DisruptionBudgets.Allowance allowance, boolean created, OperatorPodPlacement placement) {
 
-  static Replacement of(Pod pod, PodView view, DisruptionBudgets.Allowance allowance) {
-    return new Replacement(
+  static ReplacementPod of(Pod pod, PodView view, DisruptionBudgets.Allowance allowance) {
+    return new ReplacementPod(
         allowance,
         view.controller() != PodView.Controller.NONE,
         OperatorPodViews.placement(pod.getSpec()));

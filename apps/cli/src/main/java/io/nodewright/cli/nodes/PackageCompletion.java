@@ -10,21 +10,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// How many of a node's packages are complete.
-public record Progress(int complete, int total) {
+public record PackageCompletion(int complete, int total) {
 
   /// Counts the packages in the spec; entries for other versions are ignored.
   ///
   /// @param nodeWright null if it was deleted, in which case the node's entries are counted
-  public static Progress of(NodeState.Known state, @Nullable NodeWrightView nodeWright) {
+  public static PackageCompletion of(NodeState.Known state, @Nullable NodeWrightView nodeWright) {
     if (nodeWright == null) {
-      long done = state.entries().values().stream().filter(Progress::complete).count();
-      return new Progress((int) done, state.entries().size());
+      long done = state.entries().values().stream().filter(PackageCompletion::complete).count();
+      return new PackageCompletion((int) done, state.entries().size());
     }
     long done =
         nodeWright.spec().packages().values().stream()
             .filter(each -> PackageProgress.done(each, state.entries(), List.of()))
             .count();
-    return new Progress((int) done, nodeWright.spec().packages().size());
+    return new PackageCompletion((int) done, nodeWright.spec().packages().size());
   }
 
   public String shown() {

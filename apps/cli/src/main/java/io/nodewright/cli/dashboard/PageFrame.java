@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// @param choices links that select a NodeWright
 /// @param content the view's rendered HTML, in which values are already escaped
 /// @param detail the selected node's details; at most one element
-record Frame(
+record PageFrame(
     List<Banner> banners,
     String connection,
     boolean partial,
@@ -30,7 +30,7 @@ record Frame(
 
   record Tab(Link link, int problems) {}
 
-  static Frame of(DashboardSnapshot fleet, ViewQuery query) {
+  static PageFrame of(DashboardSnapshot fleet, ViewQuery query) {
     View view = View.of(query);
     List<AttentionItem> problems = AttentionItem.of(fleet, query);
     List<Rollout> ordered = problemsFirst(fleet.rollouts(), problems);
@@ -58,7 +58,7 @@ record Frame(
                   fleet.unreadable("nodes"), List.of(DriftTable.of(selected, query, fleet.time())));
         };
     List<Banner> banners = banners(fleet.failures());
-    return new Frame(
+    return new PageFrame(
         banners,
         connection(banners),
         !fleet.complete(),

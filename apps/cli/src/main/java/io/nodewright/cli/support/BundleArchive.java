@@ -15,12 +15,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /// A zip file of text entries. Unless it is finished, closing it deletes it.
-public final class Archive implements AutoCloseable {
+public final class BundleArchive implements AutoCloseable {
   private final Path file;
   private final ZipOutputStream zip;
   private boolean partial;
 
-  private Archive(Path file, OutputStream out, boolean partial) {
+  private BundleArchive(Path file, OutputStream out, boolean partial) {
     this.file = file;
     this.zip = new ZipOutputStream(new BufferedOutputStream(out));
     this.partial = partial;
@@ -29,7 +29,7 @@ public final class Archive implements AutoCloseable {
   /// Creates a file that only its owner can read.
   ///
   /// @throws Failure if it exists or cannot be created
-  public static Archive create(Path file) {
+  public static BundleArchive create(Path file) {
     try {
       if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
         Files.createFile(
@@ -38,15 +38,15 @@ public final class Archive implements AutoCloseable {
       } else {
         Files.createFile(file);
       }
-      return new Archive(file, Files.newOutputStream(file), true);
+      return new BundleArchive(file, Files.newOutputStream(file), true);
     } catch (IOException e) {
       throw failure(file, e);
     }
   }
 
   /// An archive for a dry run. It discards its content and never touches `file`.
-  public static Archive discarding(Path file) {
-    return new Archive(file, OutputStream.nullOutputStream(), false);
+  public static BundleArchive discarding(Path file) {
+    return new BundleArchive(file, OutputStream.nullOutputStream(), false);
   }
 
   void add(String name, String text) {

@@ -3,8 +3,8 @@ package io.nodewright.cli.rollout;
 import java.time.Duration;
 
 /// Formats a duration in its two largest units, such as `45s`, `3m20s` or `2h5m`.
-public final class Elapsed {
-  private Elapsed() {}
+public final class DurationText {
+  private DurationText() {}
 
   public static String text(Duration duration) {
     if (duration.toMinutes() < 1) {
