@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 
 /// Reads the ControllerRevisions in the operator's namespace.
 public record RevisionClient(Lister api, String namespace) {
-  /// Whether the engine's decisions about the NodeWright are known to depend on its revisions. Only
-  /// then is a missing RBAC permission for them an error.
+  /// Whether the NodeWright declares a rollback or its rollout can halt partway, so that the engine
+  /// needs its revisions. Only then is a missing RBAC permission for revisions an error.
   public static boolean neededFor(NodeWrightView nodeWright) {
     return nodeWright.mayRollBack() || nodeWright.spec().rollout().mayHalt();
   }
@@ -30,8 +30,9 @@ public record RevisionClient(Lister api, String namespace) {
     return byName(api.list(path(Keys.NAME), ControllerRevision.class, ControllerRevisions::view));
   }
 
-  /// The revisions for a snapshot of these NodeWrights. Any of them may still owe the uninstalls of
-  /// a rollback whose annotation is gone.
+  /// The revisions for a snapshot of these NodeWrights. They are read, if RBAC allows, even when
+  /// [#neededFor] is false: a rollback can still have pending uninstalls after its annotation has
+  /// been removed.
   public SortedMap<String, RevisionView> forSnapshot(Collection<NodeWrightView> nodeWrights) {
     return nodeWrights.stream().anyMatch(RevisionClient::neededFor)
         ? all()
@@ -49,13 +50,13 @@ public record RevisionClient(Lister api, String namespace) {
   /// A NodeWright's revisions.
   ///
   /// @param packages each revision's `spec.packages` as it was written, by revision ID
-  public record Stored(Revisions revisions, Map<String, JsonNode> packages) {
+  public record StoredRevisions(Revisions revisions, Map<String, JsonNode> packages) {
     public JsonNode packagesOf(RevisionView revision) {
       return Objects.requireNonNull(packages.get(revision.id()));
     }
   }
 
-  public Stored of(NodeWrightView nodeWright) {
+  public StoredRevisions of(NodeWrightView nodeWright) {
     List<RevisionView> views = new ArrayList<>();
     Map<String, JsonNode> packages = new HashMap<>();
     for (ControllerRevision each :
@@ -68,7 +69,7 @@ public record RevisionClient(Lister api, String namespace) {
                 packages.put(view.id(), ControllerRevisions.packages(each).orElseThrow());
               });
     }
-    return new Stored(Revisions.of(views, nodeWright.name(), nodeWright.uid()), packages);
+    return new StoredRevisions(Revisions.of(views, nodeWright.name(), nodeWright.uid()), packages);
   }
 
   private String path(String selector) {

@@ -66,7 +66,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
     if (current.view().deleting()) {
       throw new Failure("nodewright \"%s\" is being deleted".formatted(name));
     }
-    RevisionClient.Stored stored = session.revisions().of(current.view());
+    RevisionClient.StoredRevisions stored = session.revisions().of(current.view());
     RevisionView target =
         toRevision == 0
             ? UndoEdit.defaultTarget(current.view(), stored.revisions())
@@ -133,7 +133,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
       }
       lines.addAll(PlanText.lines(plan, session.format()));
     } catch (ApiFailure e) {
-      lines.add("The plan cannot be shown: " + e.line()); // that must not prevent an urgent undo
+      lines.add("The plan cannot be shown: " + e.line()); // do not block an urgent undo
     }
     return lines;
   }

@@ -10,9 +10,9 @@ import io.nodewright.cli.edit.NodeWriter;
 import io.nodewright.cli.explain.Explanation;
 import io.nodewright.cli.nodes.NodePatterns;
 import io.nodewright.cli.nodes.ResourceKind;
-import io.nodewright.cli.verify.AnswerWatch;
 import io.nodewright.cli.verify.CheckResult;
 import io.nodewright.cli.verify.DeclineReasons;
+import io.nodewright.cli.verify.RecheckWatch;
 import io.nodewright.cli.verify.Verification;
 import io.nodewright.cli.verify.VerifyReport;
 import io.nodewright.engine.lifecycle.PackageProgress;
@@ -99,7 +99,7 @@ final class VerifyCommand implements Callable<Integer> {
     session.console().info("Requesting checks on %d node(s)".formatted(nodes.size()));
     request(verification, nodes, new NodeWriter.ResultPrinter(session.console(), false, false));
     List<CheckResult> results =
-        new AnswerWatch(session.api(), session.nodeWrights(), session.console())
+        new RecheckWatch(session.api(), session.nodeWrights(), session.console())
             .await(verification, limit);
     VerifyReport report =
         new VerifyReport(
@@ -148,7 +148,8 @@ final class VerifyCommand implements Callable<Integer> {
         .toList();
   }
 
-  /// A node given by its exact name is never skipped, so that it cannot pass unchecked.
+  /// The nodes to check. Skips those that are ignored or that the NodeWright does not select,
+  /// unless they were given by exact name: `verify` must not succeed without checking a named node.
   private List<NodeSummary> nodes(NodeWrightView view, NodePatterns chosen) {
     Set<String> named = patterns.stream().map(ResourceKind.NODE::strip).collect(Collectors.toSet());
     List<NodeSummary> nodes = new ArrayList<>();
@@ -171,8 +172,8 @@ final class VerifyCommand implements Callable<Integer> {
     return nodes;
   }
 
-  /// An older operator would never answer. Its CRD's schema identifies it, and every user may read
-  /// that.
+  /// Fails if the operator is too old to run rechecks, because it would never answer the request.
+  /// Detects this from the CRD's OpenAPI schema, which every user may read.
   private void requireRechecks() {
     try {
       JsonNode schema = session.api().json("/openapi/v3/apis/" + Keys.GROUP_VERSION);

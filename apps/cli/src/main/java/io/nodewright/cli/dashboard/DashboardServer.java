@@ -137,7 +137,7 @@ public final class DashboardServer implements AutoCloseable {
   }
 
   private Response overview(HttpExchange exchange, ViewQuery query) {
-    // Only a poll sends a tag.
+    // Only polls send an ETag. Other requests, such as clicks, accept an older snapshot.
     String known = exchange.getRequestHeaders().getFirst("If-None-Match");
     DashboardSnapshot fleet =
         known == null || known.isEmpty() ? dashboard.recentFleet() : dashboard.fleet();
@@ -145,7 +145,7 @@ public final class DashboardServer implements AutoCloseable {
     exchange.getResponseHeaders().set("ETag", tag);
     return tag.equals(known)
         ? new Response(304, "text/html", "")
-        : Response.html(Templates.render("frame", Frame.of(fleet, query)));
+        : Response.html(Templates.render("frame", PageFrame.of(fleet, query)));
   }
 
   @Override

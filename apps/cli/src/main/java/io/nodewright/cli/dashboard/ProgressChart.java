@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.revision.NodeRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,17 +12,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// How many nodes had started and completed a revision over time. Its size does not depend on the
-/// number of nodes.
+/// How many nodes had started and completed a revision over time. The chart's size does not depend
+/// on the number of nodes.
 ///
-/// @param started the points of a polygon in a square of 100 by 100, as is `completed`
-/// @param scale the number of nodes at the top
+/// @param started the points of an SVG polygon in a 100 by 100 square; `completed` has the same
+///   form
+/// @param scale the node count at the top of the y-axis
 record ProgressChart(
     String started,
     String completed,
     int scale,
     List<TimeAxis.Tick> ticks,
-    Moment began,
+    DisplayTime began,
     List<Median> medians) {
 
   record Median(String label, String value) {}
@@ -43,7 +44,7 @@ record ProgressChart(
         area(done.stream().map(NodeRun::updated).toList(), axis, nodes),
         nodes,
         axis.ticks(),
-        Moment.of(axis.from(), now),
+        DisplayTime.of(axis.from(), now),
         done.isEmpty()
             ? List.of()
             : List.of(
@@ -55,7 +56,7 @@ record ProgressChart(
 
   private static Median median(String label, List<NodeRun> runs, Function<NodeRun, Duration> part) {
     return new Median(
-        label, Elapsed.text(runs.stream().map(part).sorted().toList().get(runs.size() / 2)));
+        label, DurationText.text(runs.stream().map(part).sorted().toList().get(runs.size() / 2)));
   }
 
   private static String area(List<Instant> times, TimeAxis axis, int nodes) {

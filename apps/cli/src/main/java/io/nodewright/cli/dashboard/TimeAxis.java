@@ -28,7 +28,7 @@ record TimeAxis(Instant from, Instant to) {
     return Math.round(Math.clamp(share, 0, 1) * 10_000) / 100.0;
   }
 
-  /// Round times, apart from those whose label would cross an edge.
+  /// Tick marks at round times. Omits those whose label would extend past an edge of the chart.
   List<Tick> ticks() {
     long least = Math.ceilDiv(length().toSeconds(), MAX_TICKS);
     long step =
@@ -41,7 +41,7 @@ record TimeAxis(Instant from, Instant to) {
             Instant.ofEpochSecond(Math.ceilDiv(from.getEpochSecond(), step) * step),
             to::isAfter,
             time -> time.plusSeconds(step))
-        .map(time -> new Tick(percent(time), Moment.format(time, pattern)))
+        .map(time -> new Tick(percent(time), DisplayTime.format(time, pattern)))
         .filter(tick -> tick.x() > 3 && tick.x() < 97)
         .toList();
   }

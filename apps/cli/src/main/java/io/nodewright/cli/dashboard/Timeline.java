@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
 import io.nodewright.cli.dashboard.ViewQuery.Link;
-import io.nodewright.cli.rollout.Elapsed;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.NodeRun;
@@ -34,7 +34,7 @@ record Timeline(
     List<TimeAxis.Tick> ticks,
     Paged<Row> rows) {
 
-  /// Keeps a short stage visible, in percent.
+  /// The minimum width of a bar, in percent, so that a short stage stays visible.
   private static final double MIN_WIDTH = 0.4;
 
   record Row(
@@ -42,7 +42,8 @@ record Timeline(
 
   /// `start` and `width` are percentages.
   record Bar(String kind, String title, double start, double width) {
-    /// The longest name that fits inside at a usual window size; empty if none does.
+    /// The title or else the kind, whichever fits inside the bar at a typical window size; empty if
+    /// neither does.
     String caption() {
       return Stream.of(title, kind)
           .filter(text -> !kind.equals("run") && width > 1 + 0.55 * text.length())
@@ -51,7 +52,7 @@ record Timeline(
     }
   }
 
-  private record Lane(Rollout.Member member, NodeRun run, Instant end) {
+  private record MemberRun(Rollout.Member member, NodeRun run, Instant end) {
     boolean stuck() {
       return run.failing() || (run.running() && member.stuck());
     }
@@ -66,9 +67,9 @@ record Timeline(
   }
 
   /// Stuck nodes, then those that have been running longest, then the latest to finish.
-  private static final Comparator<Lane> ORDER =
-      Comparator.comparing(Lane::stuck)
-          .thenComparing(Lane::end)
+  private static final Comparator<MemberRun> ORDER =
+      Comparator.comparing(MemberRun::stuck)
+          .thenComparing(MemberRun::end)
           .reversed()
           .thenComparing(lane -> lane.run().started());
 
@@ -88,18 +89,19 @@ record Timeline(
     Predicate<NodeView> search = query.search();
     List<Rollout.Member> members =
         rollout.members().values().stream().filter(each -> search.test(each.node())).toList();
-    List<Lane> lanes = new ArrayList<>();
+    List<MemberRun> lanes = new ArrayList<>();
     for (Rollout.Member member : members) {
       NodeHistory history = rollout.historyOf(member);
-      // A node that is still on an earlier revision is part of the current rollout.
+      // Unless a revision was requested, also show nodes that are still running an earlier one.
       Optional<NodeRun> found =
           asked.isEmpty() && history.last().running()
               ? Optional.of(history.last())
               : history.find(id, since);
       found.ifPresent(
-          run -> lanes.add(new Lane(member, run, run.running() ? fleet.time() : run.updated())));
+          run ->
+              lanes.add(new MemberRun(member, run, run.running() ? fleet.time() : run.updated())));
     }
-    Paged<Lane> page =
+    Paged<MemberRun> page =
         Paged.of(
             lanes.stream()
                 .filter(lane -> query.allows("status", lane.status().key()))
@@ -116,15 +118,15 @@ record Timeline(
             ? List.of()
             : List.of(
                 ProgressChart.of(
-                    lanes.stream().map(Lane::run).toList(), members.size(), fleet.time())),
+                    lanes.stream().map(MemberRun::run).toList(), members.size(), fleet.time())),
         filters(lanes, query.with("page", "")),
         axis.ticks(),
         page.map(lane -> row(lane, bars(fleet, rollout.name(), lane, axis), query)));
   }
 
-  private static List<Link> filters(List<Lane> lanes, ViewQuery query) {
+  private static List<Link> filters(List<MemberRun> lanes, ViewQuery query) {
     List<Link> links = new ArrayList<>(List.of(query.toggle("status", "", "All")));
-    StatusStyle.count(lanes.stream().map(Lane::status))
+    StatusStyle.count(lanes.stream().map(MemberRun::status))
         .forEach(
             (status, count) ->
                 links.add(
@@ -135,9 +137,11 @@ record Timeline(
     return links;
   }
 
-  /// Cuts off the start of nodes that have been stuck for long, which would shrink all other bars.
-  private static TimeAxis axis(List<Lane> lanes) {
-    Instant to = lanes.stream().map(Lane::end).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+  /// The time axis for these runs. It may omit the start of nodes that have been stuck for a long
+  /// time, because including it would shrink all other bars.
+  private static TimeAxis axis(List<MemberRun> lanes) {
+    Instant to =
+        lanes.stream().map(MemberRun::end).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     Instant first = firstStart(lanes.stream()).orElse(to);
     Instant healthy = firstStart(lanes.stream().filter(lane -> !lane.stuck())).orElse(first);
     return new TimeAxis(
@@ -145,11 +149,11 @@ record Timeline(
         to);
   }
 
-  private static Optional<Instant> firstStart(Stream<Lane> lanes) {
+  private static Optional<Instant> firstStart(Stream<MemberRun> lanes) {
     return lanes.map(lane -> lane.run().started()).min(Comparator.naturalOrder());
   }
 
-  private static Row row(Lane lane, List<Bar> bars, ViewQuery query) {
+  private static Row row(MemberRun lane, List<Bar> bars, ViewQuery query) {
     NodeRun run = lane.run();
     String result = run.failing() ? "Failed" : run.result().word();
     return new Row(
@@ -157,12 +161,12 @@ record Timeline(
         lane.status(),
         lane.stuck(),
         run.running() ? lane.member().reasonWords().findFirst().orElse(result) : result,
-        Elapsed.text(Duration.between(run.started(), lane.end())),
+        DurationText.text(Duration.between(run.started(), lane.end())),
         bars);
   }
 
   private static List<Bar> bars(
-      DashboardSnapshot fleet, String nodeWright, Lane lane, TimeAxis axis) {
+      DashboardSnapshot fleet, String nodeWright, MemberRun lane, TimeAxis axis) {
     NodeView node = lane.member().node();
     List<JobFacts> jobs =
         fleet.snapshot().jobsOn(node.name()).stream()
@@ -179,7 +183,7 @@ record Timeline(
     double start = Math.min(axis.percent(span.from()), 100 - MIN_WIDTH);
     return new Bar(
         span.kind(),
-        span.label() + ": " + Elapsed.text(Duration.between(span.from(), span.to())),
+        span.label() + ": " + DurationText.text(Duration.between(span.from(), span.to())),
         start,
         Math.max(MIN_WIDTH, axis.percent(span.to()) - start));
   }

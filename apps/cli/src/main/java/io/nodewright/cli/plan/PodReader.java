@@ -29,8 +29,8 @@ final class PodReader {
   private final DisruptionBudgets budgets = new DisruptionBudgets();
   private final Map<String, List<PodView>> byNode = new HashMap<>();
   private final Map<PodRef, DisruptionBudgets.Denial> denials = new HashMap<>();
-  private final Map<PodRef, Replacement> replacements = new HashMap<>();
-  private final Map<Replacement, Replacement> interned = new HashMap<>();
+  private final Map<PodRef, ReplacementPod> replacements = new HashMap<>();
+  private final Map<ReplacementPod, ReplacementPod> interned = new HashMap<>();
   private int requests;
   private boolean exhausted;
 
@@ -68,12 +68,13 @@ final class PodReader {
     return Optional.ofNullable(denials.get(pod));
   }
 
-  /// Empty if no budget counts the pod.
-  Optional<Replacement> replacement(PodRef pod) {
+  /// The pod that must replace this one after its eviction; empty if no PodDisruptionBudget counts
+  /// it.
+  Optional<ReplacementPod> replacement(PodRef pod) {
     return Optional.ofNullable(replacements.get(pod));
   }
 
-  /// Empty until [#on] has been called.
+  /// The PodDisruptionBudgets that allow no disruption. Empty until [#on] has been called.
   List<ExhaustedBudget> exhaustedBudgets() {
     return budgets.exhausted();
   }
@@ -88,7 +89,7 @@ final class PodReader {
               budgets
                   .allowance(pod)
                   .filter(_ -> !view.ofOperator())
-                  .map(allowance -> Replacement.of(pod, view, allowance))
+                  .map(allowance -> ReplacementPod.of(pod, view, allowance))
                   .ifPresent(
                       each ->
                           replacements.put(view.ref(), interned.computeIfAbsent(each, _ -> each)));

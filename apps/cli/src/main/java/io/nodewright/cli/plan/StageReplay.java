@@ -15,27 +15,28 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Memoizes a [MidBatchFastForward]. Drained nodes with the same state run the same stages, so what
-/// the engine did on one of them is copied to those of later batches. Admission, drains and
-/// completion are never copied.
+/// Memoizes a [MidBatchFastForward]. Drained nodes with the same state run the same stages, so the
+/// result for one node is recorded and copied to nodes of later batches. Joining a batch, draining
+/// and completing always go through the engine.
 final class StageReplay {
-  /// Limits the search on a cluster whose nodes all differ.
+  /// Limits the recordings to keep and search, for clusters whose nodes all differ.
   private static final int MAX_RECORDINGS = 16;
 
   private final ClusterModel cluster;
   private final List<Recording> recordings = new ArrayList<>();
   private final List<JobFacts> completed = new ArrayList<>();
-  private @Nullable State started;
+  private @Nullable ReplayState started;
 
-  private record Recording(State from, List<JobFacts> completed, State to) {}
+  private record Recording(ReplayState from, List<JobFacts> completed, ReplayState to) {}
 
   /// @param inputs what the node's next stages depend on, besides its history
-  private record State(String nodeWright, NodeView node, List<JobFacts> jobs, List<Object> inputs) {
+  private record ReplayState(
+      String nodeWright, NodeView node, List<JobFacts> jobs, List<Object> inputs) {
     RolloutRecord rollout() {
       return node.record(nodeWright).rollout().value();
     }
 
-    boolean sameAs(State other) {
+    boolean sameAs(ReplayState other) {
       return inputs.equals(other.inputs) && rollout().history().sameWork(other.rollout().history());
     }
   }
@@ -52,7 +53,7 @@ final class StageReplay {
       return List.of();
     }
     Decision decision = active.getFirst();
-    List<State> states =
+    List<ReplayState> states =
         decision.nodes().stream()
             .flatMap(each -> state(decision.nodeWright(), each.node(), now).stream())
             .toList();
@@ -78,7 +79,7 @@ final class StageReplay {
   }
 
   void endRecording(Instant now) {
-    State from = started;
+    ReplayState from = started;
     if (from != null && !completed.isEmpty()) {
       state(from.nodeWright(), from.node().name(), now)
           .filter(to -> to.node().marks().equals(from.node().marks()))
@@ -91,9 +92,10 @@ final class StageReplay {
     completed.clear();
   }
 
-  /// Empty if the node has anything that cannot be copied: pods to drain, another's cordon, health
-  /// checks, or a Job whose identity is stored.
-  private Optional<State> state(String nodeWright, String name, Instant now) {
+  /// The node's current state. Empty if the node has anything that cannot be copied: pods to drain,
+  /// a cordon that this NodeWright did not set, health checks, inspections, or an interrupt Job
+  /// whose identity is stored.
+  private Optional<ReplayState> state(String nodeWright, String name, Instant now) {
     NodeView node = cluster.nodes().get(name);
     NodeWrightView view = cluster.nodeWrights().get(nodeWright);
     List<JobFacts> jobs = cluster.jobs().all().getOrDefault(name, List.of());
@@ -134,10 +136,10 @@ final class StageReplay {
         job ->
             Collections.addAll(
                 inputs, keyOn("", job.key()), job.phase(), job.template(), job.processed()));
-    return Optional.of(new State(nodeWright, node, jobs, inputs));
+    return Optional.of(new ReplayState(nodeWright, node, jobs, inputs));
   }
 
-  private List<JobFacts> copy(Recording recording, State target) {
+  private List<JobFacts> copy(Recording recording, ReplayState target) {
     String name = target.node().name();
     cluster
         .nodes()

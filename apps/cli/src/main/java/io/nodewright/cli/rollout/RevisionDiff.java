@@ -16,8 +16,10 @@ public final class RevisionDiff {
 
   private RevisionDiff() {}
 
-  /// Compares a revision with the stored one that has the next lower number, or with nothing.
-  public static List<String> fromPrevious(RevisionView revision, RevisionClient.Stored stored) {
+  /// Compares a revision with the stored one that has the next lower number. If there is none, all
+  /// lines are shown as added.
+  public static List<String> fromPrevious(
+      RevisionView revision, RevisionClient.StoredRevisions stored) {
     Optional<RevisionView> previous =
         stored.revisions().all().stream()
             .filter(each -> each.number() < revision.number())

@@ -1,15 +1,15 @@
 package io.nodewright.cli.sequence;
 
-import io.nodewright.cli.sequence.Spec.UninstallMode;
+import io.nodewright.cli.sequence.TestPackageSpec.UninstallMode;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.util.stream.Collectors;
 
-/// The NodeWright and the MaintenancePolicy of a sequence.
+/// Renders the NodeWright and MaintenancePolicy manifests of a [Sequence].
 record Manifests(Sequence sequence) {
   static final String POOL = "pool";
 
-  String nodeWright(Spec spec) {
+  String nodeWright(TestPackageSpec spec) {
     return """
         apiVersion: nodewright.nvidia.com/v1alpha1
         kind: NodeWright

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Watches the Nodes until the operator has answered every request, and prints the progress.
-public final class AnswerWatch {
+public final class RecheckWatch {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(3);
   private static final Duration USUAL_FIRST_ANSWER = Duration.ofSeconds(20);
@@ -29,14 +29,15 @@ public final class AnswerWatch {
   private final NodeViews views = new NodeViews();
   private final Set<String> printed = new HashSet<>();
 
-  public AnswerWatch(ApiClient api, NodeWrightClient nodeWrights, Console console) {
+  public RecheckWatch(ApiClient api, NodeWrightClient nodeWrights, Console console) {
     this.api = api;
     this.nodeWrights = nodeWrights;
     this.console = console;
   }
 
-  /// Call after the requests are written: an earlier state of a node would look like a refusal. A
-  /// timeout or an error ends the wait, but keeps the results so far.
+  /// Waits for the results. Call only after the requests are written, because a node without its
+  /// request looks as if the operator had declined it. After a timeout or an error, returns the
+  /// results so far.
   ///
   /// @param timeout zero to wait indefinitely
   public List<CheckResult> await(Verification verification, Duration timeout) {

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What every view shares: the tabs, the connection's state and the selected node.
+/// The part of the page that all views share: the tabs, the connection state and the selected node.
 ///
 /// @param choices links that select a NodeWright
-/// @param content the HTML of the view's template, which has escaped its values
+/// @param content the view's rendered HTML, in which values are already escaped
 /// @param detail the selected node's details; at most one element
-record Frame(
+record PageFrame(
     List<Banner> banners,
     String connection,
     boolean partial,
@@ -30,7 +30,7 @@ record Frame(
 
   record Tab(Link link, int problems) {}
 
-  static Frame of(DashboardSnapshot fleet, ViewQuery query) {
+  static PageFrame of(DashboardSnapshot fleet, ViewQuery query) {
     View view = View.of(query);
     List<AttentionItem> problems = AttentionItem.of(fleet, query);
     List<Rollout> ordered = problemsFirst(fleet.rollouts(), problems);
@@ -58,7 +58,7 @@ record Frame(
                   fleet.unreadable("nodes"), List.of(DriftTable.of(selected, query, fleet.time())));
         };
     List<Banner> banners = banners(fleet.failures());
-    return new Frame(
+    return new PageFrame(
         banners,
         connection(banners),
         !fleet.complete(),
