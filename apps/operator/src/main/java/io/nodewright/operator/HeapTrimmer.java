@@ -11,7 +11,7 @@ final class HeapTrimmer {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /// Less garbage than this is not worth a full collection.
+  /// The minimum growth of the old generation that is worth a full collection.
   private static final long MIN_GROWTH_BYTES = 16L << 20;
 
   private HeapTrimmer() {}

@@ -272,7 +272,8 @@ final class OperatorProcess {
     }
   }
 
-  /// Lets the migration delay reconciles and exclude nodes, and feeds results to the metrics.
+  /// Lets the Skyhook migration delay reconciles and exclude nodes, and passes the result of each
+  /// reconcile to the metrics.
   private final class Hooks implements ReconcileHooks {
     @Override
     public Optional<Duration> delay(String nodeWright) {

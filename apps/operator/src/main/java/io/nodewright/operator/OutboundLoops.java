@@ -16,7 +16,8 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs notifications and silences, each on its own thread and apart from all reconciles.
+/// Runs the background loops that send notifications and manage Alertmanager silences. They are
+/// independent of each other and never block a reconcile.
 record OutboundLoops(
     OperatorSettings settings,
     Controller controller,
@@ -25,7 +26,8 @@ record OutboundLoops(
     Scheduler scheduler) {
   private static final Logger LOG = LoggerFactory.getLogger(OutboundLoops.class);
 
-  /// Also keeps each receiver within Slack's limit of one message a second.
+  /// The polling interval. It also keeps each receiver within Slack's limit of one message a
+  /// second.
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration AFTER_ERROR = Duration.ofMinutes(1);
@@ -41,7 +43,7 @@ record OutboundLoops(
   }
 
   private void poll(Silencer silencer) {
-    // A replica that does not lead has no policies.
+    // The list is empty unless this replica is the leader, so only the leader manages silences.
     List<MaintenancePolicyView> policies = controller.maintenancePolicies();
     silencer.poll(policies, policies.isEmpty() ? Map.of() : controller.caches().nodes().views());
   }

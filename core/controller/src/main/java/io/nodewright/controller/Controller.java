@@ -207,7 +207,8 @@ public final class Controller {
     workloads.retain(Set.of());
   }
 
-  /// Only a reconcile asks for pod watches, and none follows a deletion or the loss of the lease.
+  /// Stops the pod watches that no NodeWright needs any more. Reconciles normally update the
+  /// watches, but no reconcile runs after a NodeWright is deleted or leadership is lost.
   private void stopUnusedWatches() {
     Set<String> nodeWrights = active() ? caches.nodeWrights().views().keySet() : Set.of();
     pods.retain(nodeWrights);

@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Measures the packaged plugin's startup time and its listing of many nodes. The nodes are only
-/// API objects, without kubelets, each with a state annotation for two packages.
+/// Measures how long the packaged kubectl plugin takes to start, and to list many nodes. The nodes
+/// are only API objects, without kubelets, each with a state annotation for two packages.
 @Command(
     name = "cli",
     description = "Measure the packaged plugin's startup and node listing.",

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Runs the plugin as a separate process and measures its resource usage.
+/// Runs the kubectl plugin as a separate process and measures its resource usage.
 record CliRun(Path program, Path kubeconfig) {
 
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(4);

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/// The packaged plugin that a benchmark runs.
+/// The `--program` option, which names the packaged kubectl plugin that a benchmark runs.
 final class PluginOption {
 
   @Option(

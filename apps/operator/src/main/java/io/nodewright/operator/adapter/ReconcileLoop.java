@@ -48,7 +48,8 @@ public final class ReconcileLoop {
                 // The SDK needs these two settings to deliver annotation edits and deletions.
                 .withGenerationAware(false)
                 .withTriggerReconcilerOnAllEvents(true)
-                // Ignore updates: our cache enqueues them, because it can tell which are our own.
+                // Ignore update events here. The controller's cache enqueues updates, because it
+                // can recognize those that the operator's own writes caused.
                 .withOnUpdateFilter((_, _) -> false)
                 .withItemStore(controller.caches().nodeWrights())
                 .withInformerListLimit(KubeApi.PAGE_SIZE));

@@ -67,9 +67,10 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
 
   private record ExpressionErrors(List<String> rejected, List<String> tolerated) {}
 
-  /// Checks the CEL expressions. One that is already stored or passes on a node may have a type
-  /// error, because it may predate type checking. Rejecting it would prevent restoring the policy
-  /// from a backup, and leave the nodes without a policy.
+  /// Checks the CEL expressions of the `node` health checks. An invalid expression is tolerated if
+  /// the stored policy already has it, or if it only fails type checking and passes on a node. Such
+  /// an expression may predate type checking, and rejecting it would prevent restoring the policy
+  /// from a backup.
   private ExpressionErrors expressionErrors(Guardrails spec, JsonNode old) {
     List<String> stored =
         old.at("/spec/healthChecks")

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Tries a MaintenancePolicy's `node` health checks on a sample of its nodes. A check that fails on
-/// all of them is often a mistake, and would make nodes count against the budget forever.
+/// all of them is often a mistake, and would make nodes count against `maxUnavailable` forever.
 ///
 /// @param liveNode reads a full Node, because the cache keeps too few fields for a check
 record NodeCheckWarnings(

@@ -50,7 +50,8 @@ record NodeWrightValidation(
         stored, written, new Surroundings(recorded.apply(stored), policies));
   }
 
-  /// Decodes the old object. One that cannot be decoded counts as empty, so that it can be fixed.
+  /// Decodes the request's old object. If that fails, returns an empty NodeWright, so that an
+  /// update can fix the stored one.
   private static NodeWright stored(AdmissionRequest request) {
     try {
       return ObjectDecoder.read(request.oldObject(), NodeWright.class);

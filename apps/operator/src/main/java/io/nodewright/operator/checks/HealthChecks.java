@@ -7,7 +7,8 @@ import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.operator.settings.PrometheusSettings;
 import java.util.Optional;
 
-/// The operator's [HealthProbe]. Results are shortened because they are stored in a status.
+/// The production [HealthProbe]. Failure messages are truncated, because they are stored in the
+/// MaintenancePolicy's status.
 public record HealthChecks(PrometheusSettings prometheus) implements HealthProbe {
 
   private static final int MAX_FAILURE = 500;

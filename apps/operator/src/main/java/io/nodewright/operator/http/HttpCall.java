@@ -22,7 +22,8 @@ public final class HttpCall {
 
   /// Returns the response, whatever its status.
   ///
-  /// @throws IOException with a message that has no part of the URL; its cause may have
+  /// @throws IOException if the request fails. Its message never contains the URL, but the message
+  ///   of its cause may.
   public static <T> HttpResponse<T> send(
       HttpRequest.Builder request, HttpCredentials credentials, HttpResponse.BodyHandler<T> body)
       throws IOException {

@@ -8,7 +8,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// The contents of a mounted Secret. A missing key reads as an empty string.
+/// The credentials for an HTTP server, read from a mounted Secret. A missing key reads as an empty
+/// string.
 public final class HttpCredentials {
   private final String token;
   private final String username;

@@ -14,7 +14,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A leader election lock that opens the [WriteFence] on each successful renewal. To tolerate clock
-/// skew, another holder's lease counts from when we first saw its renewal, not from `renewTime`.
+/// skew, another holder's lease is timed from when this replica first saw its renewal, not from
+/// `renewTime`.
 final class FencedLease implements Lock {
 
   private final Lock lease;
@@ -66,7 +67,7 @@ final class FencedLease implements Lock {
   @Override
   public void update(KubernetesClient client, LeaderElectionRecord wanted) {
     if (!Objects.equals(wanted.getHolderIdentity(), identity())) {
-      fence.close(); // before the release, because the next leader may start at once
+      fence.close(); // stop writes before releasing the lease: the next leader may start at once
       release.accept(client);
       return;
     }

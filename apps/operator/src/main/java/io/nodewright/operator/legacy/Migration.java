@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// Runs the migration from the Skyhook API, and decides which reconciles must wait for it.
 public final class Migration implements AutoCloseable {
 
-  /// How often migration holds are re-evaluated. This only reads caches.
+  /// How often to recheck whether the migration still blocks reconciles. A check only reads caches.
   public static final Duration RECHECK = Duration.ofSeconds(1);
 
   private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(30);
@@ -98,7 +98,8 @@ public final class Migration implements AutoCloseable {
     return mirrors.skyhookStatuses().values().stream().anyMatch(MigrationHold::unfinished);
   }
 
-  /// Whether any Skyhook that has run on nodes (its status is not empty) is still being adopted.
+  /// Whether the state of any Skyhook is still being copied to its NodeWright. Skyhooks with an
+  /// empty status are ignored, because they never ran on a node.
   private boolean adopting(MirrorReconcilerRunner current) {
     return current.skyhookStatuses().entrySet().stream()
         .filter(skyhook -> !skyhook.getValue().isEmpty())

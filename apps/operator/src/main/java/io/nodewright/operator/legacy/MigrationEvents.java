@@ -18,7 +18,8 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs a migration step and records it as an event, on an object of either API group.
+/// Logs a migration step and records it as a Kubernetes Event, on a Skyhook API object or a
+/// NodeWright.
 record MigrationEvents(MigrationContext context) {
 
   private static final Logger LOG = LoggerFactory.getLogger(MigrationEvents.class);

@@ -79,7 +79,8 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
     return sources.values().filter(each -> !each.isMarkedForDeletion()).toList();
   }
 
-  /// Whether any target still has to be created or updated. Ignores targets that keep failing.
+  /// Whether the copy of any legacy object still has to be created or updated. Ignores copies that
+  /// keep failing.
   boolean pending() {
     return sources().stream().anyMatch(each -> !inSync(each) && !lastAttempt(each).reported());
   }

@@ -21,7 +21,7 @@ final class MirrorReconcilerRunner implements AutoCloseable {
   private final AtomicBoolean watchEnded = new AtomicBoolean();
   private final @Nullable Operator framework;
 
-  /// Starts the mirrors, and returns once they have listed their sources.
+  /// Starts a reconciler for each kind, and returns once they have listed their legacy objects.
   MirrorReconcilerRunner(MigrationContext context, Set<LegacyKind> kinds) {
     this.kinds = Set.copyOf(kinds);
     skyhooks = new MirrorReconciler.SkyhookMirrorReconciler(context);

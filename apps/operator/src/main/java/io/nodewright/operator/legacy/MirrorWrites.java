@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// The writes that mirror legacy objects. Sources are read live, so that a stale cache cannot
-/// recreate the NodeWright of a Skyhook that was just deleted.
+/// Writes the NodeWright API copies (mirrors) of Skyhook API objects. Those objects are read from
+/// the API server, so that a stale cache cannot recreate the NodeWright of a deleted Skyhook.
 record MirrorWrites(MigrationContext context) {
 
   private static final Logger LOG = LoggerFactory.getLogger(MirrorWrites.class);

@@ -52,7 +52,8 @@ final class Takeover implements Runnable {
   private Instant pruneAt = Instant.MAX;
   private int failures;
 
-  /// @param active whether this replica leads and no migration hold is in place
+  /// @param active whether this replica is the leader and no unfinished Skyhook rollout blocks the
+  ///   migration
   Takeover(
       MigrationContext context,
       SkyhookStateMigrator state,
@@ -66,7 +67,7 @@ final class Takeover implements Runnable {
     this.uid = nodeWright.uid();
   }
 
-  /// Whether adoption is under way and has not failed persistently.
+  /// Whether the Skyhook's state is still being copied, and copying has not failed persistently.
   boolean adopting() {
     return phase == Phase.ADOPTING && failure.isEmpty();
   }

@@ -11,12 +11,12 @@ public final class DeliveryMetrics {
   private final Gauge pending;
   private final Counter silences;
 
-  /// How an attempt ended.
+  /// The result of an attempt to send a notification or update a silence.
   public enum Outcome {
     DELIVERED,
-    /// It will be retried.
+    /// The attempt failed and will be retried.
     FAILED,
-    /// It will not be retried.
+    /// The notification was discarded and will not be retried.
     DROPPED;
 
     private String label() {
@@ -45,13 +45,15 @@ public final class DeliveryMetrics {
             .register(registry);
   }
 
-  /// Starts the silence counters at zero, so that `increase` sees their first step.
+  /// Initializes the silence counters to zero, so that PromQL's `increase()` sees their first
+  /// increment.
   public void addAlertmanager() {
     silences.initLabelValues(Outcome.DELIVERED.label());
     silences.initLabelValues(Outcome.FAILED.label());
   }
 
-  /// Starts the receiver's counters at zero, so that `increase` sees their first step.
+  /// Initializes the receiver's counters to zero, so that PromQL's `increase()` sees their first
+  /// increment.
   public void addReceiver(String receiver) {
     for (Outcome outcome : Outcome.values()) {
       notifications.initLabelValues(receiver, outcome.label());

@@ -22,12 +22,12 @@ import java.util.SequencedSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Histograms of how long drains, stages and reboots take. Each is observed in the reconcile that
-/// records its end on the node.
+/// Histograms of how long drains, stages and reboots take. A duration is observed in the reconcile
+/// that writes the operation's result to the Node.
 final class DurationMetrics implements MultiCollector {
   private static final double[] BUCKETS = {5, 15, 30, 60, 120, 300, 600, 1200, 1800, 3600, 14_400};
 
-  /// Enough for the writes that can be awaiting a retry at once.
+  /// The size limit of `observed`. It exceeds the number of writes that can await a retry at once.
   private static final int MAX_REMEMBERED = 4096;
 
   private final Histogram drains = histogram("drain", "Duration of node drains.");
@@ -37,7 +37,8 @@ final class DurationMetrics implements MultiCollector {
   private final Histogram reboots = histogram("reboot", "Duration of successful reboots.");
   private final Predicate<String> exists;
 
-  /// A failed write makes the next reconcile record the same end again.
+  /// The Jobs and drains that were recently observed. Prevents counting one twice when a write
+  /// fails and the next reconcile repeats it.
   private final SequencedSet<String> observed = new LinkedHashSet<>();
 
   /// @param exists whether a NodeWright of that name exists

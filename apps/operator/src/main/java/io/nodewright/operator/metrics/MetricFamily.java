@@ -84,7 +84,8 @@ enum MetricFamily {
     return LEGACY_PREFIX + suffix;
   }
 
-  /// Whether the gauge predates the rename from Skyhook.
+  /// Whether the gauge is also exported under a deprecated `skyhook_` name. Only gauges that
+  /// predate the rename from Skyhook are.
   boolean hasLegacyAlias() {
     return this != WAITING && this != REVISION && this != CONDITION && this != DRIFT;
   }

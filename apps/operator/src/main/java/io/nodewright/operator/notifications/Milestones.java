@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds what happens once in a rollout: its start, each approval step, and its end. Starts and
-/// ends are read from revisions and Nodes, so they are found even if no operator saw them happen.
+/// Detects the milestones of a rollout: its start, each approval step, and its end. Starts and ends
+/// are read from revisions and Nodes, so they are detected even if no operator was running then.
 final class Milestones {
   private static final int RECENT_REVISIONS = 4;
 
@@ -44,8 +44,9 @@ final class Milestones {
     return due;
   }
 
-  /// The IDs of the milestones so far. Those that have vanished stay while there is room, because
-  /// they return after a lost status or a lagging cache.
+  /// The milestone IDs to store for the next observation. IDs that are no longer observed are kept
+  /// while there is room: a lost status or a stale cache can hide a milestone temporarily, and it
+  /// must not be reported twice.
   List<String> remembered() {
     if (known.containsAll(current)) {
       return known;
@@ -67,7 +68,9 @@ final class Milestones {
     boolean newlyStarted = started && record(start);
     Instant time = ended ? state.ended() : now;
     if (time.plus(Outbox.RETENTION).isBefore(now)) {
-      return; // it ended while notifications were off, or was restored from a backup
+      // Too old to report: the rollout ended while notifications were off, or its revision was
+      // restored from a backup.
+      return;
     }
     if (newlyStarted && !isRollback(revision)) {
       due.add(rollout.notification(start, revision.number(), started(revision), time));
@@ -94,7 +97,7 @@ final class Milestones {
     }
   }
 
-  /// Returns whether the milestone is new.
+  /// Records that the milestone was reached, and returns whether it is new.
   private boolean record(String key) {
     String id = rollout.id(key);
     current.add(id);

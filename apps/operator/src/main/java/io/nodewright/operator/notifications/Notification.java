@@ -34,7 +34,8 @@ record Notification(String id, Instant time, String nodeWright, long revision, C
     }
   }
 
-  /// What happened. The texts may quote a host, so they are shortened and lose control characters.
+  /// The text of a notification. `cause` and `remedy` may contain output from a host, so they are
+  /// truncated and their control characters are replaced.
   ///
   /// @param remedy empty if no action is needed
   record Content(Type type, String reason, String cause, String remedy) {

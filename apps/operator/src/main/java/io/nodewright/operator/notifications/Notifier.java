@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores new notifications, and hands only stored ones to the receivers. Not thread-safe.
+/// Detects and delivers notifications. Each is saved in the [Outbox] before it is sent, so that it
+/// survives a restart. Not thread-safe.
 public final class Notifier {
   private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
   private static final Duration STORE_RETRY = Duration.ofSeconds(10);
@@ -32,7 +33,7 @@ public final class Notifier {
   private final DeliveryMetrics metrics;
   private final SortedMap<String, Receiver> receivers = new TreeMap<>();
 
-  /// As last stored in this term of leadership.
+  /// The outbox as last stored; null until it has been loaded in the current leadership term.
   private @Nullable Outbox outbox;
 
   private long term;
@@ -97,7 +98,8 @@ public final class Notifier {
     }
   }
 
-  /// Forgets the outbox, which another replica may change from now on.
+  /// Call while this replica is not the leader. Discards the cached outbox, because the leader may
+  /// change the stored one.
   public void standBy() {
     outbox = null;
     receivers.keySet().forEach(name -> metrics.setPending(name, 0));

@@ -12,8 +12,8 @@ import java.util.function.BiPredicate;
 /// The stored state of one NodeWright, from which its notifications are derived.
 ///
 /// @param suspended whether it is paused or disabled
-/// @param hasRun whether a node began the revision with that ID at that time or later; scans all
-///   nodes
+/// @param hasRun given a revision ID and a time, whether any node started that revision at or after
+///   that time; scans all nodes
 record ObservedRollout(
     String name,
     String uid,

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/// What has been reported, and what has yet to be delivered. Both change in one write, so a crash
-/// cannot lose a notification between them.
+/// The persistent notification state: what has already been detected, and the notifications that
+/// await delivery. Both are stored in one write, so that a crash cannot lose a notification.
 ///
 /// @param reported keyed by the NodeWright's UID
 /// @param queue oldest first
@@ -28,7 +28,7 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
     queue = List.copyOf(queue);
   }
 
-  /// What [Milestones] and [Problems] remember about one NodeWright.
+  /// The milestones and problems of one NodeWright that have already been reported.
   record Reported(List<String> milestones, Map<String, Instant> problems) {
     static final Reported NOTHING = new Reported(List.of(), Map.of());
 
@@ -45,12 +45,14 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
     }
   }
 
-  /// Treats all that has happened as reported, so that enabling notifications sends none.
+  /// An outbox that treats all past events as reported, so that enabling notifications does not
+  /// send any for earlier rollouts.
   static Outbox baseline(List<ObservedRollout> rollouts, Instant now) {
     return new Outbox(EMPTY.observe(rollouts, List.of(), now).reported(), List.of());
   }
 
-  /// Queues what is new, and forgets deleted NodeWrights.
+  /// Queues notifications for new milestones and problems, and drops the state of deleted
+  /// NodeWrights.
   Outbox observe(List<ObservedRollout> rollouts, List<String> receivers, Instant now) {
     Map<String, Reported> next = new TreeMap<>();
     List<Queued> queued = new ArrayList<>(queue);
@@ -65,7 +67,7 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
     return new Outbox(next, queued);
   }
 
-  /// Keeps only the deliveries, given as receiver and notification, that are still `needed`.
+  /// Keeps a queued notification only for the receivers for which `needed` returns true.
   Outbox retain(BiPredicate<String, Notification> needed) {
     List<Queued> kept = new ArrayList<>();
     for (Queued each : queue) {
@@ -78,7 +80,7 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
     return new Outbox(reported, kept);
   }
 
-  /// Drops what is too old, and then the oldest of what does not fit.
+  /// Drops notifications older than [#RETENTION], then the oldest ones beyond [#MAX_QUEUED].
   Outbox bounded(Instant now) {
     List<Queued> recent = retain((_, each) -> each.time().plus(RETENTION).isAfter(now)).queue();
     return new Outbox(

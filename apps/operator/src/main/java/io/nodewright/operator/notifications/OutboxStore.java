@@ -17,7 +17,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Keeps the [Outbox] in a ConfigMap. Each write is conditional on the last read or write.
+/// Stores the [Outbox] in a ConfigMap. Each update is conditional on the resourceVersion from the
+/// last read or write.
 final class OutboxStore {
   static final String NAME = "nodewright-notifications";
   private static final String KEY = "outbox.json";
@@ -51,7 +52,7 @@ final class OutboxStore {
     }
   }
 
-  /// After a failure, call [#read] before the next write.
+  /// Creates or updates the ConfigMap. After a failure, call [#read] before the next write.
   void write(Outbox outbox) {
     Map<String, String> data = Map.of(KEY, JSON.writeValueAsString(outbox));
     ConfigMap written =

@@ -19,14 +19,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Finds stalls and drift. These come and go from node to node, so each reason is reported once,
-/// and again only after it has been absent for a while.
+/// Detects stalled rollouts and drifted hosts. A problem often clears on one node and appears on
+/// another, so each reason is reported once, and again only after it has been absent for a while.
 final class Problems {
   private static final Duration BLOCKED_GRACE = Duration.ofMinutes(10);
   private static final Duration SAFEGUARD_GRACE = Duration.ofHours(1);
   private static final Duration QUIET_PERIOD = Duration.ofMinutes(30);
 
-  /// Safeguards that wait for something to recover, unlike a window or a budget.
+  /// Wait reasons that last until a health check or a volume recovers, and so may indicate a stall.
+  /// Waits for a maintenance window or a budget end by themselves.
   private static final Set<Verdict.Reason> SAFEGUARDS =
       Set.of(
           Verdict.Reason.HEALTH_CHECK_FAILING,
@@ -65,7 +66,8 @@ final class Problems {
 
   private void observe(Content problem) {
     String key = status.rollout().revisionId() + "/" + problem.reason();
-    // Prune only here, so that a healthy NodeWright causes no write.
+    // Remove expired entries only when a problem is observed, so that a healthy NodeWright causes
+    // no write to the outbox.
     remembered.values().removeIf(ended -> !ended.equals(ONGOING) && elapsed(ended, QUIET_PERIOD));
     if (remembered.put(key, ONGOING) == null) {
       due.add(rollout.notification(key + "/" + now, status.rollout().revision(), problem, now));
@@ -91,7 +93,7 @@ final class Problems {
         wait.reason().severity().compareTo(Verdict.Severity.BLOCKED) >= 0
             && wait.reason() != Verdict.Reason.ROLLED_BACK;
     Duration grace = blocked ? BLOCKED_GRACE : SAFEGUARD_GRACE;
-    // A new revision may be the fix for an old wait, so it gets the full grace period too.
+    // The grace period also restarts with each new revision, because it may fix the problem.
     return (blocked || SAFEGUARDS.contains(wait.reason()))
         && wait.since() instanceof Since.At(var since)
         && elapsed(since, grace)

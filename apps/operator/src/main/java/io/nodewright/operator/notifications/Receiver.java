@@ -52,7 +52,7 @@ final class Receiver {
     try {
       record(notification, webhook.post(notification));
     } catch (RuntimeException e) {
-      // Its message could quote the URL.
+      // Record only the exception's class, because its message could contain the secret URL.
       record(
           notification,
           new Webhook.Response(Outcome.FAILED, e.getClass().getName(), Duration.ZERO));

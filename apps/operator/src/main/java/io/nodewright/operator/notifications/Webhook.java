@@ -12,8 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Posts to the URL in a mounted Secret, which is read each time so that it can be rotated. The URL
-/// is a credential, so no result quotes it, or a response that might echo it.
+/// Posts notifications to the URL in a mounted Secret, which is read each time so that it can be
+/// rotated. The URL is a credential, so errors include neither the URL nor the response body, which
+/// might echo it.
 record Webhook(Path secret, NotificationSettings.Format format, String cluster) {
 
   /// The result of one request.
@@ -55,8 +56,8 @@ record Webhook(Path secret, NotificationSettings.Format format, String cluster) 
     }
   }
 
-  /// Only a rejected body is dropped. A revoked URL is retried, because the Secret may be
-  /// corrected.
+  /// Maps a response to an outcome. A notification is dropped only if the server rejects its body.
+  /// Other errors, even a revoked URL, are retried, because the user may correct the Secret.
   private static Response classify(HttpResponse<Void> response) {
     int status = response.statusCode();
     if (status / 100 == 2) {

@@ -9,7 +9,7 @@ import java.util.Map;
 /// @param credentials a directory with the same files as for [PrometheusSettings]
 /// @param headers sent with every request
 public record AlertmanagerSettings(String url, Path credentials, Map<String, String> headers) {
-  /// The problem and remedy of a policy that has `silence` while `url` is empty.
+  /// The message for a MaintenancePolicy that sets `spec.silence` while `url` is empty.
   public static final String NOT_CONFIGURED =
       "no Alertmanager is configured; set the Helm value controllerManager.manager.env.alertmanagerUrl";
 

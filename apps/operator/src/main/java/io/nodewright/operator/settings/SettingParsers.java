@@ -255,7 +255,8 @@ final class SettingParsers {
     }
   }
 
-  /// Hides the credentials for which [#baseUrl] rejects a URL.
+  /// Redacts a URL's user info and query, which may hold credentials, so that a URL that [#baseUrl]
+  /// rejects can be logged.
   static String redactUrl(String text) {
     return text.replaceFirst("//.*@", "//[redacted]@").replaceFirst("\\?.*", "?[redacted]");
   }

@@ -18,7 +18,8 @@ import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The silences of Alertmanager's v2 API. Credentials are read for each request.
+/// A client for the silence endpoints of Alertmanager's v2 API. Credentials are read for each
+/// request.
 record AlertmanagerClient(AlertmanagerSettings settings) {
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
   private static final JsonMapper JSON = JsonMapper.shared();

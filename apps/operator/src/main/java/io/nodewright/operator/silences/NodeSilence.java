@@ -19,13 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What should become of the silence for one policy, node and alert label.
+/// The desired Alertmanager silence for one MaintenancePolicy, node and alert label.
 ///
-/// @param owner the silence's `createdBy`. The policy's UID sets apart clusters that share an
-///   Alertmanager.
-/// @param deadline the latest end; a past one ends the silence
-/// @param mayCreate whether the node is still being worked on. Afterwards its silence is only
-///   renewed, so that a later fault is not hidden.
+/// @param owner the silence's `createdBy`. It contains the policy's UID, which distinguishes
+///   clusters that share an Alertmanager.
+/// @param deadline the latest time at which the silence may end; if it has passed, the silence is
+///   expired
+/// @param mayCreate whether maintenance on the node is still in progress. Afterwards an existing
+///   silence is renewed but none is created, so that a later fault is not hidden.
 record NodeSilence(
     String owner,
     String comment,
@@ -34,11 +35,12 @@ record NodeSilence(
     SilenceRule rule,
     Instant deadline,
     boolean mayCreate) {
-  /// How long a returned node may be unhealthy without a `healthTimeout`, as for `onFailure`.
+  /// How long a node that is unhealthy after maintenance stays silenced if the policy has no
+  /// `healthTimeout`. A rollout's `onFailure` setting uses the same default.
   private static final Duration RECOVERY = Duration.ofMinutes(10);
 
-  /// The silences of a policy's slots. A node that has returned has none, so its silences lapse,
-  /// which gives its alerts time to resolve.
+  /// The desired silences for the nodes that a policy has under maintenance. A node that is healthy
+  /// again gets none: its silences expire by themselves, which gives its alerts time to resolve.
   static List<NodeSilence> of(MaintenancePolicyView policy, Map<String, NodeView> nodes) {
     SilenceRule rule = policy.spec().silence();
     List<NodeSilence> all = new ArrayList<>();
@@ -67,7 +69,7 @@ record NodeSilence(
 
   private static Optional<Instant> deadline(Guardrails spec, MaintenanceSlot slot) {
     return switch (slot.phase()) {
-      // A draining node still runs workloads, possibly for days.
+      // Do not silence a node that is still draining: it may run workloads for days.
       case CLAIMED, REVOKED, SOAKING -> Optional.empty();
       case WORKING, MISSING -> Optional.of(slot.since().plus(spec.silence().maxDuration()));
       case UNHEALTHY ->

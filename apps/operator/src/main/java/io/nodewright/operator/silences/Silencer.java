@@ -26,21 +26,24 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates, renews and ends silences. It looks each one up before changing it, so a new leader
-/// adopts the silences of the last. Not thread-safe.
+/// Creates, renews and expires Alertmanager silences. Each is looked up before it is changed, so a
+/// new leader adopts the previous leader's silences. Not thread-safe.
 public final class Silencer {
   private static final Logger LOG = LoggerFactory.getLogger(Silencer.class);
 
-  /// Outlasts a failover, and bounds how long a silence outlives the operator.
+  /// How long a silence lasts unless it is renewed. Long enough to span a leader failover, and
+  /// short enough that silences end soon after the operator stops.
   private static final Duration LIFETIME = Duration.ofMinutes(5);
 
   private static final Duration RENEWAL = Duration.ofMinutes(1);
   private static final Duration RETRY = Duration.ofSeconds(15);
 
-  /// A silence that starts in the past starts at once, even if Alertmanager's clock is behind.
+  /// How far a new silence's start is backdated, so that it takes effect at once even if
+  /// Alertmanager's clock is behind.
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
-  /// Limits how outdated the slots are when the last request of a poll is sent.
+  /// How long one poll may keep starting updates. The rest wait for the next poll, so that they are
+  /// not based on an outdated policy status.
   private static final Duration MAX_POLL = Duration.ofSeconds(2);
 
   private final AlertmanagerClient alertmanager;
@@ -50,7 +53,7 @@ public final class Silencer {
   private final Map<NodeSilence, Instant> dueAt = new HashMap<>();
   private final Map<String, List<String>> addresses = new HashMap<>();
 
-  /// The error that was last logged, by owner.
+  /// The last logged error for each [NodeSilence#owner], so that a repeated error warns only once.
   private final Map<String, String> errors = new HashMap<>();
 
   /// @param readNode reads a Node from the API server, because the cache omits addresses
@@ -68,8 +71,8 @@ public final class Silencer {
     }
   }
 
-  /// Updates the silences that are due, the most overdue first. Sends nothing while no node is
-  /// down.
+  /// Updates the silences that are due, the most overdue first. Sends no request while no node is
+  /// under maintenance.
   public void poll(List<MaintenancePolicyView> policies, Map<String, NodeView> nodes) {
     Instant begun = clock.instant();
     Set<NodeSilence> wanted =
@@ -130,7 +133,8 @@ public final class Silencer {
         log(wanted, "silence ended: the node has failed or is overdue");
       }
     } else if (!found.isEmpty()) {
-      // A duplicate, from Alertmanager replicas that had not synced, is left to lapse.
+      // Renew only the oldest match. Any duplicate, created while Alertmanager's replicas were out
+      // of sync, expires by itself.
       alertmanager.save(
           new Silence(
               found.getFirst().id(), matchers, start, end, wanted.owner(), wanted.comment()));

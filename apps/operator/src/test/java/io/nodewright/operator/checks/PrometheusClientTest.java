@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Covers what proxies in front of Prometheus do. `MaintenancePolicyTest` uses a real server.
+/// Queries against a stub that responds like the proxies in front of Prometheus.
+/// `MaintenancePolicyTest` uses a real Prometheus server.
 class PrometheusClientTest {
   private static final String EMPTY = "{\"data\":{\"result\":[]}}";
 

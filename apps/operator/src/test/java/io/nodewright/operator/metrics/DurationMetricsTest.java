@@ -27,7 +27,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/// Every decision is passed in twice, as after a failed write.
+/// The duration histograms. Each test reports its decision twice, as happens after a failed write,
+/// to check that no duration is counted twice.
 class DurationMetricsTest {
   private static final Instant START = Instant.parse("2026-03-04T10:00:00Z");
   private static final String STAGES = "nodewright_stage_duration_seconds_sum";

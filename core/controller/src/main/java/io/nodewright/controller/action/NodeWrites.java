@@ -50,7 +50,8 @@ final class NodeWrites {
     }
     NodeView seen = decided.seen();
     Optional<String> version = caches.nodes().latestVersion(seen.name(), seen);
-    // A handover edits managedFields, which are not cached.
+    // Reuse the cached resourceVersion, unless the patch gives up ownership of the cordon. That
+    // edits managedFields, which are not cached, so it needs a live read.
     if (version.isPresent() && !CordonClaims.handsOver(decided)) {
       Action.PatchNode action =
           new Action.PatchNode(
@@ -159,7 +160,8 @@ final class NodeWrites {
         : new Outcome.Deferred("nodes missing from the cache: " + Texts.some(existing));
   }
 
-  /// Verifies with a live read that the node is as the decision saw it.
+  /// Verifies with a live read that the node's UID, cordon and this NodeWright's keys still match
+  /// the snapshot that the decision was based on.
   Outcome confirm(Action.ConfirmNode confirm) {
     NodeView seen = confirm.seen();
     return reread(seen)

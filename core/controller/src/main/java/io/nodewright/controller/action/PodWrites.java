@@ -48,7 +48,7 @@ final class PodWrites {
     this.clock = clock;
   }
 
-  /// Verifies with a live list that the decision saw all of the node's pods.
+  /// Verifies with a live list that the decision's snapshot included all of the node's pods.
   Outcome confirm(Action.ConfirmPods confirm) {
     List<PodView> listed =
         api.list(Query.all(Pod.class).withField("spec.nodeName", confirm.node())).stream()

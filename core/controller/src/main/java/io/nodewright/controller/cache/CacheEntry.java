@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// @param watchedUid the UID of the object that the watch delivered last; empty if none
 /// @param watchedVersion that object's resourceVersion
 /// @param confirmedGone whether the API server confirmed the deletion
-/// @param missing whether the watch lost the object and a live read is pending
+/// @param missing whether the object disappeared from the watch and a live read is pending
 /// @param view null if the object is deleted or not ours
 record CacheEntry<V>(
     String uid,

@@ -63,8 +63,8 @@ public final class MaintenancePolicyCache {
     cache = new TrimmedCache<>(new PolicyMapper(), new ChangeListener());
   }
 
-  /// Lists the policies on becoming the leader, because the watch may still show slots that the
-  /// previous leader freed.
+  /// Lists the policies on becoming the leader, because the cached statuses may still show
+  /// maintenance slots that the previous leader freed.
   public void startedLeading() {
     long current = term.getAsLong();
     liveReads.submit(() -> list(current));

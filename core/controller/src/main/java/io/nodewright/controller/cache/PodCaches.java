@@ -34,7 +34,7 @@ public final class PodCaches implements PodWatches, AutoCloseable {
     this.mapper = new UidMapper<>(Pod::new, new PodViews(namespace)::of);
   }
 
-  /// Whether [#ofNode] shows the pod.
+  /// Whether the watch that [#ofNode] returns for the pod's node includes the pod.
   public static boolean shows(PodView pod, String namespace) {
     return !pod.ref().namespace().equals(namespace) || !pod.labels().containsKey(Keys.PACKAGE);
   }

@@ -33,7 +33,8 @@ public final class SnapshotReader {
     this.caches = caches;
   }
 
-  /// Watches the pods that the decision asks for in later snapshots.
+  /// Starts or stops pod watches, so that later snapshots contain the pods that the decision
+  /// requests.
   public void watchPods(Decision decision) {
     pods.want(decision.nodeWright(), decision.podsWanted());
     workloads.want(decision.nodeWright(), decision.workloadsWanted());

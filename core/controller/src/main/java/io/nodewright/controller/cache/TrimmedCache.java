@@ -79,8 +79,9 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
   }
 
-  /// The latest resourceVersion of the object with this view, which an irrelevant change does not
-  /// update; empty if the cache has another view by now.
+  /// The latest known resourceVersion of the object, which may be newer than the one in `view`,
+  /// because changes such as heartbeats do not replace a view. Empty if `view` is no longer the
+  /// cached view.
   public synchronized Optional<String> latestVersion(String name, V view) {
     CacheEntry<V> entry = entries.get(name);
     return entry != null && view.equals(entry.view())

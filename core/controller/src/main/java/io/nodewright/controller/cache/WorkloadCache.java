@@ -24,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Watches all pods and PodDisruptionBudgets while a NodeWright orders its nodes by them. Changes
-/// trigger no reconcile, because the order matters only when something else frees a slot.
+/// Watches all pods and PodDisruptionBudgets while any NodeWright's `nodeOrder` depends on them.
+/// Changes trigger no reconcile: the order matters only when the next node can start, and that
+/// triggers a reconcile anyway.
 public final class WorkloadCache {
-  /// How long to wait for the PodDisruptionBudgets, which an outdated ClusterRole cannot list.
+  /// How long to wait for the first list of PodDisruptionBudgets before ignoring them. An outdated
+  /// ClusterRole may not allow listing them.
   private static final Duration BUDGETS_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadCache.class);
@@ -57,7 +59,7 @@ public final class WorkloadCache {
     update();
   }
 
-  /// Forgets all NodeWrights but these.
+  /// Drops the requests of all other NodeWrights, and stops the watches if no request remains.
   public synchronized void retain(Set<String> nodeWrights) {
     wantedBy.retainAll(nodeWrights);
     update();
@@ -123,7 +125,8 @@ public final class WorkloadCache {
       }
     }
 
-    /// Replaces the node's list, because snapshots share it.
+    /// Applies `edit` to a copy of the node's pod list, because earlier snapshots share the old
+    /// list.
     private synchronized void edit(String node, Consumer<List<Workloads.Member>> edit) {
       List<Workloads.Member> pods = new ArrayList<>(onNodes.getOrDefault(node, List.of()));
       edit.accept(pods);

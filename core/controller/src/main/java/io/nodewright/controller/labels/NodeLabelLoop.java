@@ -86,7 +86,7 @@ public final class NodeLabelLoop {
     try {
       succeeded = snapshots.get().map(this::round).orElse(true);
     } catch (NotLeaderException e) {
-      succeeded = true; // the next leader starts over
+      succeeded = true; // no retry is needed: the next leader checks all nodes
     } catch (KubernetesClientException e) {
       LOG.atWarn()
           .addKeyValue("error", e.getMessage())

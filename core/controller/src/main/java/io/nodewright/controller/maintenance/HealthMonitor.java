@@ -110,7 +110,8 @@ public final class HealthMonitor {
                     .equals(caches.nodes().view(node).map(Availability::of)));
   }
 
-  /// Updates the node's `unverified` annotation, unless it has changed since `seen`.
+  /// Updates the node's `unverified` annotation, which records its pending health checks, unless
+  /// the annotation has changed since `seen`.
   ///
   /// @return whether the patch succeeded
   boolean markUnverified(NodeView seen, SortedMap<String, HealthVerification> policies) {

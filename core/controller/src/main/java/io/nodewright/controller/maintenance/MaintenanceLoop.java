@@ -30,7 +30,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Allocates the slots of all MaintenancePolicies in one background task, if any policy exists.
+/// Allocates the slots of all MaintenancePolicies in one background task, if any policy exists. A
+/// slot is a policy's permission to disrupt one node.
 public final class MaintenanceLoop {
   private static final Logger LOG = LoggerFactory.getLogger(MaintenanceLoop.class);
 
@@ -95,7 +96,7 @@ public final class MaintenanceLoop {
     }
   }
 
-  /// Returns the pause before the next round.
+  /// Runs one allocation round, and returns the pause before the next.
   private Duration round() throws InterruptedException {
     try {
       wakeAfter(allocate());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param retryAfter the delay that the API server asked for, or zero
 public record Failure(Kind kind, String message, Duration retryAfter) {
 
-  /// What the caller should do.
+  /// The category of a failure, which determines what the caller should do.
   public enum Kind {
     /// The object changed since the decision: read it and decide again.
     PRECONDITION,

@@ -55,7 +55,8 @@ public final class StatusWriter {
   private final Set<String> late = new HashSet<>();
   private final Set<String> inFlight = new HashSet<>();
 
-  /// NodeWrights to enqueue when their status write ends, because a reconcile skipped work for it.
+  /// NodeWrights to enqueue when their status write ends, because a reconcile skipped actions while
+  /// that write was in flight.
   private final Set<String> awaited = new HashSet<>();
 
   /// @param queue receives a NodeWright when its deferred write ends
@@ -149,7 +150,8 @@ public final class StatusWriter {
     }
   }
 
-  /// Backs off and warns once. The rollout continues with a stale status.
+  /// Handles a rejected status write: backs off and warns once. The rollout continues with a stale
+  /// status.
   private void refused(String nodeWright, String message) {
     boolean changed;
     synchronized (this) {

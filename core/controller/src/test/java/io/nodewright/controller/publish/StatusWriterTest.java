@@ -172,7 +172,7 @@ class StatusWriterTest {
     NodeWrightView seen = anObject(PublishedStatus.NONE);
     conflict = true;
     writer.writeSoon(seen, aStatus("1/3"));
-    runNext(); // in flight until the object is read again
+    runNext(); // the write conflicts, and counts as in flight until the object is reread
     conflict = false;
 
     writer.writeSoon(seen, aStatus("2/3"));

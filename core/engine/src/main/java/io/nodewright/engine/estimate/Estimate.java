@@ -2,25 +2,27 @@ package io.nodewright.engine.estimate;
 
 import java.time.Duration;
 
-/// How long a rollout still needs, or why that cannot be said.
+/// The estimated remaining time of a rollout, or the reason why there is no estimate.
 public sealed interface Estimate {
   /// No node has work left.
   record Finished() implements Estimate {}
 
-  /// No node has completed comparable work.
+  /// There is no basis for an estimate, because no node has completed comparable work.
   record NoHistory() implements Estimate {}
 
-  /// The end depends on something that the history cannot predict.
+  /// The rollout is waiting for something whose duration cannot be predicted from earlier runs.
   ///
   /// @param cause a clause such as `gpu2 is held (DrainBlocked)`
   record Blocked(String cause) implements Estimate {}
 
-  /// The likely time left if nothing fails, including waits for windows.
+  /// The likely remaining time if nothing fails, including waits for maintenance windows.
   ///
-  /// @param maxWindows the most maintenance windows in which nodes have yet to start; 0 for none
-  /// @param runs how many recorded runs the range is based on
+  /// @param maxWindows the upper estimate of how many more maintenance windows the rollout needs; 0
+  ///   if no window applies
+  /// @param runs how many recorded node runs the range is based on
   /// @param earlierRollouts whether those runs are from earlier rollouts, which widens the range
-  /// @param approvals whether a `pauseAt` step lies ahead; its wait is not included
+  /// @param approvals whether a `pauseAt` step is still to come; the wait for its approval is not
+  ///   included
   record Range(
       Duration min,
       Duration max,

@@ -14,20 +14,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleSupplier;
 
-/// Estimates the time that a NodeWright's rollout still needs.
+/// Estimates the remaining time of a NodeWright's rollout by Monte Carlo simulation.
 public final class Estimator {
-  /// The quantiles of the trials that bound the range. The slowest few would widen it most.
+  /// The quantiles of the simulated durations that are reported as the range. More is cut from the
+  /// slow end, where a few outliers would widen the range most.
   private static final double LOW = 0.04;
 
   private static final double HIGH = 0.92;
 
-  /// Large fleets get fewer trials, so that an estimate stays cheap enough for every refresh.
+  /// The limit on nodes times trials. Large clusters get fewer trials, so that an estimate stays
+  /// cheap enough to recompute often.
   private static final int NODES_IN_ALL_TRIALS = 100_000;
 
   private static final int MIN_TRIALS = 60;
   private static final int MAX_TRIALS = 300;
 
-  /// Holds that end in the ordinary course of a rollout.
+  /// Wait reasons of severity `HELD` or above that end by themselves in a normal rollout, and so do
+  /// not prevent an estimate.
   private static final Set<Reason> PREDICTABLE =
       EnumSet.of(
           Reason.MAINTENANCE_WINDOW,
@@ -38,7 +41,8 @@ public final class Estimator {
           Reason.WAITS_FOR_VOLUMES,
           Reason.ROLLED_BACK);
 
-  /// Routine waits that depend on another rollout, or are followed by one.
+  /// Routine wait reasons that still prevent an estimate, because they depend on another rollout or
+  /// are followed by one.
   private static final Set<Reason> UNPREDICTABLE =
       EnumSet.of(Reason.WAITS_FOR_ORDER, Reason.CONFIG_CHANGE_HELD, Reason.CONFIG_CHANGE_OPENING);
 
@@ -47,7 +51,8 @@ public final class Estimator {
   /// The estimate at `now`; [Estimate.Finished] if the snapshot lacks the NodeWright.
   ///
   /// @param waits the wait reasons that the engine decided for this snapshot
-  /// @param random uniform from 0 to below 1; with a fixed seed, equal input gives an equal range
+  /// @param random supplies uniform values from 0 (inclusive) to 1 (exclusive); with a fixed seed,
+  ///   equal input gives an equal range
   public static Estimate estimate(
       FleetSnapshot snapshot,
       String nodeWright,

@@ -15,17 +15,20 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What a MaintenancePolicy leaves to one rollout. Times are seconds from now.
+/// The limits that a MaintenancePolicy puts on one rollout: how many nodes it may disrupt at once
+/// (its slots), and when. Times are seconds from now.
 final class PolicyLimits {
   private final MaintenancePolicyView policy;
   private final String nodeWright;
   private final Instant now;
   private final int slots;
 
-  /// All trials ask about the same periods, and evaluating a schedule is slow.
+  /// Caches the periods by start time, because all trials need the same ones and evaluating a
+  /// schedule is slow.
   private final NavigableMap<Double, Period> periods = new TreeMap<>();
 
-  /// A time in which the windows are open, or closed. `until` may be infinite.
+  /// A period during which a maintenance window is open, or all are closed. `until` may be
+  /// infinite.
   record Period(boolean open, double until) {}
 
   PolicyLimits(
@@ -66,7 +69,8 @@ final class PolicyLimits {
     return slots;
   }
 
-  /// Why it cannot be known when the rollout gets its slots.
+  /// Why this policy prevents an estimate: it allows no further unavailable node, or another
+  /// NodeWright is using it. Empty if neither applies.
   Optional<String> blocker() {
     if (slots <= 0 && limitsApply(0)) {
       return Optional.of("MaintenancePolicy " + name() + " allows no further unavailable node");
@@ -88,7 +92,8 @@ final class PolicyLimits {
         .toList();
   }
 
-  /// When a slot is free again whose node finishes at `time`.
+  /// When the slot of a node that finishes at `time` becomes free: after the policy's soak time, or
+  /// at once during an override.
   double afterSoak(double time) {
     return time < seconds(policy.override().until()) ? time : time + spec().soak().toSeconds();
   }

@@ -5,23 +5,25 @@ import io.nodewright.engine.revision.NodeRun;
 import java.time.Duration;
 import java.util.List;
 
-/// The completed runs that an estimate is based on.
+/// The completed runs that an estimate is based on. A run is one rollout's work on one node.
 ///
-/// @param seconds how long each took, without the time that it was held
-/// @param otherSeconds the same for other work, which shows only how much the nodes vary
-/// @param drainShare the part of `seconds` that went into drains, from 0 to 1
+/// @param seconds the duration of each run, excluding long waits such as pauses
+/// @param otherSeconds the durations of runs from earlier rollouts, used only to estimate the
+///   variance; empty if `seconds` is itself from earlier rollouts
+/// @param drainShare the fraction of `seconds` spent draining, from 0 to 1
 record RecordedRuns(
     List<Double> seconds, List<Double> otherSeconds, double drainShare, boolean earlierRollouts) {
-  /// A run's time outside drains and Jobs is normally that of reconciles and health checks. Beyond
-  /// this, or well beyond that of the other runs, it was a pause or a closed window.
+  /// The longest plausible time that a run spends outside drains and Jobs, on reconciles and health
+  /// checks. Longer idle times are taken to be a pause or a closed maintenance window, and are left
+  /// out of the median that caps each run's idle time.
   private static final double MAX_IDLE_SECONDS = 600;
 
   private static final double IDLE_SLACK_SECONDS = 10;
 
-  /// Times are stored in whole seconds, so a run can appear to have taken none.
+  /// The minimum duration of a run. Times are stored in whole seconds, so a duration can read as 0.
   private static final double MIN_SECONDS = 0.5;
 
-  /// The earlier runs stand in for the current ones until there are any.
+  /// Uses the current rollout's runs, or those of earlier rollouts if it has none yet.
   static RecordedRuns of(List<NodeRun> current, List<NodeRun> earlier) {
     List<NodeRun> runs = current.isEmpty() ? earlier : current;
     List<Double> seconds = secondsOf(runs);

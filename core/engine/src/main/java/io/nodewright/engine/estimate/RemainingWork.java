@@ -60,19 +60,20 @@ final class RemainingWork {
   private final List<Running> running = new ArrayList<>();
   private final List<Waiting> waiting = new ArrayList<>();
 
-  /// @param batchLeft the members of the present batch that have not started
+  /// @param batchLeft how many nodes of the current batch have not started
   record Compartment(CompartmentSpec spec, int population, BatchState batch, int batchLeft) {}
 
-  /// A slot that a node needs. `policy` is an index into [#policies].
+  /// A MaintenancePolicy slot that a node needs. `policy` is an index into [#policies].
   record Claim(int policy, MaintenanceSlot.Location location) {}
 
-  /// What limits a node. `compartment` is an index into [#compartments].
+  /// The compartment and policy slots that determine when a node may start. `compartment` is an
+  /// index into [#compartments].
   record Limits(int compartment, List<Claim> claims) {}
 
-  /// @param elapsed the seconds that the run has taken so far
+  /// @param elapsed the seconds that the node has been in progress so far
   record Running(Limits limits, double elapsed, boolean draining) {}
 
-  /// @param together how many of them start together because of `groupBy`
+  /// @param together how many of these nodes must start at the same time because of `groupBy`
   record Waiting(Limits limits, int nodes, int together) {}
 
   RemainingWork(FleetSnapshot snapshot, NodeWrightView view, List<Verdict> waits, Instant now) {
@@ -91,7 +92,8 @@ final class RemainingWork {
     }
     revision = RevisionId.of(view.spec().packages());
     revisions = snapshot.revisionsOf(view);
-    // After a rollback, untouched nodes have runs of this revision from its earlier rollout.
+    // Ignore runs from before this rollout. After a rollback, nodes that the failed rollout never
+    // reached still have runs from the first rollout of this revision.
     runsSince =
         revisions.find(revision).isPresent()
             ? revisions.runsSince(revisions.rollout(revision, now))
@@ -155,8 +157,8 @@ final class RemainingWork {
             .anyMatch(nodes -> nodes > approved && nodes >= started && nodes < selected.size());
   }
 
-  /// The completed runs of this rollout, and each node's latest earlier run that had an interrupt
-  /// if this rollout has one, and otherwise had none.
+  /// The completed runs of this rollout, and each node's latest comparable earlier run. A run is
+  /// comparable if it succeeded, and had an interrupt exactly when this rollout disrupts nodes.
   RecordedRuns comparableRuns() {
     Predicate<NodeRun> comparable =
         run -> succeeded(run) && RecordedRuns.interrupted(run) == disruptive;
@@ -201,7 +203,8 @@ final class RemainingWork {
         || view.spec().packages().values().stream().anyMatch(spec -> interrupts(spec, record));
   }
 
-  /// Interrupts with `when: Required` count only once a node has needed one.
+  /// Whether the package's pending change is certain to interrupt the node. Interrupts with
+  /// `when: Required` are ignored here, because they may turn out to be unnecessary.
   private static boolean interrupts(PackageSpec spec, NodeRecord record) {
     Optional<PackageRecord> installed = record.entry(spec.ref());
     boolean always =
@@ -290,7 +293,8 @@ final class RemainingWork {
         .toList();
   }
 
-  /// The recorded time plus that of the present Job or drain, which leaves out pauses.
+  /// The seconds that the node has been in progress, excluding pauses: its finished drains and
+  /// Jobs, plus the current one.
   private double elapsed(NodeView node) {
     NodeRun run = history(node).last();
     Instant since =

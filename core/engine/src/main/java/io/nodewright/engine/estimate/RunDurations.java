@@ -5,19 +5,21 @@ import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 
-/// One distribution of run durations that could have produced the recorded ones. Each trial draws
-/// its own, so the fewer runs are known, the more the trials differ.
+/// A distribution of per-node durations, fitted to the recorded runs with random error. Each trial
+/// draws its own fit, so the fewer runs are recorded, the more the trials differ.
 ///
-/// It works on logarithms, because durations have a long tail. With few runs it is log-normal with
-/// some stragglers; with many it takes their shape.
+/// The model uses the logarithms of durations, because durations have a long tail. With few
+/// recorded runs it is log-normal with some stragglers; with many it approaches their empirical
+/// distribution.
 final class RunDurations {
-  /// The standard deviation that is assumed until the runs show another, and its weight in runs.
+  /// The prior standard deviation of the log durations. It weighs as much as `PRIOR_RUNS` recorded
+  /// runs.
   private static final double PRIOR_SPREAD = 0.35;
 
   private static final int PRIOR_RUNS = 4;
 
-  /// The standard deviation of how much all remaining runs differ from the recorded ones, which no
-  /// number of runs removes.
+  /// The standard deviation of a random shift that applies to all remaining runs. It models
+  /// systematic differences from the recorded runs, so it does not shrink as more are recorded.
   private static final double SHIFT_WITHIN_ROLLOUT = 0.07;
 
   private static final double SHIFT_BETWEEN_ROLLOUTS = 0.35;
@@ -40,7 +42,8 @@ final class RunDurations {
         centered(runs.otherSeconds().stream().mapToDouble(StrictMath::log).toArray()).toArray();
     double[] logs = runs.seconds().stream().mapToDouble(StrictMath::log).toArray();
     fit(logs);
-    // The quickest nodes finish first, so the completed runs alone would be too optimistic.
+    // Refit with sampled durations for the nodes in progress. The fastest nodes finish first, so
+    // the completed runs alone would be too optimistic.
     for (int i = 0; i < REFITS && !running.isEmpty(); i++) {
       DoubleStream unfinished =
           running.stream().mapToDouble(each -> StrictMath.log(longerThan(each.elapsed())));
@@ -60,11 +63,12 @@ final class RunDurations {
         return seconds;
       }
     }
-    // The run has outlasted almost all others, so only its own age gives a scale.
+    // The run has already taken longer than every sample, so extrapolate from its elapsed time.
     return elapsed * (1 + straggling());
   }
 
-  /// A deviation unlike the recorded ones. Nodes are far more often very slow than very fast.
+  /// Draws a deviation from the model instead of the recorded runs: a normal value, sometimes plus
+  /// a straggler's delay, because nodes are far more often very slow than very fast.
   private double unseen() {
     return spread * normal() + (random.getAsDouble() < STRAGGLER_SHARE ? straggling() : 0);
   }
@@ -73,7 +77,7 @@ final class RunDurations {
     return -STRAGGLER_MEAN * StrictMath.log(1 - random.getAsDouble());
   }
 
-  /// Draws a mean and a standard deviation within the standard errors of those of `logs`.
+  /// Fits a mean and a standard deviation to `logs`, and perturbs each by its standard error.
   private void fit(double[] logs) {
     double mean = Arrays.stream(logs).average().orElseThrow();
     deviations = DoubleStream.concat(centered(logs), Arrays.stream(otherDeviations)).toArray();

@@ -9,15 +9,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// One possible course of the rest of a rollout. It counts slots instead of running the engine,
-/// which would be far too slow to repeat. Times are seconds from now.
+/// One simulation of the rest of a rollout, with randomly drawn durations. It only tracks batch and
+/// policy capacity, because running the engine for each trial would be far too slow. Times are
+/// seconds from now.
 final class Trial {
   private static final double NEVER = Double.POSITIVE_INFINITY;
 
-  /// The operator's time between one node's end and the next one's start, which no run records.
+  /// The seconds that the operator needs between finishing one node and starting the next. Recorded
+  /// runs do not include this time.
   private static final double HANDOVER = 0.5;
 
-  /// Ends the search for a time at which the windows of several policies overlap.
+  /// The iteration limit of the search for a time at which the maintenance windows of several
+  /// policies overlap.
   private static final int MAX_OPENINGS = 1_000;
 
   private final RemainingWork work;
@@ -46,7 +49,8 @@ final class Trial {
     }
   }
 
-  /// When the last node completes; infinite if some node can never start.
+  /// Runs the simulation, and returns when the last node completes; infinite if some node can never
+  /// start.
   double run() {
     for (TrialSlots each : slots) {
       each.policy()
@@ -79,7 +83,8 @@ final class Trial {
     return slots.stream().mapToInt(TrialSlots::windowsUsed).max().orElse(0);
   }
 
-  /// Starts the group's nodes that may start now. If a window holds them, returns when it opens.
+  /// Starts as many of the group's nodes as the limits allow now. If a closed maintenance window
+  /// blocks them, returns when it opens; otherwise returns `NEVER`.
   private double startNodes(int group) {
     Limits limits = work.waiting().get(group).limits();
     while (waiting[group] > 0 && admits(limits, roomNeeded(group))) {
@@ -95,7 +100,9 @@ final class Trial {
     return NEVER;
   }
 
-  /// Nodes that start together wait until all fit, unless no more room will come.
+  /// The free capacity that the group's next node needs. Nodes that start together need room for
+  /// all of them, unless some have already started or no running node in the compartment can free
+  /// more.
   private int roomNeeded(int group) {
     RemainingWork.Waiting nodes = work.waiting().get(group);
     boolean begun = waiting[group] % nodes.together() != 0;
@@ -110,8 +117,9 @@ final class Trial {
     return admitted;
   }
 
-  /// When a run ends that needs `total` more seconds. Stages start only in an open window, so a
-  /// drain that outlasts its window continues in the next.
+  /// The end time of a run with `total` seconds left, of which the first `drain` are its drain.
+  /// Stages start only in an open maintenance window, so they wait for the next one if the drain
+  /// ends outside a window.
   private double afterDrain(Limits limits, double drain, double total) {
     double stagesStart = openFrom(limits, now + drain);
     if (stagesStart < NEVER) {

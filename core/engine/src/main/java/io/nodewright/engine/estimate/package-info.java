@@ -1,5 +1,6 @@
-/// Estimates when a rollout will end, by playing its remaining nodes through many times with
-/// durations like the recorded ones. Start at `Estimator`. No decision depends on an estimate.
+/// Estimates when a rollout will end, by simulating its remaining nodes many times with durations
+/// drawn from recorded runs. The entry point is `Estimator`. No decision of the operator depends on
+/// an estimate.
 @NullMarked
 package io.nodewright.engine.estimate;
 

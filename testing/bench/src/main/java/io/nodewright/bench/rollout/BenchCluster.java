@@ -13,7 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A sandbox with a build's chart installed and the scenario's nodes and workloads in place.
+/// A local test cluster ([Sandbox]) with a build's Helm chart installed, and with the scenario's
+/// nodes and workloads.
 final class BenchCluster implements AutoCloseable {
 
   private final StageTimes stages;

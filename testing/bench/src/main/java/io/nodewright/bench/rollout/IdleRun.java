@@ -4,9 +4,10 @@ import io.nodewright.sandbox.OperatorProcess;
 import java.io.IOException;
 import java.time.Duration;
 
-/// Measures an operator that has only rechecks to run, and then restarts it.
+/// Measures the operator after a rollout, when its only work is periodic package rechecks. Then
+/// restarts it, and counts the rechecks that follow.
 record IdleRun(BenchCluster cluster, OperatorProcess operator, Runnable scrape) {
-  /// Lets the rollout's last events and status be written.
+  /// The wait before measuring, so that the rollout's last events and status have been written.
   private static final Duration SETTLE = Duration.ofSeconds(30);
 
   private static final Duration IDLE = Duration.ofMinutes(6);

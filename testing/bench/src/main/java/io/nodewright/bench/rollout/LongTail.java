@@ -8,15 +8,17 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// Log-normal drain times, which are the same in every run, and the shortest rollout they allow.
+/// Log-normally distributed drain times from a fixed seed, and the shortest possible duration of a
+/// rollout with those times.
 ///
-/// @param seconds by node number
+/// @param seconds each node's drain time, indexed by node number
 record LongTail(List<Double> seconds) {
   static final int MAX_SECONDS = 180;
   private static final double MEDIAN_SECONDS = 15;
   private static final double SIGMA = 1;
 
-  /// The Job controller reacts to a pod's events after this delay, whatever the operator does.
+  /// The minimum duration of a stage: the Job controller reacts to pod events only after this
+  /// delay.
   private static final double STAGE_SECONDS = 1;
 
   static LongTail of(int nodes) {
@@ -28,8 +30,8 @@ record LongTail(List<Double> seconds) {
             .toList());
   }
 
-  /// The wall time if nodes start in name order the moment a slot is free, and take only the time of
-  /// their drain and stages.
+  /// The rollout's duration if `slots` nodes run at a time, in name order, with no delay other than
+  /// their drains and stages.
   double idealSeconds(int slots, int stages) {
     Queue<Double> freeAt = new PriorityQueue<>(Collections.nCopies(slots, 0.0));
     IntStream.range(0, seconds.size())

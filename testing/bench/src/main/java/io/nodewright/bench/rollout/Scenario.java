@@ -79,7 +79,8 @@ final class Scenario {
         : Optional.empty();
   }
 
-  /// Each package runs apply and config. `--drain` adds post-interrupt, and one shared interrupt.
+  /// The number of Jobs on each node. Each package runs the apply and config stages. `--drain` adds
+  /// a post-interrupt stage per package, and one interrupt per NodeWright.
   int stagesPerNode() {
     return nodeWrights * (drain ? 3 * packages + 1 : 2 * packages);
   }
