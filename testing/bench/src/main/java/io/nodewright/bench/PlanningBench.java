@@ -1,6 +1,6 @@
 package io.nodewright.bench;
 
-import io.nodewright.bench.PlanningPass.Change;
+import io.nodewright.bench.PlanningRound.Change;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -17,7 +17,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Runs the [PlanningPass] benchmark with JMH. It does not fork, so this JVM's flags apply.
+/// Runs the [PlanningRound] benchmark with JMH. It does not fork, so this JVM's flags apply.
 @Command(
     name = "planning",
     description =
@@ -38,7 +38,7 @@ final class PlanningBench implements Callable<Integer> {
     int rounds = quick ? 5 : 30;
     Options options =
         new OptionsBuilder()
-            .include(PlanningPass.class.getName())
+            .include(PlanningRound.class.getName())
             .param("nodes", Integer.toString(nodes))
             .warmupIterations(warmUp)
             .measurementIterations(rounds)

@@ -168,11 +168,11 @@ public final class Migration implements AutoCloseable {
       nextDiscovery = Instant.now().plus(DISCOVERY_INTERVAL);
     } catch (RuntimeException e) {
       discoveryFailures++;
-      if (Retries.persistent(e, discoveryFailures)) {
+      if (RetryPolicy.persistent(e, discoveryFailures)) {
         unreadable = MigrationHold.unreadable(MigrationContext.describe(e));
       }
       // Cap the back-off at a few seconds, because every reconcile may be waiting for discovery.
-      nextDiscovery = Instant.now().plus(Retries.backOff(Math.min(discoveryFailures, 3)));
+      nextDiscovery = Instant.now().plus(RetryPolicy.backOff(Math.min(discoveryFailures, 3)));
     }
   }
 

@@ -3,7 +3,7 @@ package io.nodewright.operator.legacy;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.operator.settings.OperatorSettings;
 import java.util.Objects;
@@ -41,7 +41,7 @@ public record MigrationContext(
   static String describe(Throwable failure) {
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each instanceof KubernetesClientException answer && answer.getStatus() != null) {
-        return Failure.of(answer).message();
+        return RequestFailure.of(answer).message();
       }
     }
     return Objects.toString(failure.getMessage(), failure.toString());

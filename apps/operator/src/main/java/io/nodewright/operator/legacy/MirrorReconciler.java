@@ -124,7 +124,7 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
     ObjectMeta meta = source.getMetadata();
     Attempt last = lastAttempt(source);
     int failures = last.generation() == meta.getGeneration() ? last.failures() + 1 : 1;
-    boolean report = last.reported() || Retries.persistent(cause, failures);
+    boolean report = last.reported() || RetryPolicy.persistent(cause, failures);
     attemptsByUid.put(meta.getUid(), new Attempt(meta.getGeneration(), failures, report));
     if (report && (!last.reported() || failures % REPORT_EVERY == 1)) {
       String step =
@@ -135,7 +135,7 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
           .mirrorFailed(
               source, "Failed to %s: %s".formatted(step, MigrationContext.describe(cause)));
     }
-    return Retries.backOff(failures);
+    return RetryPolicy.backOff(failures);
   }
 
   private boolean inSync(S source) {

@@ -20,7 +20,7 @@ import io.nodewright.api.legacy.LegacyNodeState;
 import io.nodewright.api.node.CordonClaims;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
 import java.util.Map;
@@ -187,11 +187,11 @@ final class SkyhookStateMigrator {
         update.accept(object);
         break;
       } catch (KubernetesClientException e) {
-        Failure.Kind kind = Failure.of(e).kind();
-        if (kind == Failure.Kind.REFUSED) {
+        RequestFailure.Kind kind = RequestFailure.of(e).kind();
+        if (kind == RequestFailure.Kind.REFUSED) {
           return Optional.of(e);
         }
-        if (kind != Failure.Kind.PRECONDITION || retries == CONFLICT_RETRIES) {
+        if (kind != RequestFailure.Kind.PRECONDITION || retries == CONFLICT_RETRIES) {
           throw e;
         }
         object = client.resource(object).get();

@@ -111,7 +111,7 @@ final class Takeover implements Runnable {
           cached().ifPresent(this::tryStep);
         }
         Thread.sleep(
-            failures == 0 && !unfinishedPods.isEmpty() ? POD_POLL : Retries.backOff(failures));
+            failures == 0 && !unfinishedPods.isEmpty() ? POD_POLL : RetryPolicy.backOff(failures));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -125,7 +125,7 @@ final class Takeover implements Runnable {
       failure = "";
     } catch (RuntimeException e) {
       failures++;
-      if (Retries.persistent(e, failures)) {
+      if (RetryPolicy.persistent(e, failures)) {
         failure = MigrationContext.describe(e);
         LOG.atWarn()
             .addKeyValue("nodewright", name)

@@ -2,9 +2,9 @@ package io.nodewright.operator.notifications;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.metrics.DeliveryMetrics;
@@ -90,7 +90,7 @@ public final class Notifier {
     } catch (KubernetesClientException e) {
       (storeFailed ? LOG.atDebug() : LOG.atWarn())
           .addKeyValue("configmap", OutboxStore.NAME)
-          .addKeyValue("error", Failure.of(e).message())
+          .addKeyValue("error", RequestFailure.of(e).message())
           .log("failed to store notifications; retrying");
       receivers.keySet().forEach(name -> metrics.countNotification(name, Outcome.FAILED));
       storeFailed = true;
@@ -141,7 +141,7 @@ public final class Notifier {
     return receiver != null && !receiver.finished(notification);
   }
 
-  private void reportDropped(Outbox.Queued queued) {
+  private void reportDropped(Outbox.QueuedNotification queued) {
     for (String name : queued.receivers()) {
       metrics.countNotification(name, Outcome.DROPPED);
       LOG.atWarn()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// @param reported keyed by the NodeWright's UID
 /// @param queue oldest first
-record Outbox(Map<String, Reported> reported, List<Queued> queue) {
+record Outbox(Map<String, ReportedState> reported, List<QueuedNotification> queue) {
   /// How long delivery is attempted.
   static final Duration RETENTION = Duration.ofHours(6);
 
@@ -29,18 +29,18 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
   }
 
   /// The milestones and problems of one NodeWright that have already been reported.
-  record Reported(List<String> milestones, Map<String, Instant> problems) {
-    static final Reported NOTHING = new Reported(List.of(), Map.of());
+  record ReportedState(List<String> milestones, Map<String, Instant> problems) {
+    static final ReportedState NOTHING = new ReportedState(List.of(), Map.of());
 
-    Reported {
+    ReportedState {
       milestones = List.copyOf(milestones);
       problems = Map.copyOf(problems);
     }
   }
 
   /// A notification, and the receivers that still need it.
-  record Queued(Notification notification, List<String> receivers) {
-    Queued {
+  record QueuedNotification(Notification notification, List<String> receivers) {
+    QueuedNotification {
       receivers = List.copyOf(receivers);
     }
   }
@@ -54,27 +54,27 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
   /// Queues notifications for new milestones and problems, and drops the state of deleted
   /// NodeWrights.
   Outbox observe(List<ObservedRollout> rollouts, List<String> receivers, Instant now) {
-    Map<String, Reported> next = new TreeMap<>();
-    List<Queued> queued = new ArrayList<>(queue);
+    Map<String, ReportedState> next = new TreeMap<>();
+    List<QueuedNotification> queued = new ArrayList<>(queue);
     for (ObservedRollout rollout : rollouts) {
-      Reported known = reported.getOrDefault(rollout.uid(), Reported.NOTHING);
-      Milestones milestones = new Milestones(rollout, known.milestones(), now);
-      Problems problems = new Problems(rollout, known.problems(), now);
-      next.put(rollout.uid(), new Reported(milestones.remembered(), problems.remembered()));
+      ReportedState known = reported.getOrDefault(rollout.uid(), ReportedState.NOTHING);
+      MilestoneDetector milestones = new MilestoneDetector(rollout, known.milestones(), now);
+      ProblemDetector problems = new ProblemDetector(rollout, known.problems(), now);
+      next.put(rollout.uid(), new ReportedState(milestones.remembered(), problems.remembered()));
       Stream.concat(milestones.due().stream(), problems.due().stream())
-          .forEach(each -> queued.add(new Queued(each, receivers)));
+          .forEach(each -> queued.add(new QueuedNotification(each, receivers)));
     }
     return new Outbox(next, queued);
   }
 
   /// Keeps a queued notification only for the receivers for which `needed` returns true.
   Outbox retain(BiPredicate<String, Notification> needed) {
-    List<Queued> kept = new ArrayList<>();
-    for (Queued each : queue) {
+    List<QueuedNotification> kept = new ArrayList<>();
+    for (QueuedNotification each : queue) {
       List<String> receivers =
           each.receivers().stream().filter(name -> needed.test(name, each.notification())).toList();
       if (!receivers.isEmpty()) {
-        kept.add(new Queued(each.notification(), receivers));
+        kept.add(new QueuedNotification(each.notification(), receivers));
       }
     }
     return new Outbox(reported, kept);
@@ -82,7 +82,8 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
 
   /// Drops notifications older than [#RETENTION], then the oldest ones beyond [#MAX_QUEUED].
   Outbox bounded(Instant now) {
-    List<Queued> recent = retain((_, each) -> each.time().plus(RETENTION).isAfter(now)).queue();
+    List<QueuedNotification> recent =
+        retain((_, each) -> each.time().plus(RETENTION).isAfter(now)).queue();
     return new Outbox(
         reported, recent.subList(Math.max(0, recent.size() - MAX_QUEUED), recent.size()));
   }
@@ -90,7 +91,7 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
   List<Notification> pending(String receiver) {
     return queue.stream()
         .filter(each -> each.receivers().contains(receiver))
-        .map(Queued::notification)
+        .map(QueuedNotification::notification)
         .toList();
   }
 }

@@ -181,7 +181,8 @@ class NotifierTest {
     server.createContext("/hidden", HttpExchange::close);
     Files.writeString(secrets.resolve("url"), url.replace("HOST", address()));
     Notification notification =
-        new Milestones(rollout.observed().getFirst(), List.of(), rollout.now).due().getFirst();
+        new MilestoneDetector(rollout.observed().getFirst(), List.of(), rollout.now)
+            .due().getFirst();
     String error =
         new Webhook(secrets, NotificationSettings.Format.SLACK, "").post(notification).error();
     assertTrue(error.contains(problem) && !error.contains("hidden"), error);

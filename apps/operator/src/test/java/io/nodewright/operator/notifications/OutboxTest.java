@@ -184,11 +184,11 @@ class OutboxTest {
   void aFullQueueKeepsTheNewestAndFitsInAConfigMap() {
     String huge = "\"".repeat(10_000);
     var content = new Notification.Content(Notification.Type.STALLED, "StageFailed", huge, huge);
-    List<Outbox.Queued> queue =
+    List<Outbox.QueuedNotification> queue =
         IntStream.range(0, 150)
             .mapToObj(
                 i ->
-                    new Outbox.Queued(
+                    new Outbox.QueuedNotification(
                         new Notification("id" + i, rollout.now, "tuning", 1, content),
                         Collections.nCopies(8, "a".repeat(253))))
             .toList();

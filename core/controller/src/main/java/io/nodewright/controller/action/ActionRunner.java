@@ -1,7 +1,7 @@
 package io.nodewright.controller.action;
 
 import io.nodewright.api.seen.Enqueuer;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.action.Action;
@@ -194,12 +194,12 @@ public final class ActionRunner {
             .log("{} was deferred", action.getClass().getSimpleName());
         yield resetBackOff(target);
       }
-      case ActionSequence.Result.Failed(Action action, Failure failure) -> {
-        boolean unusual = failure.kind() == Failure.Kind.REFUSED;
+      case ActionSequence.Result.Failed(Action action, RequestFailure failure) -> {
+        boolean unusual = failure.kind() == RequestFailure.Kind.REFUSED;
         log(unusual ? LOG.atWarn() : LOG.atDebug(), target, nodeWright)
             .addKeyValue("error", failure.message())
             .log("{} was {}", action.getClass().getSimpleName(), unusual ? "refused" : "dropped");
-        yield failure.kind() == Failure.Kind.NOT_LEADING
+        yield failure.kind() == RequestFailure.Kind.NOT_LEADING
             ? Duration.ZERO
             : backOff(target, failure.mayBeOverload());
       }

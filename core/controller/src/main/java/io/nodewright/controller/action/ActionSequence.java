@@ -1,8 +1,8 @@
 package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.NotLeaderException;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.action.Action;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class ActionSequence {
     boolean changed = false;
     for (Action action : actions) {
       if (stopping.getAsBoolean()) {
-        return new Result.Failed(action, Failure.NOT_LEADING);
+        return new Result.Failed(action, RequestFailure.NOT_LEADING);
       }
       Result result = performWithRetries(action, context);
       switch (result) {
@@ -63,7 +63,7 @@ final class ActionSequence {
   private Result performWithRetries(Action action, SequenceContext context)
       throws InterruptedException {
     for (int tries = 1; ; tries++) {
-      Failure failure;
+      RequestFailure failure;
       boolean limited = performer.sendsAtOnce(action);
       if (limited) {
         limiter.acquire(priority);
@@ -74,15 +74,15 @@ final class ActionSequence {
           case Outcome.Deferred(String why) -> new Result.Deferred(action, why);
         };
       } catch (NotLeaderException e) {
-        failure = Failure.NOT_LEADING;
+        failure = RequestFailure.NOT_LEADING;
       } catch (KubernetesClientException e) {
-        failure = Failure.of(e);
+        failure = RequestFailure.of(e);
       } finally {
         if (limited) {
           limiter.release();
         }
       }
-      if (failure.kind() != Failure.Kind.BUSY || tries == MAX_ATTEMPTS) {
+      if (failure.kind() != RequestFailure.Kind.BUSY || tries == MAX_ATTEMPTS) {
         return new Result.Failed(action, failure);
       }
       scheduler.sleep(longer(failure.retryAfter(), backOff(tries)));
@@ -102,7 +102,7 @@ final class ActionSequence {
         performer.reread(failed.action());
         return;
       } catch (KubernetesClientException e) {
-        if (Failure.of(e).kind() == Failure.Kind.REFUSED) {
+        if (RequestFailure.of(e).kind() == RequestFailure.Kind.REFUSED) {
           return; // a forbidden read will not succeed by retrying
         }
       } finally {
@@ -129,6 +129,6 @@ final class ActionSequence {
     /// An action cannot proceed yet. The reason appears in the next snapshot.
     record Deferred(Action action, String why) implements Result {}
 
-    record Failed(Action action, Failure failure) implements Result {}
+    record Failed(Action action, RequestFailure failure) implements Result {}
   }
 }

@@ -11,9 +11,9 @@ import io.nodewright.api.job.OurConfigMaps;
 import io.nodewright.api.job.Owner;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.Stage;
@@ -52,7 +52,7 @@ final class ConfigMapWrites {
       return switch (CreateFailure.of(e)) {
         case EXISTS -> existing(owner, wanted, claim, object, e);
         case REFUSED -> {
-          String message = Failure.of(e).message();
+          String message = RequestFailure.of(e).message();
           refusals.record(claim, Refusal.Kind.REJECTED, object, message);
           yield new Outcome.Deferred(message);
         }
@@ -93,8 +93,8 @@ final class ConfigMapWrites {
       refusals.clear(claim);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
-      Failure failure = Failure.of(e);
-      if (failure.kind() != Failure.Kind.REFUSED) {
+      RequestFailure failure = RequestFailure.of(e);
+      if (failure.kind() != RequestFailure.Kind.REFUSED) {
         throw e;
       }
       refusals.record(claim, Refusal.Kind.REJECTED, "ConfigMap " + seen.name(), failure.message());

@@ -15,10 +15,10 @@ import io.nodewright.api.job.Owner;
 import io.nodewright.api.job.StageJobs;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.JobReads;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.action.InterruptJob;
@@ -80,7 +80,7 @@ final class JobWrites {
       return switch (CreateFailure.of(e)) {
         case EXISTS -> existing(key, nodeWrightUid, wanted, e);
         case REFUSED -> {
-          String message = Failure.of(e).message();
+          String message = RequestFailure.of(e).message();
           refusals.record(key, Refusal.Kind.REJECTED, object(wanted), message);
           yield new Outcome.Deferred(message);
         }

@@ -13,9 +13,9 @@ import io.nodewright.api.job.Owner;
 import io.nodewright.api.node.SeenRecords;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -58,8 +58,8 @@ final class NodeMetadataWrites {
       }
       return create(action.owner(), wanted, context);
     } catch (KubernetesClientException e) {
-      Failure failure = Failure.of(e);
-      if (failure.kind() != Failure.Kind.REFUSED) {
+      RequestFailure failure = RequestFailure.of(e);
+      if (failure.kind() != RequestFailure.Kind.REFUSED) {
         throw e;
       }
       return refused(context, Refusal.Kind.REJECTED, wanted, failure.message());
@@ -92,7 +92,7 @@ final class NodeMetadataWrites {
               api.patch(Ref.configMap(namespace, known.name()), PatchType.JSON_MERGE, body));
       return true;
     } catch (KubernetesClientException e) {
-      if (Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
+      if (RequestFailure.of(e).kind() != RequestFailure.Kind.PRECONDITION) {
         throw e;
       }
       caches.metadata().markDeleted(known.name(), known.uid());
@@ -107,7 +107,8 @@ final class NodeMetadataWrites {
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {
         case EXISTS -> existing(nodeWright, wanted, context, e);
-        case REFUSED -> refused(context, Refusal.Kind.REJECTED, wanted, Failure.of(e).message());
+        case REFUSED ->
+            refused(context, Refusal.Kind.REJECTED, wanted, RequestFailure.of(e).message());
         case OTHER -> throw e;
       };
     }

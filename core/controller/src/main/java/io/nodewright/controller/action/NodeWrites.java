@@ -10,9 +10,9 @@ import io.nodewright.api.node.NodePatches;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.node.TaintPatches;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
@@ -85,8 +85,8 @@ final class NodeWrites {
           context);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
-      Failure failure = Failure.of(e);
-      if (failure.kind() == Failure.Kind.REFUSED) {
+      RequestFailure failure = RequestFailure.of(e);
+      if (failure.kind() == RequestFailure.Kind.REFUSED) {
         events.record(
             EventType.TAINT_FAILED.event(
                 new Action.Subject.OfNode(action.seen().name(), action.seen().uid()),
@@ -110,7 +110,8 @@ final class NodeWrites {
     try {
       response = send(seen, patch);
     } catch (KubernetesClientException e) {
-      if (e.getCode() != UNPROCESSABLE || Failure.of(e).kind() != Failure.Kind.PRECONDITION) {
+      if (e.getCode() != UNPROCESSABLE
+          || RequestFailure.of(e).kind() != RequestFailure.Kind.PRECONDITION) {
         throw e;
       }
       // A JSON Patch `test` failed: either our keys changed, or the node has no annotations map. In

@@ -6,10 +6,10 @@ import io.nodewright.api.pod.Evictions;
 import io.nodewright.api.pod.PodViews;
 import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.controller.cache.PodCaches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
@@ -114,7 +114,7 @@ final class PodWrites {
           new Refused(target.pod(), target.nodeWright().name(), budget.get(), clock.instant()));
       return Outcome.DONE;
     }
-    String message = Failure.of(e).message();
+    String message = RequestFailure.of(e).message();
     LOG.atWarn()
         .addKeyValue("nodewright", target.nodeWright().name())
         .addKeyValue("node", target.node().name())

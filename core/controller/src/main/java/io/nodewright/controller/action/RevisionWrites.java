@@ -9,9 +9,9 @@ import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionView;
@@ -57,7 +57,7 @@ final class RevisionWrites {
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {
         case EXISTS -> existing(action, api.get(ref(name)).orElseThrow(() -> e));
-        case REFUSED -> refused(owner.name(), name, Failure.of(e).message());
+        case REFUSED -> refused(owner.name(), name, RequestFailure.of(e).message());
         case OTHER -> throw e;
       };
     }
@@ -109,10 +109,10 @@ final class RevisionWrites {
     try {
       return write.get();
     } catch (KubernetesClientException e) {
-      if (Failure.of(e).kind() != Failure.Kind.REFUSED) {
+      if (RequestFailure.of(e).kind() != RequestFailure.Kind.REFUSED) {
         throw e;
       }
-      return refused(seen.nodeWright(), seen.name(), Failure.of(e).message());
+      return refused(seen.nodeWright(), seen.name(), RequestFailure.of(e).message());
     }
   }
 

@@ -6,10 +6,10 @@ import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.seen.Origin;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.names.ByName;
@@ -112,7 +112,8 @@ public final class MaintenancePolicyCache {
       if (e.getCode() != FORBIDDEN && e.getCode() != NOT_FOUND) {
         throw e;
       }
-      unreadable = e.getCode() == FORBIDDEN ? known(Failure.of(e).message()) : ByName.empty();
+      unreadable =
+          e.getCode() == FORBIDDEN ? known(RequestFailure.of(e).message()) : ByName.empty();
       if (!synced() || !unreadable.keySet().equals(before.keySet())) {
         warn(e);
       }
@@ -149,7 +150,7 @@ public final class MaintenancePolicyCache {
 
   private void warn(KubernetesClientException e) {
     LOG.atWarn()
-        .addKeyValue("error", Failure.of(e).message())
+        .addKeyValue("error", RequestFailure.of(e).message())
         .log(
             unreadable.isEmpty()
                 ? "MaintenancePolicies cannot be listed and are not enforced; run helm upgrade to install their CRD and RBAC rules"

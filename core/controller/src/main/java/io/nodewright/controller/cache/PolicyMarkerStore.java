@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.api.maintenance.PolicyMarkerConfigMaps;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Query;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import java.util.Set;
 import java.util.SortedMap;
@@ -49,9 +49,9 @@ final class PolicyMarkerStore {
       if (e.getCode() == ALREADY_EXISTS) {
         marked.add(policy.uid());
       } else {
-        (Failure.of(e).kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
+        (RequestFailure.of(e).kind() == RequestFailure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
             .addKeyValue("maintenancepolicy", policy.name())
-            .addKeyValue("error", Failure.of(e).message())
+            .addKeyValue("error", RequestFailure.of(e).message())
             .log("failed to create the ConfigMap that records the MaintenancePolicy; retrying");
       }
     }

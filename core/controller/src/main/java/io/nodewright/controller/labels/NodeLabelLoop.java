@@ -8,11 +8,11 @@ import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.LabelPatches;
 import io.nodewright.api.pod.OperatorPodViews;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.labels.NodeLabels;
@@ -163,8 +163,8 @@ public final class NodeLabelLoop {
       written.run();
       return true;
     } catch (KubernetesClientException e) {
-      Failure failure = Failure.of(e);
-      boolean denied = failure.kind() == Failure.Kind.REFUSED;
+      RequestFailure failure = RequestFailure.of(e);
+      boolean denied = failure.kind() == RequestFailure.Kind.REFUSED;
       (denied ? LOG.atWarn() : LOG.atDebug())
           .addKeyValue("node", name)
           .addKeyValue("error", failure.message())

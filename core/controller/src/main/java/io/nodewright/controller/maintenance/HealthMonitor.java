@@ -7,10 +7,10 @@ import io.nodewright.api.node.JsonPatch;
 import io.nodewright.api.node.NodePatches;
 import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.drain.CordonFacts;
 import io.nodewright.engine.maintenance.HealthFacts;
@@ -123,8 +123,8 @@ public final class HealthMonitor {
       return true;
     } catch (KubernetesClientException e) {
 
-      Failure failure = Failure.of(e);
-      (failure.kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
+      RequestFailure failure = RequestFailure.of(e);
+      (failure.kind() == RequestFailure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
           .addKeyValue("node", seen.name())
           .addKeyValue("error", failure.message())
           .log("failed to record the result of the node's health checks; it keeps its slot");

@@ -2,8 +2,8 @@ package io.nodewright.controller.maintenance;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.MaintenancePolicyCache;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.NotLeaderException;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.Decision;
@@ -194,13 +194,13 @@ public final class MaintenanceLoop {
       policies.writeStatus(update);
       PolicyEvents.between(before, update, scheduler.instant()).forEach(events::record);
     } catch (KubernetesClientException e) {
-      Failure failure = Failure.of(e);
-      (failure.kind() == Failure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
+      RequestFailure failure = RequestFailure.of(e);
+      (failure.kind() == RequestFailure.Kind.REFUSED ? LOG.atWarn() : LOG.atDebug())
           .addKeyValue("maintenancepolicy", update.name())
           .addKeyValue("error", failure.message())
           .log("failed to update the MaintenancePolicy's status; its nodes wait");
       policies.refresh(update);
-      if (failure.kind() != Failure.Kind.PRECONDITION) {
+      if (failure.kind() != RequestFailure.Kind.PRECONDITION) {
         scheduler.sleep(scheduler.jitter(BACK_OFF));
       }
       wake();

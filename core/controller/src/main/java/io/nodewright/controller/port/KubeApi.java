@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 
 /// The Kubernetes API. Every method but [#watch] blocks, so never call one while holding a lock.
 ///
-/// A failed request throws fabric8's `KubernetesClientException`, which [Failure] classifies. A
-/// write first calls [WriteFence#check].
+/// A failed request throws fabric8's `KubernetesClientException`, which [RequestFailure]
+/// classifies. A write first calls [WriteFence#check].
 public interface KubeApi {
   /// Objects per page of a list: at most a few megabytes of nodes.
   long PAGE_SIZE = 500;

@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.Utf8;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.TokenBucket;
 import io.nodewright.engine.action.Action;
@@ -117,14 +117,14 @@ public final class EventWriter {
       api.create(toKubernetesEvent(event, instance, unique.getAsLong()));
       repeats.recorded(event);
     } catch (NotLeaderException e) {
-      failed(event, Failure.NOT_LEADING);
+      failed(event, RequestFailure.NOT_LEADING);
     } catch (KubernetesClientException e) {
-      failed(event, Failure.of(e));
+      failed(event, RequestFailure.of(e));
     }
   }
 
   /// Retries a warning event after a transient failure. Any other failure is only logged.
-  private void failed(Action.Event event, Failure failure) throws InterruptedException {
+  private void failed(Action.Event event, RequestFailure failure) throws InterruptedException {
     if (event.warning() && failure.mayBeOverload()) {
       queue.add(event);
       scheduler.sleep(scheduler.jitter(RETRY));

@@ -6,10 +6,10 @@ import io.nodewright.api.resource.NodeWrightPatches;
 import io.nodewright.api.resource.Statuses;
 import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.Ref;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
@@ -133,8 +133,8 @@ public final class StatusWriter {
           .log("skipping status update: not the leader");
       finishWrite(nodeWright, true);
     } catch (KubernetesClientException e) {
-      Failure failure = Failure.of(e);
-      if (failure.kind() == Failure.Kind.REFUSED) {
+      RequestFailure failure = RequestFailure.of(e);
+      if (failure.kind() == RequestFailure.Kind.REFUSED) {
         refused(nodeWright, failure.message());
         finishWrite(nodeWright, true);
         return;
@@ -143,7 +143,7 @@ public final class StatusWriter {
           .addKeyValue("nodewright", nodeWright)
           .addKeyValue("error", failure.message())
           .log("failed to update status");
-      if (failure.kind() != Failure.Kind.PRECONDITION) {
+      if (failure.kind() != RequestFailure.Kind.PRECONDITION) {
         late(nodeWright, failure.message());
       }
       scheduler.after(PAUSE, () -> readAgain(latest.seen));

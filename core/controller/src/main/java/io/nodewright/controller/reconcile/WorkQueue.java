@@ -23,11 +23,12 @@ public final class WorkQueue implements Enqueuer {
   private final NavigableSet<String> waiting = new ConcurrentSkipListSet<>();
   private final AtomicBoolean allWaiting = new AtomicBoolean();
   private final AtomicBoolean scheduled = new AtomicBoolean();
-  private volatile Target target = new Target(Set::of, _ -> {}, Runnable::run);
+  private volatile ConnectedLoop target = new ConnectedLoop(Set::of, _ -> {}, Runnable::run);
 
   private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
 
-  private record Target(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
+  private record ConnectedLoop(
+      Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
 
   WorkQueue(ReconcileThrottle throttle, Scheduler scheduler, Watchdog watchdog) {
     this.throttle = throttle;
@@ -47,7 +48,7 @@ public final class WorkQueue implements Enqueuer {
   ///
   /// @param enqueue requests a reconcile of one NodeWright
   public void connect(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {
-    target = new Target(names, enqueue, executor);
+    target = new ConnectedLoop(names, enqueue, executor);
   }
 
   /// Runs `listener` in every round, even one without NodeWrights.

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.TestSchedulers;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.SystemScheduler;
 import io.nodewright.controller.port.WriteFence;
 import java.io.IOException;
@@ -37,7 +37,7 @@ class ActionSequenceTest {
 
     ActionSequence.Result result = run("record", "metadata", "job");
 
-    assertEquals(Failure.Kind.PRECONDITION, failureOf(result).kind());
+    assertEquals(RequestFailure.Kind.PRECONDITION, failureOf(result).kind());
     assertEquals(List.of("record", "metadata", "read metadata"), cluster.calls());
     assertEquals(List.of(), sleeps);
   }
@@ -76,7 +76,7 @@ class ActionSequenceTest {
   void aServerThatStaysBusyEndsTheSequence() throws InterruptedException {
     cluster.answers("record", failing(503, "down"));
 
-    assertEquals(Failure.Kind.BUSY, failureOf(run("record", "job")).kind());
+    assertEquals(RequestFailure.Kind.BUSY, failureOf(run("record", "job")).kind());
     assertEquals(0, Stream.of("job").filter(cluster.calls()::contains).count());
     assertEquals("read record", cluster.calls().getLast());
   }
@@ -86,7 +86,7 @@ class ActionSequenceTest {
     cluster.answers("record", unanswered());
     cluster.rereadsOf("record", unanswered(), failing(503, "starting"), () -> Outcome.DONE);
 
-    assertEquals(Failure.Kind.UNANSWERED, failureOf(run("record", "job")).kind());
+    assertEquals(RequestFailure.Kind.UNANSWERED, failureOf(run("record", "job")).kind());
     assertEquals(List.of("record", "read record", "read record", "read record"), cluster.calls());
   }
 
@@ -94,9 +94,10 @@ class ActionSequenceTest {
   void aRejectionIsNeitherRetriedNorReread() throws InterruptedException {
     cluster.answers("record", failing(403, "forbidden"));
 
-    Failure failure = failureOf(run("record", "job"));
+    RequestFailure failure = failureOf(run("record", "job"));
 
-    assertEquals(new Failure(Failure.Kind.REFUSED, "forbidden", Duration.ZERO), failure);
+    assertEquals(
+        new RequestFailure(RequestFailure.Kind.REFUSED, "forbidden", Duration.ZERO), failure);
     assertEquals(List.of("record"), cluster.calls());
   }
 
@@ -109,7 +110,7 @@ class ActionSequenceTest {
           return Outcome.DONE;
         });
 
-    assertEquals(Failure.Kind.NOT_LEADING, failureOf(run("record", "job")).kind());
+    assertEquals(RequestFailure.Kind.NOT_LEADING, failureOf(run("record", "job")).kind());
     assertEquals(List.of("record"), cluster.calls());
   }
 
@@ -146,7 +147,7 @@ class ActionSequenceTest {
         .run();
   }
 
-  private static Failure failureOf(ActionSequence.Result result) {
+  private static RequestFailure failureOf(ActionSequence.Result result) {
     return assertInstanceOf(ActionSequence.Result.Failed.class, result).failure();
   }
 

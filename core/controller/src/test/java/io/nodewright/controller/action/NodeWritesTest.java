@@ -13,7 +13,7 @@ import io.nodewright.controller.FakeKubeApi;
 import io.nodewright.controller.TestSchedulers;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.TestCaches;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.rollout.Taint;
@@ -103,7 +103,7 @@ class NodeWritesTest {
     caches.nodes().putResponse(node("n1"));
 
     var failed = assertThrows(KubernetesClientException.class, this::taint);
-    assertEquals(Failure.Kind.PRECONDITION, Failure.of(failed).kind());
+    assertEquals(RequestFailure.Kind.PRECONDITION, RequestFailure.of(failed).kind());
     assertEquals(1, patches());
 
     writes.reread(TestActions.aNode("n1"));

@@ -19,7 +19,7 @@ class TrimmedCacheTest {
   private final List<String> notifications = new ArrayList<>();
   private final TrimmedCache<ConfigMap, String> cache =
       new TrimmedCache<>(
-          new StringViewKind(),
+          new StringViewMapper(),
           new TrimmedCache.Listener<>() {
             @Override
             public void changed(ViewChange<String> change, Origin origin) {
@@ -285,7 +285,7 @@ class TrimmedCacheTest {
 
   /// Maps a ConfigMap to its `word` value, and skips it if that is empty. The special value `held`
   /// marks an entry that the cache may drop only after a live read.
-  private static final class StringViewKind implements ViewMapper<ConfigMap, String> {
+  private static final class StringViewMapper implements ViewMapper<ConfigMap, String> {
     @Override
     public ConfigMap empty() {
       return new ConfigMap();

@@ -108,8 +108,9 @@ public final class Estimator {
     double[] seconds = new double[trials];
     int[] windows = new int[trials];
     for (int i = 0; i < trials; i++) {
-      Trial trial =
-          new Trial(work, new RunDurations(runs, work.running(), random), runs.drainShare());
+      MonteCarloTrial trial =
+          new MonteCarloTrial(
+              work, new RunDurations(runs, work.running(), random), runs.drainShare());
       seconds[i] = trial.run();
       windows[i] = trial.windowsUsed();
       if (Double.isInfinite(seconds[i])) {

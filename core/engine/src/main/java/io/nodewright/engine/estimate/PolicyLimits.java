@@ -25,11 +25,11 @@ final class PolicyLimits {
 
   /// Caches the periods by start time, because all trials need the same ones and evaluating a
   /// schedule is slow.
-  private final NavigableMap<Double, Period> periods = new TreeMap<>();
+  private final NavigableMap<Double, WindowPeriod> periods = new TreeMap<>();
 
   /// A period during which a maintenance window is open, or all are closed. `until` may be
   /// infinite.
-  record Period(boolean open, double until) {}
+  record WindowPeriod(boolean open, double until) {}
 
   PolicyLimits(
       MaintenancePolicyView policy, FleetSnapshot snapshot, String nodeWright, Instant now) {
@@ -102,20 +102,20 @@ final class PolicyLimits {
     return !policy.override().ignoreLimits() || time >= seconds(policy.override().until());
   }
 
-  Period periodAt(double time) {
+  WindowPeriod periodAt(double time) {
     if (spec().windows().isEmpty()) {
-      return new Period(true, Double.POSITIVE_INFINITY);
+      return new WindowPeriod(true, Double.POSITIVE_INFINITY);
     }
     if (time < seconds(policy.override().until())) {
-      return new Period(true, seconds(policy.override().until()));
+      return new WindowPeriod(true, seconds(policy.override().until()));
     }
-    Map.Entry<Double, Period> known = periods.floorEntry(time);
+    Map.Entry<Double, WindowPeriod> known = periods.floorEntry(time);
     if (known != null && time < known.getValue().until()) {
       return known.getValue();
     }
     Window.State state =
         Window.stateOf(spec().windows(), Instant.ofEpochSecond(now.getEpochSecond() + (long) time));
-    Period period = new Period(state.open(), seconds(state.until()));
+    WindowPeriod period = new WindowPeriod(state.open(), seconds(state.until()));
     periods.put(time, period);
     return period;
   }

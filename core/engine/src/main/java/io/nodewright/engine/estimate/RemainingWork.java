@@ -57,24 +57,24 @@ final class RemainingWork {
   private final boolean disruptive;
   private final List<PolicyLimits> policies;
   private final List<Compartment> compartments = new ArrayList<>();
-  private final List<Running> running = new ArrayList<>();
-  private final List<Waiting> waiting = new ArrayList<>();
+  private final List<RunningNode> running = new ArrayList<>();
+  private final List<WaitingNodes> waiting = new ArrayList<>();
 
   /// @param batchLeft how many nodes of the current batch have not started
   record Compartment(CompartmentSpec spec, int population, BatchState batch, int batchLeft) {}
 
   /// A MaintenancePolicy slot that a node needs. `policy` is an index into [#policies].
-  record Claim(int policy, MaintenanceSlot.Location location) {}
+  record SlotClaim(int policy, MaintenanceSlot.Location location) {}
 
   /// The compartment and policy slots that determine when a node may start. `compartment` is an
   /// index into [#compartments].
-  record Limits(int compartment, List<Claim> claims) {}
+  record NodeLimits(int compartment, List<SlotClaim> claims) {}
 
   /// @param elapsed the seconds that the node has been in progress so far
-  record Running(Limits limits, double elapsed, boolean draining) {}
+  record RunningNode(NodeLimits limits, double elapsed, boolean draining) {}
 
   /// @param together how many of these nodes must start at the same time because of `groupBy`
-  record Waiting(Limits limits, int nodes, int together) {}
+  record WaitingNodes(NodeLimits limits, int nodes, int together) {}
 
   RemainingWork(FleetSnapshot snapshot, NodeWrightView view, List<Verdict> waits, Instant now) {
     this.snapshot = snapshot;
@@ -128,11 +128,11 @@ final class RemainingWork {
     return compartments;
   }
 
-  List<Running> running() {
+  List<RunningNode> running() {
     return running;
   }
 
-  List<Waiting> waiting() {
+  List<WaitingNodes> waiting() {
     return waiting;
   }
 
@@ -246,8 +246,8 @@ final class RemainingWork {
       if (history(node).last().running()
           && (record.cordons() || hasStatus(node, Status.IN_PROGRESS))) {
         running.add(
-            new Running(
-                new Limits(compartments.size(), claims(node)),
+            new RunningNode(
+                new NodeLimits(compartments.size(), claims(node)),
                 elapsed(node),
                 !record.rollout().value().disrupting() && record.cordons()));
       } else {
@@ -266,17 +266,17 @@ final class RemainingWork {
     SortedMap<String, Integer> groupSizes = new TreeMap<>();
     nodes.forEach(node -> groupSizes.merge(group(node), 1, Integer::sum));
     groupSizes.remove("");
-    SortedMap<String, Waiting> alike = new TreeMap<>();
+    SortedMap<String, WaitingNodes> alike = new TreeMap<>();
     for (NodeView node : nodes) {
-      Waiting one =
-          new Waiting(
-              new Limits(compartments.size(), claims(node)),
+      WaitingNodes one =
+          new WaitingNodes(
+              new NodeLimits(compartments.size(), claims(node)),
               1,
               groupSizes.getOrDefault(group(node), 1));
       alike.merge(
           one.toString(),
           one,
-          (some, _) -> new Waiting(one.limits(), some.nodes() + 1, one.together()));
+          (some, _) -> new WaitingNodes(one.limits(), some.nodes() + 1, one.together()));
     }
     waiting.addAll(alike.values());
   }
@@ -285,11 +285,13 @@ final class RemainingWork {
     return node.labels().getOrDefault(scheduling().groupBy(), "");
   }
 
-  private List<Claim> claims(NodeView node) {
+  private List<SlotClaim> claims(NodeView node) {
     return IntStream.range(0, policies.size())
         .filter(i -> policies.get(i).selects(node))
         .mapToObj(
-            i -> new Claim(i, MaintenanceSlot.Location.of(policies.get(i).spec(), node.labels())))
+            i ->
+                new SlotClaim(
+                    i, MaintenanceSlot.Location.of(policies.get(i).spec(), node.labels())))
         .toList();
   }
 

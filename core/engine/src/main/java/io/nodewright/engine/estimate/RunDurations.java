@@ -36,7 +36,7 @@ final class RunDurations {
   private double spread;
   private double stretch;
 
-  RunDurations(RecordedRuns runs, List<RemainingWork.Running> running, DoubleSupplier random) {
+  RunDurations(RecordedRuns runs, List<RemainingWork.RunningNode> running, DoubleSupplier random) {
     this.random = random;
     otherDeviations =
         centered(runs.otherSeconds().stream().mapToDouble(StrictMath::log).toArray()).toArray();

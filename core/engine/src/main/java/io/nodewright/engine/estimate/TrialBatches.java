@@ -6,7 +6,7 @@ import io.nodewright.engine.rollout.CompartmentSpec;
 import io.nodewright.engine.rollout.Scheduling;
 import java.util.Collections;
 
-/// The batches of one compartment during a [Trial], in which every batch succeeds.
+/// The batches of one compartment during a [MonteCarloTrial], in which every batch succeeds.
 final class TrialBatches {
   private final RemainingWork.Compartment compartment;
   private final Scheduling scheduling;

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Counts the nodes that occupy one MaintenancePolicy's slots during a [Trial].
+/// Counts the nodes that occupy one MaintenancePolicy's slots during a [MonteCarloTrial].
 final class TrialSlots {
   private final PolicyLimits policy;
   private final SortedMap<String, Integer> byDomain = new TreeMap<>();

@@ -60,7 +60,7 @@ final class BenchCluster implements AutoCloseable {
   /// Starts measuring, and returns a task that records the wall time and CPU used since.
   ///
   /// @param others the PIDs of processes to measure besides the cluster's, keyed by name
-  Runnable startMeasuring(Map<String, Long> others, Results.Column results) {
+  Runnable startMeasuring(Map<String, Long> others, ResultTable.Column results) {
     Map<String, Long> pids = new LinkedHashMap<>(others);
     pids.putAll(sandbox.controlPlane().processes());
     pids.put("kubelets and benchmark", ProcessHandle.current().pid());

@@ -21,7 +21,7 @@ record ClusterPopulator(KubernetesClient client) {
   }
 
   void create(Scenario scenario) {
-    List<Double> drainTimes = LongTail.of(scenario.nodes).seconds();
+    List<Double> drainTimes = LongTailDrains.of(scenario.nodes).seconds();
     IntStream.range(0, scenario.nodes)
         .boxed()
         .gather(Gatherers.mapConcurrent(CONCURRENCY, this::describe))
@@ -85,7 +85,7 @@ record ClusterPopulator(KubernetesClient client) {
           terminationGracePeriodSeconds: %d
           containers: [{name: app, image: nodewright.local/workload}]
         """
-                .formatted(name, secondsToEnd, node, LongTail.MAX_SECONDS))
+                .formatted(name, secondsToEnd, node, LongTailDrains.MAX_SECONDS))
         .create();
   }
 }

@@ -13,7 +13,7 @@ record IdleRun(BenchCluster cluster, OperatorProcess operator, Runnable scrape) 
   private static final Duration IDLE = Duration.ofMinutes(6);
   private static final Duration AFTER_RESTART = Duration.ofMinutes(1);
 
-  void measure(Results.Column results) throws IOException, InterruptedException {
+  void measure(ResultTable.Column results) throws IOException, InterruptedException {
     System.err.printf("measuring the idle operator for %d minutes%n", IDLE.toMinutes());
     Thread.sleep(SETTLE);
     double cpu = BenchCluster.cpuSeconds(operator.pid());

@@ -60,7 +60,7 @@ final class JobsOnlyBaseline implements ResourceEventHandler<Job> {
     return jobs;
   }
 
-  void measure(Scenario scenario, Results.Column results) {
+  void measure(Scenario scenario, ResultTable.Column results) {
     if (templates.size() != scenario.stagesPerNode()) {
       throw new IllegalStateException(
           "cannot measure the floor: the Jobs of " + TEMPLATE_NODE + " have expired");

@@ -30,10 +30,10 @@ final class OperatorRun {
 
   private final BenchCluster cluster;
   private final Scenario scenario;
-  private final Results.Column results;
+  private final ResultTable.Column results;
   private final int memoryLimit;
 
-  OperatorRun(BenchCluster cluster, Scenario scenario, Results.Column results) {
+  OperatorRun(BenchCluster cluster, Scenario scenario, ResultTable.Column results) {
     this.cluster = cluster;
     this.scenario = scenario;
     this.results = results;
@@ -60,7 +60,8 @@ final class OperatorRun {
       if (scenario.longTail) {
         results.put(
             "ideal schedule (s)",
-            LongTail.of(scenario.nodes).idealSeconds(scenario.batchSize(), scenario.stagesPerNode()));
+            LongTailDrains.of(scenario.nodes)
+                .idealSeconds(scenario.batchSize(), scenario.stagesPerNode()));
       }
       results.put("peak resident memory (MiB)", (double) peakMemory(operator));
       results.put("memory limit (MiB)", memoryLimit);
@@ -99,7 +100,7 @@ final class OperatorRun {
   private StatusStaleness awaitCompletion(
       OperatorBuild build, OperatorProcess operator, String token)
       throws IOException, InterruptedException {
-    Progress progress = Progress.NONE;
+    RolloutProgress progress = RolloutProgress.NONE;
     Instant advanced = Instant.now();
     Instant nextScrape = advanced.plus(SCRAPE_INTERVAL);
     StatusStaleness staleness = new StatusStaleness();
@@ -107,8 +108,8 @@ final class OperatorRun {
       Thread.sleep(POLL);
       long memory = peakMemory(operator);
       Instant now = Instant.now();
-      Progress before = progress;
-      progress = Progress.read(cluster.client(), scenario.lastNodeWright()).orElse(before);
+      RolloutProgress before = progress;
+      progress = RolloutProgress.read(cluster.client(), scenario.lastNodeWright()).orElse(before);
       staleness.shown(before.completeNodes(), Instant.now());
       advanced = progress.equals(before) ? advanced : now;
       if (now.isAfter(advanced.plus(STALL_TIMEOUT))) {

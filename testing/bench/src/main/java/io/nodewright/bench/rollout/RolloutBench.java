@@ -40,7 +40,7 @@ public final class RolloutBench implements Callable<Integer> {
             problem -> {
               throw new ParameterException(spec.commandLine(), problem);
             });
-    Results results = new Results();
+    ResultTable results = new ResultTable();
     try {
       run(results);
       return 0;
@@ -52,7 +52,7 @@ public final class RolloutBench implements Callable<Integer> {
     }
   }
 
-  private void run(Results results) throws IOException, InterruptedException {
+  private void run(ResultTable results) throws IOException, InterruptedException {
     // Build everything first, so that an invalid commit fails before the long runs.
     OperatorBuild other = commit == null ? null : OperatorBuild.of(commit);
     OperatorBuild current = OperatorBuild.ofCheckout();

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.connection.Connection;
 import io.nodewright.operator.leadership.FencedClient;
@@ -106,8 +106,8 @@ class ResilienceTest {
       }
       for (Future<Object> write : aborted) {
         assertEquals(
-            Failure.Kind.UNANSWERED,
-            Failure.of((KubernetesClientException) write.exceptionNow()).kind());
+            RequestFailure.Kind.UNANSWERED,
+            RequestFailure.of((KubernetesClientException) write.exceptionNow()).kind());
       }
     }
     assertEquals(

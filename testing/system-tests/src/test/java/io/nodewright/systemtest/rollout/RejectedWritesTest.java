@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.leadership.FencedClient;
 import io.nodewright.sandbox.Sandbox;
@@ -72,38 +72,39 @@ class RejectedWritesTest {
             """
             [{"op":"test","path":"/data/a","value":"other"},
              {"op":"replace","path":"/data/a","value":"new"}]""",
-            Failure.Kind.PRECONDITION),
+            RequestFailure.Kind.PRECONDITION),
         arguments(
             "a JSON Patch test on a key of a missing map",
             PatchType.JSON,
             """
             [{"op":"test","path":"/metadata/annotations/k","value":null},
              {"op":"replace","path":"/data/a","value":"new"}]""",
-            Failure.Kind.PRECONDITION),
+            RequestFailure.Kind.PRECONDITION),
         arguments(
             "another UID",
             PatchType.JSON_MERGE,
             """
             {"metadata":{"uid":"1d5d4d2c-0000-4000-8000-000000000000"},"data":{"a":"new"}}""",
-            Failure.Kind.PRECONDITION),
+            RequestFailure.Kind.PRECONDITION),
         arguments(
             "a JSON Patch that passes its test but makes the object invalid",
             PatchType.JSON,
             """
             [{"op":"test","path":"/data/a","value":"old"},
              {"op":"add","path":"/metadata/labels","value":{"k":"no label"}}]""",
-            Failure.Kind.REFUSED),
+            RequestFailure.Kind.REFUSED),
         arguments(
             "a merge patch that makes the object invalid",
             PatchType.JSON_MERGE,
             """
             {"data":{"no/key":"new"}}""",
-            Failure.Kind.REFUSED));
+            RequestFailure.Kind.REFUSED));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("answers")
-  void classifiesTheResponse(String rule, PatchType type, String body, Failure.Kind expected) {
+  void classifiesTheResponse(
+      String rule, PatchType type, String body, RequestFailure.Kind expected) {
     KubernetesClientException answer =
         assertThrows(
             KubernetesClientException.class,
@@ -113,6 +114,7 @@ class RejectedWritesTest {
 
     assertEquals(UNPROCESSABLE, answer.getCode(), answer::getMessage);
     assertEquals(
-        expected, Failure.of(answer).kind(), () -> "%s: %s".formatted(rule, answer.getStatus()));
+        expected, RequestFailure.of(answer).kind(),
+        () -> "%s: %s".formatted(rule, answer.getStatus()));
   }
 }

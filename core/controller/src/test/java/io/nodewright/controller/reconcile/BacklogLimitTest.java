@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BacklogTest {
+class BacklogLimitTest {
 
   private static final Instant START = Instant.parse("2026-03-04T10:00:00Z");
 

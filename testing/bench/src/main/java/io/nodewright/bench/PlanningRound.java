@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.TearDown;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
-public class PlanningPass {
+public class PlanningRound {
 
   /// How the snapshot differs from that of the previous round.
   public enum Change {

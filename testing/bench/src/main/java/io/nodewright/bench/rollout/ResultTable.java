@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The table of measurements, with a column for each run.
-final class Results {
+final class ResultTable {
 
   private final List<String> columns = new ArrayList<>();
   private final Map<String, Map<String, Double>> rows = new LinkedHashMap<>();

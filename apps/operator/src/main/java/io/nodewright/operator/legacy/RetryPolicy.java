@@ -1,11 +1,11 @@
 package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.controller.port.Failure;
+import io.nodewright.controller.port.RequestFailure;
 import java.time.Duration;
 
 /// The retry policy of all migration steps.
-final class Retries {
+final class RetryPolicy {
 
   /// Failures to tolerate before reporting. The retries span about 30 s, enough for the operator's
   /// own webhooks to become ready after an upgrade.
@@ -13,7 +13,7 @@ final class Retries {
 
   private static final int MAX_DOUBLINGS = 6;
 
-  private Retries() {}
+  private RetryPolicy() {}
 
   /// The delay after this many consecutive failures: 1 s, doubling to about a minute.
   static Duration backOff(int failures) {
@@ -25,6 +25,6 @@ final class Retries {
   static boolean persistent(RuntimeException cause, int failures) {
     return failures > TRANSIENT_FAILURES
         || (cause instanceof KubernetesClientException answer
-            && Failure.of(answer).kind() == Failure.Kind.REFUSED);
+            && RequestFailure.of(answer).kind() == RequestFailure.Kind.REFUSED);
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class BestEffortTest {
+class BestEffortLookupsTest {
   @Test
   void leavesOutTasksThatFailOrHang() {
     CompletableFuture<String> uninterruptible = new CompletableFuture<>();

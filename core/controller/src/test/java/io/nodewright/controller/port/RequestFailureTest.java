@@ -6,7 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.controller.port.Failure.Kind;
+import io.nodewright.controller.port.RequestFailure.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Classifies API errors. The 422 messages are those of a real API server.
-class FailureTest {
+class RequestFailureTest {
 
   static Stream<Arguments> answers() {
     return Stream.of(
@@ -63,15 +63,15 @@ class FailureTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("answers")
   void classifiesTheResponse(String title, Status answer, Kind expected) {
-    assertEquals(expected, Failure.of(new KubernetesClientException(answer)).kind(), title);
+    assertEquals(expected, RequestFailure.of(new KubernetesClientException(answer)).kind(), title);
   }
 
   @Test
   void aTimeoutIsClassifiedAsUnanswered() {
-    Failure failure =
-        Failure.of(new KubernetesClientException("no answer", new IOException("timed out")));
+    RequestFailure failure =
+        RequestFailure.of(new KubernetesClientException("no answer", new IOException("timed out")));
 
-    assertEquals(new Failure(Kind.UNANSWERED, "no answer", Duration.ZERO), failure);
+    assertEquals(new RequestFailure(Kind.UNANSWERED, "no answer", Duration.ZERO), failure);
   }
 
   @Test
@@ -80,7 +80,8 @@ class FailureTest {
         new StatusBuilder(code(429)).withNewDetails().withRetryAfterSeconds(7).endDetails().build();
 
     assertEquals(
-        Duration.ofSeconds(7), Failure.of(new KubernetesClientException(status)).retryAfter());
+        Duration.ofSeconds(7),
+        RequestFailure.of(new KubernetesClientException(status)).retryAfter());
   }
 
   private static Status code(int code) {

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RuntimeReportTest {
+class RuntimeVersionLoggerTest {
   @ParameterizedTest
   @CsvSource({"2026-10-21, false", "2026-10-22, true"})
   void warnsAboutARuntimeOlderThanSixMonths(LocalDate today, boolean warns) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Parsing of `PROMETHEUS_HEADERS`.
-class HeadersTest {
+class PrometheusHeadersTest {
 
   @Test
   void headersAreReadAndOnlyTheirNamesAreLogged() throws InvalidSettingsException {

@@ -1,7 +1,7 @@
 package io.nodewright.engine.estimate;
 
-import io.nodewright.engine.estimate.RemainingWork.Claim;
-import io.nodewright.engine.estimate.RemainingWork.Limits;
+import io.nodewright.engine.estimate.RemainingWork.NodeLimits;
+import io.nodewright.engine.estimate.RemainingWork.SlotClaim;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +12,7 @@ import java.util.PriorityQueue;
 /// One simulation of the rest of a rollout, with randomly drawn durations. It only tracks batch and
 /// policy capacity, because running the engine for each trial would be far too slow. Times are
 /// seconds from now.
-final class Trial {
+final class MonteCarloTrial {
   private static final double NEVER = Double.POSITIVE_INFINITY;
 
   /// The seconds that the operator needs between finishing one node and starting the next. Recorded
@@ -29,19 +29,19 @@ final class Trial {
   private final List<TrialBatches> batches = new ArrayList<>();
   private final List<TrialSlots> slots;
   private final int[] waiting;
-  private final PriorityQueue<Release> releases =
-      new PriorityQueue<>(Comparator.comparingDouble(Release::time));
+  private final PriorityQueue<ScheduledRelease> releases =
+      new PriorityQueue<>(Comparator.comparingDouble(ScheduledRelease::time));
   private double now;
   private double end;
 
-  private record Release(double time, Runnable effect) {}
+  private record ScheduledRelease(double time, Runnable effect) {}
 
-  Trial(RemainingWork work, RunDurations durations, double drainShare) {
+  MonteCarloTrial(RemainingWork work, RunDurations durations, double drainShare) {
     this.work = work;
     this.durations = durations;
     this.drainShare = drainShare;
     slots = work.policies().stream().map(TrialSlots::new).toList();
-    waiting = work.waiting().stream().mapToInt(RemainingWork.Waiting::nodes).toArray();
+    waiting = work.waiting().stream().mapToInt(RemainingWork.WaitingNodes::nodes).toArray();
     int[] running = new int[work.compartments().size()];
     work.running().forEach(node -> running[node.limits().compartment()]++);
     for (int i = 0; i < running.length; i++) {
@@ -57,7 +57,7 @@ final class Trial {
           .soaking()
           .forEach(slot -> hold(each, slot.location(), each.policy().seconds(slot.since())));
     }
-    for (RemainingWork.Running node : work.running()) {
+    for (RemainingWork.RunningNode node : work.running()) {
       double total = durations.longerThan(node.elapsed());
       double left = total - node.elapsed();
       occupy(
@@ -86,7 +86,7 @@ final class Trial {
   /// Starts as many of the group's nodes as the limits allow now. If a closed maintenance window
   /// blocks them, returns when it opens; otherwise returns `NEVER`.
   private double startNodes(int group) {
-    Limits limits = work.waiting().get(group).limits();
+    NodeLimits limits = work.waiting().get(group).limits();
     while (waiting[group] > 0 && admits(limits, roomNeeded(group))) {
       double opening = openFrom(limits, now);
       if (opening > now) {
@@ -104,14 +104,14 @@ final class Trial {
   /// all of them, unless some have already started or no running node in the compartment can free
   /// more.
   private int roomNeeded(int group) {
-    RemainingWork.Waiting nodes = work.waiting().get(group);
+    RemainingWork.WaitingNodes nodes = work.waiting().get(group);
     boolean begun = waiting[group] % nodes.together() != 0;
     return begun || batches.get(nodes.limits().compartment()).idle() ? 1 : nodes.together();
   }
 
-  private boolean admits(Limits limits, int nodes) {
+  private boolean admits(NodeLimits limits, int nodes) {
     boolean admitted = batches.get(limits.compartment()).admits(nodes);
-    for (Claim claim : limits.claims()) {
+    for (SlotClaim claim : limits.claims()) {
       admitted = admitted && slots.get(claim.policy()).admits(claim.location(), nodes, now);
     }
     return admitted;
@@ -120,7 +120,7 @@ final class Trial {
   /// The end time of a run with `total` seconds left, of which the first `drain` are its drain.
   /// Stages start only in an open maintenance window, so they wait for the next one if the drain
   /// ends outside a window.
-  private double afterDrain(Limits limits, double drain, double total) {
+  private double afterDrain(NodeLimits limits, double drain, double total) {
     double stagesStart = openFrom(limits, now + drain);
     if (stagesStart < NEVER) {
       limits.claims().forEach(claim -> slots.get(claim.policy()).useWindowAt(stagesStart));
@@ -128,34 +128,35 @@ final class Trial {
     return stagesStart + total - drain;
   }
 
-  private void occupy(Limits limits, double until) {
+  private void occupy(NodeLimits limits, double until) {
     double leavesBatch = until;
-    for (Claim claim : limits.claims()) {
+    for (SlotClaim claim : limits.claims()) {
       TrialSlots each = slots.get(claim.policy());
       hold(each, claim.location(), until);
       if (each.policy().spec().healthTimeout().isPositive()) {
         leavesBatch = Math.max(leavesBatch, each.policy().afterSoak(until));
       }
     }
-    releases.add(new Release(leavesBatch + HANDOVER, batches.get(limits.compartment())::finish));
+    releases.add(
+        new ScheduledRelease(leavesBatch + HANDOVER, batches.get(limits.compartment())::finish));
     end = Math.max(end, until);
   }
 
   private void hold(TrialSlots policySlots, MaintenanceSlot.Location location, double soakStart) {
     policySlots.take(location);
     releases.add(
-        new Release(
+        new ScheduledRelease(
             policySlots.policy().afterSoak(soakStart) + HANDOVER,
             () -> policySlots.release(location)));
   }
 
   /// The first time from `from` on at which all of the node's policies have an open window.
-  private double openFrom(Limits limits, double from) {
+  private double openFrom(NodeLimits limits, double from) {
     double time = from;
     for (int i = 0; i < MAX_OPENINGS && time < NEVER; i++) {
       double opening = time;
-      for (Claim claim : limits.claims()) {
-        PolicyLimits.Period period = slots.get(claim.policy()).policy().periodAt(time);
+      for (SlotClaim claim : limits.claims()) {
+        PolicyLimits.WindowPeriod period = slots.get(claim.policy()).policy().periodAt(time);
         opening = period.open() ? opening : Math.max(opening, period.until());
       }
       if (opening == time) {

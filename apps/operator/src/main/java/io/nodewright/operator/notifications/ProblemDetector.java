@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// Detects stalled rollouts and drifted hosts. A problem often clears on one node and appears on
 /// another, so each reason is reported once, and again only after it has been absent for a while.
-final class Problems {
+final class ProblemDetector {
   private static final Duration BLOCKED_GRACE = Duration.ofMinutes(10);
   private static final Duration SAFEGUARD_GRACE = Duration.ofHours(1);
   private static final Duration QUIET_PERIOD = Duration.ofMinutes(30);
@@ -44,7 +44,7 @@ final class Problems {
   private final List<Notification> due = new ArrayList<>();
 
   /// @param known the result of [#remembered] at the previous observation
-  Problems(ObservedRollout rollout, Map<String, Instant> known, Instant now) {
+  ProblemDetector(ObservedRollout rollout, Map<String, Instant> known, Instant now) {
     this.rollout = rollout;
     this.status = rollout.status();
     this.now = now;

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// rollout with those times.
 ///
 /// @param seconds each node's drain time, indexed by node number
-record LongTail(List<Double> seconds) {
+record LongTailDrains(List<Double> seconds) {
   static final int MAX_SECONDS = 180;
   private static final double MEDIAN_SECONDS = 15;
   private static final double SIGMA = 1;
@@ -21,9 +21,9 @@ record LongTail(List<Double> seconds) {
   /// delay.
   private static final double STAGE_SECONDS = 1;
 
-  static LongTail of(int nodes) {
+  static LongTailDrains of(int nodes) {
     Random random = new Random(1);
-    return new LongTail(
+    return new LongTailDrains(
         IntStream.range(0, nodes)
             .mapToObj(
                 _ -> Math.min(MAX_SECONDS, MEDIAN_SECONDS * Math.exp(SIGMA * random.nextGaussian())))

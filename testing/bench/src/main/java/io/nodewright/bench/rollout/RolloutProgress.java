@@ -10,14 +10,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A NodeWright's progress. It is requested as a Table, like `kubectl get` does, because that
 /// response stays small however large the status is.
-record Progress(boolean complete, int completeNodes) {
+record RolloutProgress(boolean complete, int completeNodes) {
 
-  static final Progress NONE = new Progress(false, 0);
+  static final RolloutProgress NONE = new RolloutProgress(false, 0);
 
   private static final JsonMapper JSON = new JsonMapper();
 
   /// Reads from the API server's cache; empty if the request is refused.
-  static Optional<Progress> read(KubernetesClient client, String nodeWright) {
+  static Optional<RolloutProgress> read(KubernetesClient client, String nodeWright) {
     var request =
         client
             .getHttpClient()
@@ -32,11 +32,11 @@ record Progress(boolean complete, int completeNodes) {
         .map(response -> of(JSON.readTree(response.body())));
   }
 
-  private static Progress of(JsonNode table) {
+  private static RolloutProgress of(JsonNode table) {
     List<String> columns = table.path("columnDefinitions").findValuesAsString("name");
     JsonNode cells = table.at("/rows/0/cells");
     String count = cells.path(columns.indexOf("Complete Nodes")).asString("");
-    return new Progress(
+    return new RolloutProgress(
         cells.path(columns.indexOf("Status")).asString("").equals("complete"),
         count.contains("/") ? Integer.parseInt(count.substring(0, count.indexOf('/'))) : 0);
   }

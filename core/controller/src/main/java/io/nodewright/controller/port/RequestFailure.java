@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param message from the API server or the connection
 /// @param retryAfter the delay that the API server asked for, or zero
-public record Failure(Kind kind, String message, Duration retryAfter) {
+public record RequestFailure(Kind kind, String message, Duration retryAfter) {
 
   /// The category of a failure, which determines what the caller should do.
   public enum Kind {
@@ -29,20 +29,20 @@ public record Failure(Kind kind, String message, Duration retryAfter) {
   }
 
   /// The failure of a write that the [WriteFence] blocked.
-  public static final Failure NOT_LEADING =
-      new Failure(Kind.NOT_LEADING, "not the leader", Duration.ZERO);
+  public static final RequestFailure NOT_LEADING =
+      new RequestFailure(Kind.NOT_LEADING, "not the leader", Duration.ZERO);
 
   private static final int UNPROCESSABLE = 422;
   private static final String BY_WEBHOOK = "admission webhook";
 
   /// Classifies an error. For a create, 409 means "already exists", so handle that case first.
-  public static Failure of(KubernetesClientException e) {
+  public static RequestFailure of(KubernetesClientException e) {
     Status status = e.getStatus();
     String message =
         status != null && status.getMessage() != null
             ? status.getMessage()
             : String.valueOf(e.getMessage());
-    return new Failure(kind(e.getCode(), message, status), message, retryAfter(status));
+    return new RequestFailure(kind(e.getCode(), message, status), message, retryAfter(status));
   }
 
   /// Whether the same request may succeed when the API server has recovered.

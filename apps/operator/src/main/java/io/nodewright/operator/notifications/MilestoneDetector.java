@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /// Detects the milestones of a rollout: its start, each approval step, and its end. Starts and ends
 /// are read from revisions and Nodes, so they are detected even if no operator was running then.
-final class Milestones {
+final class MilestoneDetector {
   private static final int RECENT_REVISIONS = 4;
 
   /// Exceeds the number of milestones that the recent revisions can have.
@@ -27,7 +27,7 @@ final class Milestones {
   private final List<Notification> due = new ArrayList<>();
 
   /// @param known the result of [#remembered] at the previous observation
-  Milestones(ObservedRollout rollout, List<String> known, Instant now) {
+  MilestoneDetector(ObservedRollout rollout, List<String> known, Instant now) {
     this.rollout = rollout;
     this.known = known;
     this.now = now;
