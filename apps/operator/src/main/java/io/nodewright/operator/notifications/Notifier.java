@@ -2,9 +2,9 @@ package io.nodewright.operator.notifications;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.controller.cache.Caches;
-import io.nodewright.controller.port.Failure;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
+import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.metrics.DeliveryMetrics;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores new notifications, and hands only stored ones to the receivers. Not thread-safe.
+/// Detects and delivers notifications. Each is saved in the [Outbox] before it is sent, so that it
+/// survives a restart. Not thread-safe.
 public final class Notifier {
   private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
   private static final Duration STORE_RETRY = Duration.ofSeconds(10);
@@ -32,7 +33,7 @@ public final class Notifier {
   private final DeliveryMetrics metrics;
   private final SortedMap<String, Receiver> receivers = new TreeMap<>();
 
-  /// As last stored in this term of leadership.
+  /// The outbox as last stored; null until it has been loaded in the current leadership term.
   private @Nullable Outbox outbox;
 
   private long term;
@@ -89,7 +90,7 @@ public final class Notifier {
     } catch (KubernetesClientException e) {
       (storeFailed ? LOG.atDebug() : LOG.atWarn())
           .addKeyValue("configmap", OutboxStore.NAME)
-          .addKeyValue("error", Failure.of(e).message())
+          .addKeyValue("error", RequestFailure.of(e).message())
           .log("failed to store notifications; retrying");
       receivers.keySet().forEach(name -> metrics.countNotification(name, Outcome.FAILED));
       storeFailed = true;
@@ -97,7 +98,8 @@ public final class Notifier {
     }
   }
 
-  /// Forgets the outbox, which another replica may change from now on.
+  /// Call while this replica is not the leader. Discards the cached outbox, because the leader may
+  /// change the stored one.
   public void standBy() {
     outbox = null;
     receivers.keySet().forEach(name -> metrics.setPending(name, 0));
@@ -139,7 +141,7 @@ public final class Notifier {
     return receiver != null && !receiver.finished(notification);
   }
 
-  private void reportDropped(Outbox.Queued queued) {
+  private void reportDropped(Outbox.QueuedNotification queued) {
     for (String name : queued.receivers()) {
       metrics.countNotification(name, Outcome.DROPPED);
       LOG.atWarn()

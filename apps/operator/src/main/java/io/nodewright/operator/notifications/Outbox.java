@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/// What has been reported, and what has yet to be delivered. Both change in one write, so a crash
-/// cannot lose a notification between them.
+/// The persistent notification state: what has already been detected, and the notifications that
+/// await delivery. Both are stored in one write, so that a crash cannot lose a notification.
 ///
 /// @param reported keyed by the NodeWright's UID
 /// @param queue oldest first
-record Outbox(Map<String, Reported> reported, List<Queued> queue) {
+record Outbox(Map<String, ReportedState> reported, List<QueuedNotification> queue) {
   /// How long delivery is attempted.
   static final Duration RETENTION = Duration.ofHours(6);
 
@@ -28,59 +28,62 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
     queue = List.copyOf(queue);
   }
 
-  /// What [Milestones] and [Problems] remember about one NodeWright.
-  record Reported(List<String> milestones, Map<String, Instant> problems) {
-    static final Reported NOTHING = new Reported(List.of(), Map.of());
+  /// The milestones and problems of one NodeWright that have already been reported.
+  record ReportedState(List<String> milestones, Map<String, Instant> problems) {
+    static final ReportedState NOTHING = new ReportedState(List.of(), Map.of());
 
-    Reported {
+    ReportedState {
       milestones = List.copyOf(milestones);
       problems = Map.copyOf(problems);
     }
   }
 
   /// A notification, and the receivers that still need it.
-  record Queued(Notification notification, List<String> receivers) {
-    Queued {
+  record QueuedNotification(Notification notification, List<String> receivers) {
+    QueuedNotification {
       receivers = List.copyOf(receivers);
     }
   }
 
-  /// Treats all that has happened as reported, so that enabling notifications sends none.
+  /// An outbox that treats all past events as reported, so that enabling notifications does not
+  /// send any for earlier rollouts.
   static Outbox baseline(List<ObservedRollout> rollouts, Instant now) {
     return new Outbox(EMPTY.observe(rollouts, List.of(), now).reported(), List.of());
   }
 
-  /// Queues what is new, and forgets deleted NodeWrights.
+  /// Queues notifications for new milestones and problems, and drops the state of deleted
+  /// NodeWrights.
   Outbox observe(List<ObservedRollout> rollouts, List<String> receivers, Instant now) {
-    Map<String, Reported> next = new TreeMap<>();
-    List<Queued> queued = new ArrayList<>(queue);
+    Map<String, ReportedState> next = new TreeMap<>();
+    List<QueuedNotification> queued = new ArrayList<>(queue);
     for (ObservedRollout rollout : rollouts) {
-      Reported known = reported.getOrDefault(rollout.uid(), Reported.NOTHING);
-      Milestones milestones = new Milestones(rollout, known.milestones(), now);
-      Problems problems = new Problems(rollout, known.problems(), now);
-      next.put(rollout.uid(), new Reported(milestones.remembered(), problems.remembered()));
+      ReportedState known = reported.getOrDefault(rollout.uid(), ReportedState.NOTHING);
+      MilestoneDetector milestones = new MilestoneDetector(rollout, known.milestones(), now);
+      ProblemDetector problems = new ProblemDetector(rollout, known.problems(), now);
+      next.put(rollout.uid(), new ReportedState(milestones.remembered(), problems.remembered()));
       Stream.concat(milestones.due().stream(), problems.due().stream())
-          .forEach(each -> queued.add(new Queued(each, receivers)));
+          .forEach(each -> queued.add(new QueuedNotification(each, receivers)));
     }
     return new Outbox(next, queued);
   }
 
-  /// Keeps only the deliveries, given as receiver and notification, that are still `needed`.
+  /// Keeps a queued notification only for the receivers for which `needed` returns true.
   Outbox retain(BiPredicate<String, Notification> needed) {
-    List<Queued> kept = new ArrayList<>();
-    for (Queued each : queue) {
+    List<QueuedNotification> kept = new ArrayList<>();
+    for (QueuedNotification each : queue) {
       List<String> receivers =
           each.receivers().stream().filter(name -> needed.test(name, each.notification())).toList();
       if (!receivers.isEmpty()) {
-        kept.add(new Queued(each.notification(), receivers));
+        kept.add(new QueuedNotification(each.notification(), receivers));
       }
     }
     return new Outbox(reported, kept);
   }
 
-  /// Drops what is too old, and then the oldest of what does not fit.
+  /// Drops notifications older than [#RETENTION], then the oldest ones beyond [#MAX_QUEUED].
   Outbox bounded(Instant now) {
-    List<Queued> recent = retain((_, each) -> each.time().plus(RETENTION).isAfter(now)).queue();
+    List<QueuedNotification> recent =
+        retain((_, each) -> each.time().plus(RETENTION).isAfter(now)).queue();
     return new Outbox(
         reported, recent.subList(Math.max(0, recent.size() - MAX_QUEUED), recent.size()));
   }
@@ -88,7 +91,7 @@ record Outbox(Map<String, Reported> reported, List<Queued> queue) {
   List<Notification> pending(String receiver) {
     return queue.stream()
         .filter(each -> each.receivers().contains(receiver))
-        .map(Queued::notification)
+        .map(QueuedNotification::notification)
         .toList();
   }
 }

@@ -13,7 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A sandbox with a build's chart installed and the scenario's nodes and workloads in place.
+/// A local test cluster ([Sandbox]) with a build's Helm chart installed, and with the scenario's
+/// nodes and workloads.
 final class BenchCluster implements AutoCloseable {
 
   private final StageTimes stages;
@@ -63,7 +64,7 @@ final class BenchCluster implements AutoCloseable {
   /// Starts measuring, and returns a task that records the wall time and CPU used since.
   ///
   /// @param others the PIDs of processes to measure besides the cluster's, keyed by name
-  Runnable startMeasuring(Map<String, Long> others, Results.Column results) {
+  Runnable startMeasuring(Map<String, Long> others, ResultTable.Column results) {
     Map<String, Long> pids = new LinkedHashMap<>(others);
     pids.putAll(sandbox.controlPlane().processes());
     pids.put("kubelets and benchmark", ProcessHandle.current().pid());
