@@ -182,7 +182,8 @@ class NotifierTest {
     Files.writeString(secrets.resolve("url"), url.replace("HOST", address()));
     Notification notification =
         new MilestoneDetector(rollout.observed().getFirst(), List.of(), rollout.now)
-            .due().getFirst();
+            .due()
+            .getFirst();
     String error =
         new Webhook(secrets, NotificationSettings.Format.SLACK, "").post(notification).error();
     assertTrue(error.contains(problem) && !error.contains("hidden"), error);

@@ -203,8 +203,8 @@ final class RemainingWork {
         || view.spec().packages().values().stream().anyMatch(spec -> interrupts(spec, record));
   }
 
-  /// Whether the package's pending change is certain to interrupt the node. Interrupts with
-  /// `when: Required` are ignored here, because they may turn out to be unnecessary.
+  /// Whether the package's pending change is certain to interrupt the node. Interrupts with `when:
+  /// Required` are ignored here, because they may turn out to be unnecessary.
   private static boolean interrupts(PackageSpec spec, NodeRecord record) {
     Optional<PackageRecord> installed = record.entry(spec.ref());
     boolean always =

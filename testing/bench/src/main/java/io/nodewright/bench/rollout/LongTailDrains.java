@@ -26,7 +26,8 @@ record LongTailDrains(List<Double> seconds) {
     return new LongTailDrains(
         IntStream.range(0, nodes)
             .mapToObj(
-                _ -> Math.min(MAX_SECONDS, MEDIAN_SECONDS * Math.exp(SIGMA * random.nextGaussian())))
+                _ ->
+                    Math.min(MAX_SECONDS, MEDIAN_SECONDS * Math.exp(SIGMA * random.nextGaussian())))
             .toList());
   }
 

@@ -114,7 +114,8 @@ class RejectedWritesTest {
 
     assertEquals(UNPROCESSABLE, answer.getCode(), answer::getMessage);
     assertEquals(
-        expected, RequestFailure.of(answer).kind(),
+        expected,
+        RequestFailure.of(answer).kind(),
         () -> "%s: %s".formatted(rule, answer.getStatus()));
   }
 }
