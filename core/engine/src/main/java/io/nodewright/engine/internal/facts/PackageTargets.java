@@ -16,9 +16,9 @@ import java.util.TreeMap;
 
 /// The desired state of a NodeWright's packages: the spec, and its ConfigMaps' current data.
 ///
-/// @param wanted the spec's packages by name, with what a rollback adds to them
+/// @param wanted the spec's packages by name, adjusted by [RollbackTargets] during a rollback
 /// @param delivered those packages with their ConfigMaps' data; the same instance as `wanted`
-///   unless an edit is held back
+///   unless a ConfigMap does not have the spec's latest data yet
 /// @param configData the data of each package version that has a ConfigMap
 /// @param inheritedKeys the changed config keys of each package, which earlier versions of the
 ///   operator kept only in the status

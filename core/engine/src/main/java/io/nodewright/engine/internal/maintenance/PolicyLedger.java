@@ -98,7 +98,8 @@ final class PolicyLedger {
     return slot(node.name()).filter(slot -> slot.phase() == phase).isPresent();
   }
 
-  /// Whether the node's slot permits a drain. All NodeWrights share a cordoned node's slot.
+  /// Whether the node may be drained under the policy's `maxUnavailable`: it has just claimed a
+  /// slot, or it is still cordoned under a slot that any NodeWright claimed earlier.
   boolean granted(NodeView node) {
     return inPhase(node, Phase.CLAIMED) || (node.unschedulable() && inPhase(node, Phase.WORKING));
   }

@@ -55,8 +55,8 @@ final class RollbackTrigger {
           context.event(
               EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored(), false)));
     }
-    // If the user has reverted the spec to the rollback's target, keep only that target in the
-    // annotation. The rollback continues, and the failed revision can be applied again later.
+    // The user may have reverted the spec to the rollback's target. Keep that target, so that the
+    // remaining nodes still roll back. Clear the failed revision, so that it can be applied again.
     AutomaticRollback left =
         stored.to().equals(current.id())
             ? new AutomaticRollback("", stored.to(), "")

@@ -39,8 +39,8 @@ public final class InterruptResultRecorder {
     return InterruptResult.of(job, work.entries(), node.context().now());
   }
 
-  /// Copies the Job's `SKYHOOK_RESOURCE_ID` to its packages' records, so that a retry reuses the
-  /// ID. Only records written by an earlier operator version lack the ID.
+  /// Copies the Job's `SKYHOOK_RESOURCE_ID` to its packages' records, so that the agent recognizes
+  /// a retry as the same interrupt. Only records written by an earlier operator version lack it.
   public void adoptId(JobFacts job) {
     for (PackageRef ref : job.covers()) {
       PackageRecord entry = work.entries().get(ref);
