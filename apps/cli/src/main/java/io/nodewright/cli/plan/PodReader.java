@@ -32,6 +32,7 @@ final class PodReader {
   private final Map<PodRef, ReplacementPod> replacements = new HashMap<>();
   private final Map<ReplacementPod, ReplacementPod> interned = new HashMap<>();
   private int requests;
+  private boolean budgetsRead;
   private boolean exhausted;
 
   PodReader(ApiClient api, String operatorNamespace, PlanWarnings notices) {
@@ -42,15 +43,8 @@ final class PodReader {
 
   /// The pods of a node. Call only once per node, because the result is not kept.
   List<PodView> on(String node) {
-    if (requests++ == 0) {
-      notices.tryRead(
-          "PodDisruptionBudgets",
-          () ->
-              api.items(
-                  "/apis/policy/v1/poddisruptionbudgets",
-                  PodDisruptionBudgetList.class,
-                  budgets::add));
-    }
+    readBudgetsOnce();
+    requests++;
     if (!exhausted) {
       boolean all = requests > NODE_REQUESTS;
       String path =
@@ -74,9 +68,24 @@ final class PodReader {
     return Optional.ofNullable(replacements.get(pod));
   }
 
-  /// The PodDisruptionBudgets that allow no disruption. Empty until [#on] has been called.
+  /// The PodDisruptionBudgets that allow no disruption.
   List<ExhaustedBudget> exhaustedBudgets() {
+    readBudgetsOnce();
     return budgets.exhausted();
+  }
+
+  private void readBudgetsOnce() {
+    if (budgetsRead) {
+      return;
+    }
+    budgetsRead = true;
+    notices.tryRead(
+        "PodDisruptionBudgets",
+        () ->
+            api.items(
+                "/apis/policy/v1/poddisruptionbudgets",
+                PodDisruptionBudgetList.class,
+                budgets::add));
   }
 
   private void add(Pod pod) {
