@@ -196,7 +196,7 @@ requiredDuringSchedulingIgnoredDuringExecution:
 {{- toYaml $v.controllerManager.manager.resources -}}
 {{- else -}}
 {{- $nodes := int64 $v.estimatedNodeCount -}}
-{{- $memory := max 512 (add 384 (div (mul $nodes (add1 (int64 $v.estimatedPackageCount))) 20)) -}}
+{{- $memory := add 512 (div (mul $nodes (add 2 (int64 $v.estimatedPackageCount))) 25) -}}
 {{- $cpu := add 1000 (div $nodes 10) -}}
 limits:
   cpu: {{ $cpu }}m

@@ -348,9 +348,10 @@ class ChartTest {
   @ParameterizedTest(name = "{0} nodes and {1} packages get memory {2} to {3} and CPU {4} to {5}")
   @CsvSource({
     "1, 1, 256Mi, 512Mi, 500m, 1000m",
-    "500, 4, 256Mi, 512Mi, 525m, 1050m",
-    "1000, 10, 467Mi, 934Mi, 550m, 1100m",
-    "10000, 1, 692Mi, 1384Mi, 1000m, 2000m"
+    "500, 4, 316Mi, 632Mi, 525m, 1050m",
+    "1000, 9, 476Mi, 952Mi, 550m, 1100m",
+    "2000, 1, 376Mi, 752Mi, 600m, 1200m",
+    "10000, 1, 856Mi, 1712Mi, 1000m, 2000m"
   })
   void sizes(
       int nodes, int packages, String request, String limit, String cpuRequest, String cpuLimit)
