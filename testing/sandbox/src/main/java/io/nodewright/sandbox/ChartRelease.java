@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
 import io.nodewright.sandbox.controlplane.FreePorts;
+import io.nodewright.sandbox.pod.MountedSecrets;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.Commands;
 import io.nodewright.sandbox.process.LogTail;
@@ -33,6 +34,11 @@ public final class ChartRelease {
   private static final String NAMESPACE = OperatorProcess.NAMESPACE;
   private static final Map<String, String> WEBHOOK_LABELS =
       Map.of("app.kubernetes.io/component", "webhook");
+  private static final Map<String, String> SECRET_DIRECTORIES =
+      Map.of(
+          "ALERTMANAGER_CREDENTIALS_DIR", "var/run/secrets/alertmanager",
+          "NOTIFICATIONS_DIR", "var/run/secrets/notifications",
+          "PROMETHEUS_CREDENTIALS_DIR", "var/run/secrets/prometheus");
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration TOKEN_LIFETIME = Duration.ofDays(365);
   private static final int LOG_BYTES = 2000;
@@ -128,6 +134,10 @@ public final class ChartRelease {
 
   private OperatorProcess start(OperatorProcess.Command command) throws IOException {
     Map<String, String> environment = environment();
+    Path root = sandbox.kubeconfig().resolveSibling("pki/operator-volumes");
+    MountedSecrets.mount(sandbox.client(), NAMESPACE, pod, root);
+    SECRET_DIRECTORIES.forEach(
+        (setting, path) -> environment.putIfAbsent(setting, root.resolve(path).toString()));
     environment.put("KUBECONFIG", writeKubeconfig().toString());
     environment.put("WEBHOOK_PORT", "127.0.0.1:" + webhookPort);
     environment.put("PROBE_PORT", OperatorProcess.freeAddress());
