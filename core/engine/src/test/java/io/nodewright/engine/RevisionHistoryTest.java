@@ -97,6 +97,17 @@ class RevisionHistoryTest extends RevisionFixture {
   }
 
   @Test
+  void aRunThatIsRevertedDuringItsDrainIsNotComplete() {
+    install(spec(app("1.0.0")));
+    fleet.pods().add(aPod("web").on("n1")).guardedBy("web", "budget");
+    edit(spec(app("2.0.0")));
+    edit(spec(app("1.0.0"))).runToCompletion();
+    assertEquals(
+        List.of(NodeRun.Result.COMPLETE, NodeRun.Result.SUPERSEDED),
+        runs("n1").stream().map(NodeRun::result).toList());
+  }
+
+  @Test
   void aNodesHistoryIsBounded() {
     install(spec(app("1.0.0")));
     for (int major = 2; major <= 13; major++) {

@@ -107,7 +107,8 @@ record PolicyMessages(
           .orElse("has another policy's slot");
     }
     return switch (slot.phase()) {
-      case CLAIMED, WORKING, REVOKED -> "NodeWright " + slot.nodeWright();
+      case CLAIMED, WORKING -> "NodeWright " + slot.nodeWright();
+      case REVOKED -> "NodeWright " + slot.nodeWright() + ", revoked and normally released in 30s";
       case UNHEALTHY -> slot.message();
       case SOAKING -> "soaking until " + SlotLifecycle.expiry(policy, slot);
       case MISSING -> "deleted during its work; counts until " + SlotLifecycle.expiry(policy, slot);

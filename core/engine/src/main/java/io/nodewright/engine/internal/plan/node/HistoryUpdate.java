@@ -76,10 +76,10 @@ public final class HistoryUpdate {
     if (done) {
       // A run of an earlier revision also counts as complete if it did not fail and the new
       // revision has nothing more to do on this node.
+      boolean counts = current || (!run.failed() && !node.context().view().rollback().active());
+      // A run without a stage was cancelled during its drain.
       return run.end(
-          current || (!run.failed() && !node.context().view().rollback().active())
-              ? NodeRun.Result.COMPLETE
-              : NodeRun.Result.SUPERSEDED,
+          counts && !run.packages().isEmpty() ? NodeRun.Result.COMPLETE : NodeRun.Result.SUPERSEDED,
           now);
     }
     // Count a persistent failure, such as an image that cannot be pulled, only with `onFailure`.
