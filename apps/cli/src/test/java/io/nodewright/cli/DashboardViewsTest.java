@@ -207,7 +207,8 @@ class DashboardViewsTest {
         "nic",
         """
         {"spec": {"rollout": {"onFailure": "Rollback"}, "packages": {"driver": {
-          "version": "1.0.0", "image": "example/driver", "configMap": {"options": "fast"}}}}}
+          "version": "1.0.0", "image": "example/driver", "configMap": {"options": "fast"},
+          "env": [{"name": "ACCOUNT", "value": "token-4f9a1c"}]}}}}
         """);
     browser.open(dashboard.url() + "?view=timeline&nodewright=nic");
     browser.awaitCount(".lanes [data-span=failed]", 1);
@@ -218,6 +219,15 @@ class DashboardViewsTest {
     browser.awaitText("#attention .suggestion", "Revert spec");
     browser.awaitText("#attention .problem", "The download failed");
     browser.screenshot("rolled-back");
+  }
+
+  @Test
+  @Order(11)
+  void eventsHideTheValuesOfARevertedRevision() {
+    edit("nic", "{\"spec\": {\"packages\": {\"driver\": null}}}");
+    browser.awaitCount("#attention .suggestion", 0);
+    browser.open(dashboard.url() + "?node=node-0");
+    browser.awaitText("#events", "The download failed for •••••");
   }
 
   private void edit(String nodeWright, String patch) {

@@ -6,7 +6,6 @@ import io.nodewright.cli.cluster.WatchCache;
 import io.nodewright.cli.explain.ExplainRenderer;
 import io.nodewright.cli.explain.OperatorEvents;
 import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.lifecycle.PackageSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,15 +27,13 @@ record NodeActivity(List<StepLogs.Log> logs, List<Event> events, List<String> ev
       DashboardSnapshot fleet,
       String node) {
     List<StepLogs.Log> logs = new ArrayList<>();
-    List<PackageSpec> packages = new ArrayList<>();
     for (Rollout rollout : fleet.rollouts()) {
       Rollout.Member member = rollout.members().get(node);
-      packages.addAll(rollout.view().spec().packages().values());
       if (member != null) {
         logs.addAll(new StepLogs(api, namespace, rollout, member.node()).read(fleet.snapshot()));
       }
     }
-    Redaction redaction = Redaction.of(packages);
+    Redaction redaction = Redaction.union(fleet.rollouts().stream().map(Rollout::redaction));
     List<Event> events =
         OperatorEvents.read(read, node).reversed().stream()
             .filter(each -> each.object().equals("node/" + node))

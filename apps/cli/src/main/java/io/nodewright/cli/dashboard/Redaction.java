@@ -38,11 +38,16 @@ record Redaction(List<String> values) {
         packages.stream()
             .flatMap(spec -> spec.configMap().entrySet().stream())
             .flatMap(file -> sensitiveLines(file.getKey(), file.getValue()));
+    return masking(Stream.concat(env, config));
+  }
+
+  static Redaction union(Stream<Redaction> redactions) {
+    return masking(redactions.flatMap(each -> each.values().stream()));
+  }
+
+  private static Redaction masking(Stream<String> values) {
     return new Redaction(
-        Stream.concat(env, config)
-            .distinct()
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .toList());
+        values.distinct().sorted(Comparator.comparingInt(String::length).reversed()).toList());
   }
 
   /// The lines of `value` to mask. Lines of ordinary words and numbers are left out, unless the
