@@ -146,6 +146,29 @@ class PlanStallsTest {
         unchanged.out().lines().toList());
   }
 
+  @Test
+  void anUnrelatedRolloutThatIsBlockedGetsNoEstimate() throws IOException {
+    String others =
+        nodeWright(
+            "others", "1 2", ONE, REBOOT, "podNonInterruptLabels: {matchLabels: {app: training}}");
+    cluster.rollOut("others", others);
+    cluster.startPod("training", 2);
+    cluster.sandbox.apply(others.replace("1.0.0", "2.0.0"));
+    Await.until(
+        "their last node is cordoned",
+        PlanCluster.TIMEOUT,
+        () ->
+            Boolean.TRUE.equals(
+                cluster.client().nodes().withName("hollow-2").get().getSpec().getUnschedulable()));
+
+    assertEquals(
+        List.of(false),
+        plan(nodeWright("mine", "3", REBOOT)).rollouts().stream()
+            .filter(each -> each.nodeWright().equals("others"))
+            .map(each -> each.timeLeft() != null)
+            .toList());
+  }
+
   private Plan plan(String manifests) throws IOException {
     return PlanCluster.parse(cluster.plan(manifests, "-ojson"));
   }

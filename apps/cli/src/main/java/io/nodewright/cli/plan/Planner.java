@@ -102,7 +102,7 @@ public final class Planner {
         continue;
       }
       changes |= scope.concerns(view) && log.ranStages();
-      rollouts.add(rollout(log, !forecast.unfinished().contains(view.name()), own));
+      rollouts.add(rollout(log, forecast, own));
       blockers.addAll(own);
       forecast.waits().of(view.name()).stream()
           .filter(wait -> own.stream().noneMatch(each -> each.reason().equals(wait.reason())))
@@ -145,8 +145,12 @@ public final class Planner {
         && !scope.has(PlanInputKind.DEPLOYMENT_POLICY, policy);
   }
 
-  private Plan.Rollout rollout(RolloutLog log, boolean finishes, List<Plan.WaitCause> blockers) {
+  private Plan.Rollout rollout(
+      RolloutLog log, Forecast.Result forecast, List<Plan.WaitCause> blockers) {
     String name = log.nodeWright().name();
+    boolean finishes = !forecast.unfinished().contains(name);
+    // A blocker that is unrelated to the input is not reported, but still rules out an estimate.
+    boolean blocked = !blockers.isEmpty() || !forecast.blockers().of(name).isEmpty();
     Set<String> old = selectedBefore.getOrDefault(name, Set.of());
     Set<String> nodes = selected.getOrDefault(name, Set.of());
     return new Plan.Rollout(
@@ -159,7 +163,7 @@ public final class Planner {
         log.batches(),
         cluster.pods().evictions(name),
         log.nodeWright().spec().rollout().scheduling(),
-        log.timeLeft().filter(_ -> finishes && blockers.isEmpty()).orElse(null));
+        log.timeLeft().filter(_ -> finishes && !blocked).orElse(null));
   }
 
   private Optional<String> restrictivePodSecurity() {

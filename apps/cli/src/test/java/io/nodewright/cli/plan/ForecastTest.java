@@ -63,6 +63,27 @@ class ForecastTest {
     assertEquals(Map.of(), fast.nodeWrights().all());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      {count: 4}    | ''                                                         | 4
+      {count: 4}    | maxUnavailable: 4, soak: 5s                                | 4
+      {count: 20}   | ''                                                         | 9
+      {percent: 70} | maxUnavailable: 2                                          | 2
+      {count: 9}    | nodeSelector: {matchLabels: {zone: z0}}, maxUnavailable: 1 | 7
+      """)
+  void rollingReportsAsManyNodesDownAsItsBudgetsAllow(String budget, String maintenance, int down) {
+    ClusterModel cluster = cluster(maintenance);
+    String rollout = "rollout: {strategy: Rolling, groupBy: zone, pauseAt: [1]}";
+    change(cluster, "first", rollout + ", interruptionBudget: " + budget, "install");
+
+    Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
+
+    assertEquals(down, result.maxNodesDown());
+  }
+
   private static List<Object> outcome(Forecast.Result result) {
     List<Object> outcome = new ArrayList<>(List.of(result.maxNodesDown()));
     for (RolloutLog log : result.rollouts()) {
