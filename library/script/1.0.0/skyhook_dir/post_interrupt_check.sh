@@ -1,0 +1,5 @@
+#!/bin/bash
+# shellcheck source=/dev/null
+. "$STEP_ROOT/lib.sh"
+
+execute post_interrupt_check

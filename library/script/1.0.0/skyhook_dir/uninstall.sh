@@ -1,0 +1,6 @@
+#!/bin/bash
+# shellcheck source=/dev/null
+. "$STEP_ROOT/lib.sh"
+
+forget_applied
+execute uninstall
