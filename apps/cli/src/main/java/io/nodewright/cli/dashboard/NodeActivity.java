@@ -1,5 +1,6 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.api.resource.Redaction;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.cli.cluster.WatchCache;

@@ -1,11 +1,11 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.api.resource.Redaction;
 import io.nodewright.cli.explain.DriftText;
 import io.nodewright.cli.nodes.PublishedNodeStatus;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
-import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -16,7 +16,6 @@ import io.nodewright.engine.snapshot.PolicyView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Severity;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -120,16 +119,7 @@ record Rollout(
         checks,
         commands,
         timeLeft,
-        redaction(view, snapshot));
-  }
-
-  /// Collects the values to mask. Includes those of earlier revisions, whose steps may still be
-  /// running or be quoted as the cause of a rollback.
-  private static Redaction redaction(NodeWrightView view, FleetSnapshot snapshot) {
-    List<PackageSpec> packages = new ArrayList<>(view.spec().packages().values());
-    packages.addAll(view.rollback().abandoned());
-    snapshot.revisionsOf(view).all().forEach(each -> packages.addAll(each.packages().values()));
-    return Redaction.of(packages);
+        Redaction.of(view, snapshot.revisionsOf(view)));
   }
 
   private static Map<String, String> compartments(

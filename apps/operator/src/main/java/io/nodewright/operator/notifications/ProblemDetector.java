@@ -34,6 +34,14 @@ final class ProblemDetector {
           Verdict.Reason.MAINTENANCE_HEALTH,
           Verdict.Reason.WAITS_FOR_VOLUMES);
 
+  /// Reasons that turn into another when the retries or the time run out. Both are one problem.
+  private static final Map<String, String> ESCALATIONS =
+      Map.of(
+          Verdict.Reason.RETRYING.word(), Verdict.Reason.TIMED_OUT.word(),
+          Verdict.Reason.DRAIN_BLOCKED.word(), Verdict.Reason.DRAIN_TIMED_OUT.word(),
+          Verdict.Reason.POD_STUCK_TERMINATING.word(), Verdict.Reason.DRAIN_TIMED_OUT.word(),
+          Verdict.Reason.HEALTH_CHECK_FAILING.word(), Verdict.Reason.HEALTH_CHECK_TIMED_OUT.word());
+
   /// The end time of a problem that has not ended.
   private static final Instant ONGOING = Instant.EPOCH;
 
@@ -65,13 +73,31 @@ final class ProblemDetector {
   }
 
   private void observe(Content problem) {
-    String key = status.rollout().revisionId() + "/" + problem.reason();
+    String prefix = status.rollout().revisionId() + "/" + problem.type().word() + "/";
+    String key = prefix + ESCALATIONS.getOrDefault(problem.reason(), problem.reason());
     // Remove expired entries only when a problem is observed, so that a healthy NodeWright causes
     // no write to the outbox.
     remembered.values().removeIf(ended -> !ended.equals(ONGOING) && elapsed(ended, QUIET_PERIOD));
-    if (remembered.put(key, ONGOING) == null) {
+    boolean explained =
+        isConsequence(problem)
+            && remembered.keySet().stream().anyMatch(each -> each.startsWith(prefix));
+    if (remembered.put(key, ONGOING) == null && !explained) {
       due.add(rollout.notification(key + "/" + now, status.rollout().revision(), problem, now));
     }
+  }
+
+  /// Whether a stall only reports the effect of a failure on other nodes, such as an exhausted
+  /// budget.
+  private static boolean isConsequence(Content problem) {
+    return problem.type() == Notification.Type.STALLED
+        && Verdict.Reason.of(problem.reason())
+            .filter(reason -> blocked(reason) || SAFEGUARDS.contains(reason))
+            .isEmpty();
+  }
+
+  private static boolean blocked(Verdict.Reason reason) {
+    return reason.severity().compareTo(Verdict.Severity.BLOCKED) >= 0
+        && reason != Verdict.Reason.ROLLED_BACK;
   }
 
   private Stream<Content> stalls() {
@@ -89,9 +115,7 @@ final class ProblemDetector {
   }
 
   private boolean overdue(Verdict wait) {
-    boolean blocked =
-        wait.reason().severity().compareTo(Verdict.Severity.BLOCKED) >= 0
-            && wait.reason() != Verdict.Reason.ROLLED_BACK;
+    boolean blocked = blocked(wait.reason());
     Duration grace = blocked ? BLOCKED_GRACE : SAFEGUARD_GRACE;
     // The grace period also restarts with each new revision, because it may fix the problem.
     return (blocked || SAFEGUARDS.contains(wait.reason()))

@@ -152,6 +152,45 @@ class OutboxTest {
         outbox.pending("chat").getFirst().content());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "RETRYING, TIMED_OUT",
+    "DRAIN_BLOCKED, DRAIN_TIMED_OUT",
+    "HEALTH_CHECK_FAILING, HEALTH_CHECK_TIMED_OUT"
+  })
+  void oneFailingNodeIsOneStallButAnotherProblemIsReported(Reason first, Reason last) {
+    rollout.waits(first, "a");
+    rollout.pass(Duration.ofHours(1));
+    assertQueues("stalled " + first.word());
+
+    rollout.condition("Stalled", "NodesFailed");
+    for (Reason next : List.of(Reason.BUDGET_EXHAUSTED, last, Reason.ROLLOUT_STOPPED)) {
+      rollout.waits(next, "a");
+      assertQueues();
+    }
+
+    rollout.waits(Reason.NODE_NOT_READY, "b");
+    assertQueues("stalled NodeNotReady");
+  }
+
+  @Test
+  void aStoppedRolloutIsReportedIfItsCauseWasNot() {
+    rollout.waits(Reason.ROLLOUT_STOPPED, "a");
+    rollout.condition("Stalled", "RolloutStopped");
+    assertQueues("stalled RolloutStopped");
+  }
+
+  @Test
+  void aPackagesValuesAreMaskedBeforeTheyAreStored() {
+    rollout.sensitive = List.of("the cause");
+    rollout.waits(Reason.TIMED_OUT, "a");
+    rollout.condition("Stalled", "NodesFailed");
+    assertQueues("stalled StageFailed");
+    assertEquals(
+        "StageFailed on a and 2 other node(s): •••••",
+        outbox.pending("chat").getFirst().content().cause());
+  }
+
   @Test
   void aStallIsRepeatedOnlyAfterAQuietPeriod() {
     rollout.waits(Reason.DRAIN_BLOCKED, "a");

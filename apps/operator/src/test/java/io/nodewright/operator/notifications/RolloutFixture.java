@@ -1,5 +1,6 @@
 package io.nodewright.operator.notifications;
 
+import io.nodewright.api.resource.Redaction;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionState.Result;
 import io.nodewright.engine.revision.RevisionView;
@@ -25,6 +26,7 @@ final class RolloutFixture {
   Instant lastRun = Instant.MAX;
 
   boolean paused;
+  List<String> sensitive = List.of();
   PublishedStatus status = PublishedStatus.NONE.toBuilder().present(true).build();
   private final Map<Integer, RevisionView> revisions = new TreeMap<>();
 
@@ -71,6 +73,7 @@ final class RolloutFixture {
             paused,
             status,
             new Revisions(List.copyOf(revisions.values())),
-            (_, since) -> !lastRun.isBefore(since)));
+            (_, since) -> !lastRun.isBefore(since),
+            () -> new Redaction(sensitive)));
   }
 }

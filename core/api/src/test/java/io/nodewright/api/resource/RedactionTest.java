@@ -1,0 +1,62 @@
+package io.nodewright.api.resource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+
+class RedactionTest {
+  @ParameterizedTest
+  @CsvSource({
+    "MODE, failed, false",
+    "UNIT, containerd.service, false",
+    "sysctl.conf, vm.swappiness = 10, false",
+    "DB_PASSWORD, sunshine, true",
+    "app.conf, password = sunshine, true",
+    "ID, x7Gq2LmP, true",
+    "URL, https://me:sunshine@example.com, true"
+  })
+  void ordinaryWordsAreMaskedOnlyAsCredentials(String name, String value, boolean masked) {
+    assertEquals(masked, Redaction.sensitiveLines(name, value).anyMatch(value::equals));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      unknown account x7Gq2LmP9zzK           | unknown account •••••
+      unknown account x7Gq2Lm... (step a.sh) | unknown account •••••... (step a.sh)
+      unknown account x7Gq2LmP [truncated]   | unknown account ••••• [truncated]
+      sunshine was rejected                  | ••••• was rejected
+      bad line: id a81Zk0q                   | bad line: •••••
+      mode performance failed...             | mode performance failed...
+      """)
+  void aValueOfAnEarlierRevisionIsMaskedHoweverItIsQuoted(String text, String masked) {
+    NodeWrightView earlier =
+        withPackages(
+            """
+            {"app": {"version": "1.0.0", "image": "app",
+              "env": [{"name": "ID", "value": "x7Gq2LmP9zzK"}],
+              "configMap": {"a.conf": "Password = 'sunshine'\\nmode = performance\\nid\\ta81Zk0q"}}}
+            """);
+    RevisionView revision =
+        new RevisionView(
+            "nw", "r", "", "", "", 1, "id", earlier.spec().packages(), RevisionState.NONE);
+
+    assertEquals(
+        masked, Redaction.of(withPackages("{}"), new Revisions(List.of(revision))).apply(text));
+  }
+
+  private static NodeWrightView withPackages(String packages) {
+    String json = "{\"metadata\": {\"name\": \"nw\"}, \"spec\": {\"packages\": " + packages + "}}";
+    return NodeWrightViews.of(JsonMapper.shared().readValue(json, NodeWright.class));
+  }
+}
