@@ -213,7 +213,8 @@ final class OperatorProcess {
   private LeaderElection election(String instance) {
     return settings.leaderElection()
         ? new Leadership(
-            client,
+            // Its own connection: in a busy shared pool, a renewal would need a TLS handshake.
+            Connection.open(requests),
             settings.namespace(),
             instance + "_" + UUID.randomUUID(),
             fence,

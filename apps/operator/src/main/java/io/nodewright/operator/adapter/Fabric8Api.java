@@ -20,12 +20,14 @@ import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
 import io.nodewright.operator.leadership.FencedClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The Kubernetes API of a real cluster.
 public final class Fabric8Api implements KubeApi {
+  private final WatchStartLimit watchStarts = new WatchStartLimit(16, Duration.ofSeconds(10));
   private final KubernetesClient watches;
   private final FencedClient requests;
 
@@ -92,7 +94,8 @@ public final class Fabric8Api implements KubeApi {
     informer.itemStore(store);
     informer.exceptionHandler((_, _) -> true); // retry through any outage
     informer.addEventHandler(new ListCompletionListener<>(listed));
-    return new Watch(informer.start().toCompletableFuture(), informer::stop);
+    return watchStarts.start(
+        () -> new Watch(informer.start().toCompletableFuture(), informer::stop));
   }
 
   private static <T extends HasMetadata>
