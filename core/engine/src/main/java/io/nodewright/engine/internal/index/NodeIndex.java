@@ -55,7 +55,7 @@ public final class NodeIndex {
     for (int position = 0; position < index.nodes.size(); position++) {
       index.indexNode(position);
     }
-    index.indexJobs();
+    index.indexJobs(null);
     return index;
   }
 
@@ -76,7 +76,7 @@ public final class NodeIndex {
     NodeIndex next = new NodeIndex(now, ByName.<NodeView>copyOf(now.nodes()).namedAs(nodes));
     signatures.forEach((name, each) -> next.signatures.put(name, each.next(next.nodes.size())));
     next.reuseEntries(this);
-    next.indexJobs();
+    next.indexJobs(this);
     return next;
   }
 
@@ -137,7 +137,7 @@ public final class NodeIndex {
     }
   }
 
-  private void indexJobs() {
+  private void indexJobs(@Nullable NodeIndex before) {
     ByName<List<JobFacts>> byNode = ByName.copyOf(snapshot.jobs());
     int[] positions = nodes.eachPlaceOf(byNode);
     for (int i = 0; i < positions.length; i++) {
@@ -146,11 +146,30 @@ public final class NodeIndex {
         continue;
       }
       jobs.set(positions[i], byNode.value(i));
-      for (JobFacts job : byNode.value(i)) {
-        NodeSignatures owner = signatures.get(job.key().nodeWright());
-        if (owner != null) {
-          owner.markJob(positions[i]);
+      markOwners(positions[i], before);
+    }
+  }
+
+  /// Copies the marks of a node whose Jobs are unchanged, because finished Jobs far outnumber
+  /// nodes.
+  @SuppressWarnings(
+      "ReferenceEquality") // the lists are immutable and shared, so identity is enough
+  private void markOwners(int position, @Nullable NodeIndex before) {
+    if (before != null
+        && position < before.jobs.size()
+        && before.jobs.get(position) == jobs.get(position)) {
+      var theirs = before.signatures.values().iterator();
+      for (NodeSignatures each : signatures.values()) {
+        if (theirs.next().anyJob(position)) {
+          each.markJob(position);
         }
+      }
+      return;
+    }
+    for (JobFacts job : jobs.get(position)) {
+      NodeSignatures owner = signatures.get(job.key().nodeWright());
+      if (owner != null) {
+        owner.markJob(position);
       }
     }
   }

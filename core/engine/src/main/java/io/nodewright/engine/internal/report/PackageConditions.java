@@ -30,10 +30,15 @@ final class PackageConditions {
   private static void imagePulls(Conditions conditions, Instant now, List<PlannedNode> planned) {
     SortedMap<String, SortedSet<String>> nodesByImage = new TreeMap<>();
     for (PlannedNode each : planned) {
+      if (!each.node().unfinishedJob()) {
+        continue;
+      }
       for (JobFacts job : each.node().ownJobs()) {
+        if (!job.unfinished() || job.deleting()) {
+          continue;
+        }
         PullFailure.of(job)
-            .filter(
-                failure -> job.unfinished() && !job.deleting() && !failure.reportAt().isAfter(now))
+            .filter(failure -> !failure.reportAt().isAfter(now))
             .ifPresent(
                 failure ->
                     nodesByImage

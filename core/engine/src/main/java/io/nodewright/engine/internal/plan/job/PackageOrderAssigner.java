@@ -96,11 +96,8 @@ final class PackageOrderAssigner {
 
   private void read(NodeRecord record) {
     NodeOrder order = record.rollout().value().orders().get(spec.name());
-    Optional<PackageRecord> entry =
-        Optional.ofNullable(
-            CurrentRecords.of(record.entries(), context.packages()).get(spec.ref()));
     if (order == null) {
-      inherited += entry.filter(each -> !each.inUninstallCycle()).isPresent() ? 1 : 0;
+      inherited += entry(record).filter(each -> !each.inUninstallCycle()).isPresent() ? 1 : 0;
       return;
     }
     if (order.rollout() > latest) {
@@ -112,11 +109,17 @@ final class PackageOrderAssigner {
     reset &= order.rollout() < latest || !order.assigned();
     if (current(order)) {
       taken.add(order.number());
-      open |=
-          entry.isPresent()
+      open =
+          open
+              || entry(record).isPresent()
               || record.rollout().value().orderKept()
               || record.state() instanceof NodeState.Unreadable;
     }
+  }
+
+  private Optional<PackageRecord> entry(NodeRecord record) {
+    return Optional.ofNullable(
+        CurrentRecords.of(record.entries(), context.packages()).get(spec.ref()));
   }
 
   private boolean current(NodeOrder order) {
