@@ -169,6 +169,36 @@ class PlanStallsTest {
             .toList());
   }
 
+  @Test
+  void aMissingSecretOrConfigMapKeyIsABlocker() throws IOException {
+    String secret =
+        "---\n{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: nodewright}, stringData: {a: b}}\n";
+    cluster.sandbox.apply(secret.formatted("license"));
+    String manifest =
+        nodeWright(
+            "licensed",
+            "1",
+            "packages: {vendor: {version: 1.0.0, image: example/vendor, env: [",
+            "  {name: A, valueFrom: {secretKeyRef: {name: license, key: a}}},",
+            "  {name: B, valueFrom: {secretKeyRef: {name: license, key: b}}},",
+            "  {name: C, valueFrom: {secretKeyRef: {name: absent, key: c, optional: true}}},",
+            "  {name: D, valueFrom: {secretKeyRef: {name: later, key: a}}},",
+            "  {name: E, valueFrom: {configMapKeyRef: {name: absent, key: e}}}]}}");
+
+    assertEquals(
+        List.of(
+            "package vendor cannot start: Secret nodewright/license has no key b",
+            "package vendor cannot start: Secret nodewright/later does not exist",
+            "package vendor cannot start: ConfigMap nodewright/absent does not exist"),
+        plan(manifest).blockers().stream().map(Plan.WaitCause::message).toList());
+
+    Plan together = plan(manifest + secret.formatted("later"));
+    assertEquals(1, together.blockers().size());
+    assertLinesMatch(
+        List.of(">> others >>", "Secret nodewright/later: it does not exist yet; .*"),
+        together.unchecked());
+  }
+
   private Plan plan(String manifests) throws IOException {
     return PlanCluster.parse(cluster.plan(manifests, "-ojson"));
   }

@@ -121,7 +121,7 @@ final class Forecast {
         waits.delays(),
         waits.windows(),
         clock.neverOpen(),
-        Math.max(maxNodesDown, RollingPeak.of(logs.values(), cluster)));
+        Math.max(maxNodesDown, OverlapPeak.of(logs.values(), cluster)));
   }
 
   private boolean round() {

@@ -1,9 +1,11 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.node.NodePatches;
+import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.maintenance.Allocation;
+import io.nodewright.engine.maintenance.ControlPlane;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
@@ -13,9 +15,12 @@ import io.nodewright.engine.snapshot.NodeView;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -77,8 +82,7 @@ final class MaintenanceModel {
     for (MaintenancePolicyView policy : all().values()) {
       Guardrails spec = policy.spec();
       if (spec.maxUnavailable() instanceof Budget.Percent percent) {
-        int selected =
-            (int) nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).count();
+        int selected = selectedBy(spec, nodes).size();
         apply(
             new MaintenancePolicyView(
                 policy.name(),
@@ -94,6 +98,65 @@ final class MaintenanceModel {
                 policy.readError()));
       }
     }
+  }
+
+  /// The most of the `interrupted` nodes that the policies let be down at once. A policy does not
+  /// limit the nodes that it does not select.
+  int mostDown(Set<String> interrupted, Collection<NodeView> nodes) {
+    Set<String> unlimited = new HashSet<>(interrupted);
+    int strictest = interrupted.size();
+    int sum = 0;
+    for (MaintenancePolicyView policy : all().values()) {
+      Guardrails spec = policy.spec();
+      List<NodeView> selected = selectedBy(spec, nodes);
+      List<NodeView> limited =
+          selected.stream().filter(node -> interrupted.contains(node.name())).toList();
+      // Control-plane nodes go one at a time.
+      int workers =
+          (int) limited.stream().filter(node -> !ControlPlane.isMember(node.labels())).count();
+      int allowed =
+          Math.min(
+              Math.min(workers + 1, inLargestDomains(spec, limited)),
+              spec.maxUnavailable().ceiling(selected.size()));
+      limited.forEach(node -> unlimited.remove(node.name()));
+      sum += allowed;
+      strictest = Math.min(strictest, allowed + interrupted.size() - limited.size());
+    }
+    return Math.min(strictest, sum + unlimited.size());
+  }
+
+  private static int inLargestDomains(Guardrails spec, List<NodeView> nodes) {
+    if (spec.topologyKey().isEmpty()) {
+      return nodes.size();
+    }
+    Map<String, Integer> sizes = new HashMap<>();
+    nodes.forEach(
+        node -> sizes.merge(node.labels().getOrDefault(spec.topologyKey(), ""), 1, Integer::sum));
+    return sizes.values().stream()
+        .sorted(Comparator.reverseOrder())
+        .limit(spec.maxDomains())
+        .reduce(0, Integer::sum);
+  }
+
+  private static List<NodeView> selectedBy(Guardrails spec, Collection<NodeView> nodes) {
+    return nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).toList();
+  }
+
+  /// Replaces the end of each soak in the message with its length. Stages take no time in a
+  /// forecast, so a real soak ends later.
+  String withSoakDurations(String message) {
+    String result = message;
+    for (MaintenancePolicyView policy : all().values()) {
+      for (MaintenanceSlot slot : policy.status().slots().values()) {
+        if (slot.phase() == MaintenanceSlot.Phase.SOAKING) {
+          result =
+              result.replace(
+                  "until " + expiry(policy, slot),
+                  "for " + DurationText.text(policy.spec().soak()));
+        }
+      }
+    }
+    return result;
   }
 
   private Instant expiry(MaintenancePolicyView policy, MaintenanceSlot slot) {

@@ -28,6 +28,7 @@ public final class Planner {
 
   private final InputScope scope;
   private final PodReader pods;
+  private final EnvReferenceReview references;
   private final Map<String, Set<String>> selected = new HashMap<>();
   private final Map<String, Set<String>> selectedBefore = new HashMap<>();
 
@@ -36,6 +37,7 @@ public final class Planner {
     this.namespace = operators.namespace();
     this.stored = new StoredResources(api, notices);
     this.pods = new PodReader(api, namespace, notices);
+    this.references = new EnvReferenceReview(api, namespace, input);
     this.cluster = new ClusterReader(api, stored, notices).read(operators, pods);
     Map<String, NodeWrightView> before = cluster.nodeWrights().all();
     this.scope =
@@ -91,7 +93,8 @@ public final class Planner {
     String level = restrictivePodSecurity().orElse("");
     for (RolloutLog log : forecast.rollouts()) {
       NodeWrightView view = log.nodeWright();
-      List<Plan.WaitCause> own = blockers(log, forecast, related, level);
+      List<Plan.WaitCause> all = blockers(log, forecast, related, level);
+      List<Plan.WaitCause> own = all.stream().filter(each -> related.includes(view, each)).toList();
       if (!scope.concerns(view) && !log.ranStages() && own.isEmpty()) {
         continue;
       }
@@ -102,7 +105,7 @@ public final class Planner {
         continue;
       }
       changes |= scope.concerns(view) && log.ranStages();
-      rollouts.add(rollout(log, forecast, own));
+      rollouts.add(rollout(log, forecast, all));
       blockers.addAll(own);
       forecast.waits().of(view.name()).stream()
           .filter(wait -> own.stream().noneMatch(each -> each.reason().equals(wait.reason())))
@@ -131,10 +134,9 @@ public final class Planner {
       found.add(podSecurity(view, podSecurity));
     }
     found.addAll(forecast.blockers().of(view.name()));
-    found.addAll(
-        ReplacementReview.of(
-            view.name(), cluster, pods, related.awaits(view) ? notices : new PlanWarnings()));
-    found.removeIf(each -> !related.includes(view, each));
+    PlanWarnings shown = related.awaits(view) ? notices : new PlanWarnings();
+    found.addAll(ReplacementReview.of(view.name(), cluster, pods, shown));
+    found.addAll(references.missing(view.inEffect(cluster.revisions().all().values()), log, shown));
     return found;
   }
 
@@ -145,12 +147,11 @@ public final class Planner {
         && !scope.has(PlanInputKind.DEPLOYMENT_POLICY, policy);
   }
 
+  /// @param blockers includes those that are unrelated to the input: they also rule out an estimate
   private Plan.Rollout rollout(
       RolloutLog log, Forecast.Result forecast, List<Plan.WaitCause> blockers) {
     String name = log.nodeWright().name();
     boolean finishes = !forecast.unfinished().contains(name);
-    // A blocker that is unrelated to the input is not reported, but still rules out an estimate.
-    boolean blocked = !blockers.isEmpty() || !forecast.blockers().of(name).isEmpty();
     Set<String> old = selectedBefore.getOrDefault(name, Set.of());
     Set<String> nodes = selected.getOrDefault(name, Set.of());
     return new Plan.Rollout(
@@ -163,7 +164,7 @@ public final class Planner {
         log.batches(),
         cluster.pods().evictions(name),
         log.nodeWright().spec().rollout().scheduling(),
-        log.timeLeft().filter(_ -> finishes && !blocked).orElse(null));
+        log.timeLeft().filter(_ -> finishes && blockers.isEmpty()).orElse(null));
   }
 
   private Optional<String> restrictivePodSecurity() {

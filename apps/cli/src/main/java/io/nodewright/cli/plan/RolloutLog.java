@@ -133,6 +133,11 @@ final class RolloutLog {
         .map(Map.Entry::getKey);
   }
 
+  boolean ran(PackageRef ref) {
+    String shown = ref.shown();
+    return work.values().stream().anyMatch(each -> each.stages().containsKey(shown));
+  }
+
   boolean ranStages() {
     return !work.isEmpty();
   }

@@ -59,6 +59,7 @@ final class WaitReview {
   /// and removes them from the model. Returns whether any pod was removed.
   boolean review(NodeWrightView view, Decision decision, RolloutLog log, Instant now) {
     Set<Reason> found = EnumSet.noneOf(Reason.class);
+    Map<String, String> messages = new HashMap<>();
     boolean unblocked = false;
     // Once a stage has run, skip routine waits: nearly every node has one. The only one worth
     // reporting, the wait for an earlier NodeWright, occurs before the first stage.
@@ -68,7 +69,17 @@ final class WaitReview {
     for (Verdict wait : current) {
       if (isNewDelay(view.name(), wait)) {
         found.add(wait.reason());
-        delays.add(view.name(), wait);
+        String message =
+            messages.computeIfAbsent(wait.message(), cluster.maintenance()::withSoakDurations);
+        delays.add(
+            view.name(),
+            new Verdict(
+                wait.node(),
+                wait.packageName(),
+                wait.reason(),
+                message,
+                wait.since(),
+                wait.remedy()));
       } else if (decision.podsWanted().contains(wait.node())
           && cluster.pods().unblock(wait.reason(), cluster.nodes().get(wait.node()), view)) {
         blockers.add(view.name(), wait);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -82,6 +83,39 @@ class ForecastTest {
     Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
 
     assertEquals(down, result.maxNodesDown());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      node | ''                                   | 6
+      all  | ''                                   | 4
+      node | maxUnavailable: 5                    | 5
+      node | topology: {key: zone, maxDomains: 1} | 3
+      """)
+  void rolloutsThatCanOverlapAddUp(String sequencing, String maintenance, int down) {
+    ClusterModel cluster = cluster(maintenance);
+    String first = "priority: 1, rollout: {strategy: Rolling}, interruptionBudget: {count: 2}";
+    change(cluster, "first", first + ", sequencing: " + sequencing, "install");
+    change(cluster, "second", "interruptionBudget: {count: 4}", "install");
+
+    assertEquals(
+        down, new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run().maxNodesDown());
+  }
+
+  @Test
+  void aSoakIsShownWithoutItsSimulatedEnd() {
+    ClusterModel cluster = cluster("maxUnavailable: 1, soak: 90m");
+ change(cluster, "first", "rollout: {pauseAt: [1]}", "install");
+
+    Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
+
+    assertEquals(
+        List.of(
+            "MaintenancePolicy all allows 1 unavailable node(s) and has 1: n0 (soaking for 1h30m)"),
+        result.waits().of("first").stream().filter(each -> each.reason().equals("MaintenanceBudget")).map(Plan.WaitCause::message).toList());
   }
 
   private static List<Object> outcome(Forecast.Result result) {
