@@ -101,7 +101,13 @@ public final class ChartRelease {
             .list()
             .getItems()
             .getFirst();
-    return new ChartRelease(sandbox, deployment.getSpec().getTemplate().getSpec(), webhookPort);
+    PodSpec pod = deployment.getSpec().getTemplate().getSpec();
+    MountedSecrets.mount(sandbox.client(), NAMESPACE, pod, volumeRoot(sandbox));
+    return new ChartRelease(sandbox, pod, webhookPort);
+  }
+
+  private static Path volumeRoot(Sandbox sandbox) {
+    return sandbox.kubeconfig().resolveSibling("pki/operator-volumes");
   }
 
   /// The agent image that the operator's Jobs use.
@@ -134,10 +140,9 @@ public final class ChartRelease {
 
   private OperatorProcess start(OperatorProcess.Command command) throws IOException {
     Map<String, String> environment = environment();
-    Path root = sandbox.kubeconfig().resolveSibling("pki/operator-volumes");
-    MountedSecrets.mount(sandbox.client(), NAMESPACE, pod, root);
     SECRET_DIRECTORIES.forEach(
-        (setting, path) -> environment.putIfAbsent(setting, root.resolve(path).toString()));
+        (setting, path) ->
+            environment.putIfAbsent(setting, volumeRoot(sandbox).resolve(path).toString()));
     environment.put("KUBECONFIG", writeKubeconfig().toString());
     environment.put("WEBHOOK_PORT", "127.0.0.1:" + webhookPort);
     environment.put("PROBE_PORT", OperatorProcess.freeAddress());

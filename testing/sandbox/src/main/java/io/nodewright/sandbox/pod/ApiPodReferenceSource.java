@@ -54,7 +54,7 @@ public final class ApiPodReferenceSource implements PodReferenceSource {
     }
   }
 
-  private static Map<String, byte[]> decoded(@Nullable Map<String, String> base64) {
+  static Map<String, byte[]> decoded(@Nullable Map<String, String> base64) {
     Map<String, byte[]> data = new TreeMap<>();
     if (base64 != null) {
       base64.forEach((key, value) -> data.put(key, Base64.getDecoder().decode(value)));

@@ -10,9 +10,7 @@ import io.nodewright.sandbox.process.FolderRemoval;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
-import java.util.TreeMap;
 
 /// Does the kubelet's work on Secret volumes, for a pod that runs as a local process.
 public final class MountedSecrets implements ResourceEventHandler<Secret> {
@@ -58,10 +56,8 @@ public final class MountedSecrets implements ResourceEventHandler<Secret> {
   }
 
   private void write(Map<String, String> data) {
-    Map<String, byte[]> files = new TreeMap<>();
-    data.forEach((key, value) -> files.put(key, Base64.getDecoder().decode(value)));
     try {
-      new AtomicVolumeFiles(files, 0600).write(folder);
+      new AtomicVolumeFiles(ApiPodReferenceSource.decoded(data), 0600).write(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
