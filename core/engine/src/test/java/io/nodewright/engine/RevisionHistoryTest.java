@@ -8,6 +8,8 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
@@ -105,6 +107,26 @@ class RevisionHistoryTest extends RevisionFixture {
     assertEquals(
         List.of(NodeRun.Result.COMPLETE, NodeRun.Result.SUPERSEDED),
         runs("n1").stream().map(NodeRun::result).toList());
+    assertEquals(
+        List.of(0),
+        fleet.revisions().values().stream()
+            .filter(each -> each.number() == 2)
+            .map(each -> each.state().nodes())
+            .toList());
+  }
+
+  @Test
+  void aStageThatWasStillRetryingWhenTheRollbackBeganHasFailed() {
+    install(spec(app("1.0.0")));
+    edit(
+        spec(app("2.0.0"))
+            .budget(new Budget.Count(3))
+            .onFailure(RolloutSettings.OnFailure.ROLLBACK));
+    fleet.failAttempt("n2", "app").settle();
+    fail("n1");
+    assertEquals(
+        List.of(true, true, false),
+        Stream.of("n1", "n2", "n3").map(node -> runs(node).get(1).failing()).toList());
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.nodewright.cli.nodes.ResourceKind;
 import io.nodewright.cli.rollout.NodeRunRows;
 import io.nodewright.cli.rollout.RevisionDiff;
 import io.nodewright.cli.rollout.RevisionRows;
-import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -76,14 +75,11 @@ final class RolloutHistoryCommand implements Callable<Integer> {
       showNode(ResourceKind.NODE.strip(node), name, stored.revisions(), chosen);
       return 0;
     }
-    boolean inProgress =
-        stored.revisions().all().stream()
-            .anyMatch(each -> each.state().result() == RevisionState.Result.PROGRESSING);
     RevisionRows rows =
         new RevisionRows(
             nodeWright,
             stored.revisions(),
-            inProgress
+            stored.revisions().all().stream().anyMatch(RevisionRows::needsHistories)
                 ? session.nodes().list().byName().values().stream()
                     .map(each -> each.rollout(name).history())
                     .toList()

@@ -21,8 +21,7 @@ public final class RevisionRows {
   private final Revisions revisions;
   private final Collection<NodeHistory> histories;
 
-  /// @param histories the nodes' runs, for the progress of the revision in effect, which is not
-  ///   stored until it ends
+  /// @param histories the nodes' runs, if any revision [#needsHistories]
   public RevisionRows(
       NodeWrightView nodeWright, Revisions revisions, Collection<NodeHistory> histories) {
     this.nodeWright = nodeWright;
@@ -49,6 +48,12 @@ public final class RevisionRows {
       String approved,
       String cause) {}
 
+  /// Whether the stored counts can be too low. They are stored when a rollout ends, and the nodes
+  /// of an abandoned one record their results after that.
+  public static boolean needsHistories(RevisionView revision) {
+    return revision.state().result() != RevisionState.Result.COMPLETE;
+  }
+
   /// All revisions, by number.
   public List<Row> rows() {
     return revisions.all().stream()
@@ -60,13 +65,8 @@ public final class RevisionRows {
   public Row row(RevisionView revision) {
     RevisionState state = revision.state();
     boolean open = state.result() == RevisionState.Result.PROGRESSING;
-    Instant since = revisions.runsSince(state);
     List<NodeRun> runs =
-        open
-            ? histories.stream()
-                .flatMap(history -> history.find(revision.id(), since).stream())
-                .toList()
-            : List.of();
+        needsHistories(revision) ? revisions.runs(revision, histories.stream()) : List.of();
     return new Row(
         revision.number(),
         revision.id(),
@@ -74,8 +74,8 @@ public final class RevisionRows {
         Times.text(state.started()),
         open ? "" : Times.text(state.ended()),
         result(state),
-        open ? runs.size() : state.nodes(),
-        open ? (int) runs.stream().filter(NodeRun::failing).count() : state.failedNodes(),
+        Math.max(runs.size(), state.nodes()),
+        Math.max((int) runs.stream().filter(NodeRun::failing).count(), state.failedNodes()),
         revision.packages().values().stream().map(spec -> spec.ref().shown()).toList(),
         state.approved(),
         state.cause());

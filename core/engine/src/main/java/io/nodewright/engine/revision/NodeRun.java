@@ -79,6 +79,11 @@ public record NodeRun(
     return result == Result.RUNNING;
   }
 
+  /// False if the node was only cordoned and drained.
+  public boolean startedStage() {
+    return !packages.isEmpty();
+  }
+
   /// Whether the run failed, and no retry has completed it.
   public boolean failing() {
     return failed && result != Result.COMPLETE;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The stored revisions of one NodeWright.
 ///
@@ -104,6 +105,15 @@ public record Revisions(List<RevisionView> all) {
     Instant earliest = rollout.started().minus(MAX_STORE_DELAY);
     Instant previous = before(rollout).started();
     return previous.isAfter(earliest) ? previous : earliest;
+  }
+
+  /// The runs of the revision's latest rollout that started a stage.
+  public List<NodeRun> runs(RevisionView revision, Stream<NodeHistory> histories) {
+    Instant since = runsSince(revision.state());
+    return histories
+        .flatMap(history -> history.find(revision.id(), since).stream())
+        .filter(NodeRun::startedStage)
+        .toList();
   }
 
   /// The `pauseAt` step that the annotation `approved` names, if that is for the revision's current

@@ -108,7 +108,9 @@ record PolicyMessages(
     }
     return switch (slot.phase()) {
       case CLAIMED, WORKING -> "NodeWright " + slot.nodeWright();
-      case REVOKED -> "NodeWright " + slot.nodeWright() + ", revoked and normally released in 30s";
+      case REVOKED ->
+          "NodeWright %s, revoked and normally released in %ds"
+              .formatted(slot.nodeWright(), SlotLifecycle.REVOCATION.toSeconds());
       case UNHEALTHY -> slot.message();
       case SOAKING -> "soaking until " + SlotLifecycle.expiry(policy, slot);
       case MISSING -> "deleted during its work; counts until " + SlotLifecycle.expiry(policy, slot);

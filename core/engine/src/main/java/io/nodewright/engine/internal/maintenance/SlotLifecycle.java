@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class SlotLifecycle {
   /// How long a revoked slot still counts against the budget. This is longer than a cordon request
   /// can be in flight, even one sent by the operator's previous leader.
-  private static final Duration REVOCATION = Duration.ofSeconds(30);
+  static final Duration REVOCATION = Duration.ofSeconds(30);
 
   /// How long a deleted Node keeps its slot. Covers the reboot of a large server, during which a
   /// cloud controller may delete the Node.

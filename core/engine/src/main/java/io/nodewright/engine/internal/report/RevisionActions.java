@@ -79,15 +79,9 @@ public final class RevisionActions {
       return state;
     }
     List<NodeRun> runs =
-        scope.nodes().values().stream()
-            .flatMap(
-                node ->
-                    node
-                        .rollout()
-                        .history()
-                        .find(revision.id(), state.started().minusSeconds(1))
-                        .stream())
-            .toList();
+        current
+            .stored()
+            .runs(revision, scope.nodes().values().stream().map(node -> node.rollout().history()));
     AutomaticRollback automatic = context.view().annotations().automatic();
     return state.toBuilder()
         .ended(now())

@@ -7,6 +7,7 @@ import io.nodewright.engine.internal.admission.OnFailureCheck;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeFailure;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.AttemptClass;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
@@ -41,8 +42,9 @@ public final class HistoryUpdate {
     Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
     List<Action> actions = mayStart || history.last().running() ? work.actions() : List.of();
     if (history.last().running()) {
-      history =
-          history.withLast(withDrain(withFinishedJobs(history.last(), node), node, actions, now));
+      NodeRun last = withDrain(withFinishedJobs(history.last(), node), node, actions, now);
+      boolean abandoned = !last.revisionId().equals(revision) && deletesFailingJob(actions, last);
+      history = history.withLast(abandoned ? last.toBuilder().failed(true).build() : last);
     }
     List<JobKey> started = started(actions);
     boolean continues = history.last().running() && history.last().revisionId().equals(revision);
@@ -79,8 +81,7 @@ public final class HistoryUpdate {
       boolean counts = current || (!run.failed() && !node.context().view().rollback().active());
       // A run without a stage was cancelled during its drain.
       return run.end(
-          counts && !run.packages().isEmpty() ? NodeRun.Result.COMPLETE : NodeRun.Result.SUPERSEDED,
-          now);
+          counts && run.startedStage() ? NodeRun.Result.COMPLETE : NodeRun.Result.SUPERSEDED, now);
     }
     // Count a persistent failure, such as an image that cannot be pulled, only with `onFailure`.
     // Otherwise no reconcile is scheduled for the time at which it starts to count.
@@ -90,6 +91,20 @@ public final class HistoryUpdate {
             && NodeFailure.due(node)
                 .anyMatch(each -> persistentCounts || each.kind() == NodeFailure.Kind.FINAL);
     return failed ? run.toBuilder().failed(true).result(NodeRun.Result.RUNNING).build() : run;
+  }
+
+  /// Whether a Job of the run is deleted after it failed, even if it had retries left. A rollback
+  /// or an edit usually reaches the other failing nodes before their retries run out.
+  private static boolean deletesFailingJob(List<Action> actions, NodeRun run) {
+    return actions.stream()
+        .anyMatch(
+            action ->
+                action instanceof Action.DeleteJob(JobFacts job, _)
+                    && !job.key().inspects()
+                    && !job.key().stage().isInterrupt()
+                    && !job.created().isBefore(run.started())
+                    && !(job.phase() instanceof JobPhase.Complete)
+                    && job.attempts().stream().anyMatch(each -> AttemptClass.of(each).genuine()));
   }
 
   private static List<JobKey> started(List<Action> actions) {
