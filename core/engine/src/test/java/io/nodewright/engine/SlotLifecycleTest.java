@@ -83,6 +83,13 @@ class SlotLifecycleTest extends MaintenancePolicyFixture {
   }
 
   @Test
+  void aWaitForARevokedSlotSaysWhenItEnds() {
+    storeSlot(Phase.REVOKED, false);
+    fleet.ignore("n1", true).nodeWright(rebooting("nw")).settle();
+    assertHeld("n1 (NodeWright nw, revoked and normally released in 30s)");
+  }
+
+  @Test
   void aRevokedSlotCountsWhileAWriteIsInFlight() {
     storeSlot(Phase.REVOKED, false);
     fleet.busy("n1", "nw").wait(MINUTE);

@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.cli.dashboard.ViewQuery.Link;
-import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.inspection.DriftFinding;
 import io.nodewright.engine.lifecycle.InspectionSettings;
 import io.nodewright.engine.lifecycle.PackageSpec;

@@ -1,8 +1,8 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.cli.dashboard.ViewQuery.Link;
 import io.nodewright.cli.explain.SelectorText;
-import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;

@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.rollout.DurationText;
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.engine.revision.NodeRun;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.nodewright.cli.dashboard;
 
-import io.nodewright.cli.rollout.DurationText;
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.cli.rollout.RevisionRows;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.RevisionState;

@@ -1,7 +1,7 @@
 package io.nodewright.cli.dashboard;
 
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.cli.dashboard.ViewQuery.Link;
-import io.nodewright.cli.rollout.DurationText;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.revision.NodeHistory;
 import io.nodewright.engine.revision.NodeRun;

@@ -1,7 +1,7 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.node.NodePatches;
-import io.nodewright.cli.rollout.DurationText;
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.maintenance.Allocation;

@@ -1,6 +1,7 @@
 package io.nodewright.cli.rollout;
 
 import io.nodewright.api.value.Times;
+import io.nodewright.cli.console.DurationText;
 import io.nodewright.cli.console.Table;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.NodeHistory;

@@ -108,14 +108,17 @@ class ForecastTest {
   @Test
   void aSoakIsShownWithoutItsSimulatedEnd() {
     ClusterModel cluster = cluster("maxUnavailable: 1, soak: 90m");
- change(cluster, "first", "rollout: {pauseAt: [1]}", "install");
+    change(cluster, "first", "rollout: {pauseAt: [1]}", "install");
 
     Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
 
     assertEquals(
         List.of(
             "MaintenancePolicy all allows 1 unavailable node(s) and has 1: n0 (soaking for 1h30m)"),
-        result.waits().of("first").stream().filter(each -> each.reason().equals("MaintenanceBudget")).map(Plan.WaitCause::message).toList());
+        result.waits().of("first").stream()
+            .filter(each -> each.reason().equals("MaintenanceBudget"))
+            .map(Plan.WaitCause::message)
+            .toList());
   }
 
   private static List<Object> outcome(Forecast.Result result) {

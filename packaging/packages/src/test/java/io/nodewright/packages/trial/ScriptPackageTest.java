@@ -69,9 +69,9 @@ class ScriptPackageTest {
       host.with(Map.of("apply.sh", "echo no space >&2; exit 3"))
           .assertRejected("no space (step \"apply.sh\" exited with 3)");
       host.with(Map.of("apply.sh", "echo a warning >&2", "apply_check.sh", "exit 4"))
-          .assertRejected("step \"apply_check.sh\" exited with 4 ");
+          .assertRejected("msg=\"step \"apply_check.sh\" exited with 4");
       host.with(Map.of("apply.sh", "echo a warning >&2", "config.sh", "exit 5"))
-          .assertRejected("step \"config.sh\" exited with 5 ");
+          .assertRejected("msg=\"step \"config.sh\" exited with 5");
     }
   }
 }

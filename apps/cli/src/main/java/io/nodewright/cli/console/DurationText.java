@@ -1,4 +1,4 @@
-package io.nodewright.cli.rollout;
+package io.nodewright.cli.console;
 
 import java.time.Duration;
 
