@@ -1,5 +1,6 @@
 package io.nodewright.engine;
 
+import static io.nodewright.engine.Fixtures.aNode;
 import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
 import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -207,6 +208,31 @@ class SchedulingTest extends MaintenancePolicyFixture {
     assertCordoned("n1", "n3");
     finish("n1", "n3");
     assertCordoned("n2", "n4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 3, 0", "false, 3, 0", "true, 2, 30", "false, 2, 30"})
+  void aGroupWaitsUntilEnoughSoaksHaveEnded(boolean rolling, int maxUnavailable, int minutes) {
+    start(
+        aPolicy("p").maxUnavailable(maxUnavailable).soak(HOUR),
+        limited(2).scheduling(new Scheduling(rolling, false, "zone")));
+    finish("n1");
+    fleet.wait(MINUTE.multipliedBy(30)).settle();
+    finish("n3");
+    fleet.wait(MINUTE.multipliedBy(minutes));
+    assertCordoned();
+    assertTrue(fleet.waitMessage("n2", "").contains("2 nodes of this group start together"));
+
+    fleet.wait(MINUTE.multipliedBy(30));
+    assertCordoned("n2", "n4");
+  }
+
+  @Test
+  void aGroupThatWouldNotFitAfterTheSoaksDoesNotWaitForThem() {
+    fleet.node(aNode("n6").label("zone", "b")).node(aNode("n8").label("zone", "b"));
+    start(aPolicy("p").maxUnavailable(3).soak(HOUR), limited(4).scheduling(GROUPED));
+    finish("n1", "n3");
+    assertCordoned("n2");
   }
 
   @Test

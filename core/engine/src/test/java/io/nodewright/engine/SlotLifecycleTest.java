@@ -85,7 +85,7 @@ class SlotLifecycleTest extends MaintenancePolicyFixture {
   @Test
   void aWaitForARevokedSlotSaysWhenItEnds() {
     storeSlot(Phase.REVOKED, false);
-    fleet.ignore("n1", true).nodeWright(rebooting("nw")).settle();
+    fleet.nodeWright(rebooting("nw").selecting("zone", "b")).settle();
     assertHeld("n1 (NodeWright nw, revoked and normally released in 30s)");
   }
 

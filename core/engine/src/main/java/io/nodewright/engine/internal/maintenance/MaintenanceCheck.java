@@ -43,6 +43,7 @@ public final class MaintenanceCheck implements AdmissionCheck {
 
   private final Scope scope;
   private final List<PolicyLedger> ledgers;
+  private final WaitingGroups groups;
   private final Admission open;
   private final List<Admission> results = new ArrayList<>();
   private final ByName<String> compartmentOf;
@@ -51,6 +52,12 @@ public final class MaintenanceCheck implements AdmissionCheck {
   public MaintenanceCheck(Scope scope, List<AdmissionCheck> earlier) {
     this.scope = scope;
     compartmentOf = Batches.compartmentOfEachNode(scope);
+    groups =
+        new WaitingGroups(
+            scope.context().view(),
+            scope.nodes().values().stream()
+                .filter(node -> node.member() && readyToStart(node, earlier))
+                .map(NodeContext::node));
     FleetSnapshot snapshot = scope.context().snapshot();
     ControlPlaneLimit controlPlane = new ControlPlaneLimit(snapshot);
     snapshot
@@ -173,7 +180,10 @@ public final class MaintenanceCheck implements AdmissionCheck {
         return ledger.hold(obstacle.get(), view);
       }
       if (node.member() && !ledger.granted(view)) {
-        result = ledger.hold(Reason.MAINTENANCE_SLOT, view);
+        result =
+            groups.awaitsSoak(view, ledger)
+                ? ledger.holdGroup(groups.of(view).size())
+                : ledger.hold(Reason.MAINTENANCE_SLOT, view);
       }
     }
     return result;

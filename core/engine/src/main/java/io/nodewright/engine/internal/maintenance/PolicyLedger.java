@@ -194,6 +194,24 @@ final class PolicyLedger {
             && domains.size() + moreDomains <= policy.spec().maxDomains());
   }
 
+  /// Whether a group that has no slot yet exceeds the budget only because other nodes are soaking.
+  boolean fitsOnlyAfterSoak(List<NodeView> group) {
+    List<NodeView> own = group.stream().filter(this::selects).toList();
+    long excess =
+        unavailable.size()
+            + own.stream().filter(node -> !unavailable.contains(node.name())).count()
+            - limit();
+    if (excess <= 0 || limitsIgnored() || own.stream().anyMatch(this::granted)) {
+      return false;
+    }
+    long soaking = slots.values().stream().filter(slot -> slot.phase() == Phase.SOAKING).count();
+    return excess <= soaking - own.stream().filter(node -> inPhase(node, Phase.SOAKING)).count();
+  }
+
+  Held holdGroup(int size) {
+    return messages().group(size);
+  }
+
   private static int sizeWith(SortedSet<String> set, String member) {
     return set.size() + (set.contains(member) ? 0 : 1);
   }

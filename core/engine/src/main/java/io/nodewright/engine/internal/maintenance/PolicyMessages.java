@@ -76,6 +76,14 @@ record PolicyMessages(
         "wait for that node to return, or repair it");
   }
 
+  Held group(int size) {
+    return held(
+        Reason.MAINTENANCE_SLOT,
+        "%s; the %d nodes of this group start together once all of them fit"
+            .formatted(budget(), size),
+        "");
+  }
+
   private Held held(Reason reason, String cause, String remedy) {
     return new Held(
         Effect.DELAY, reason, "MaintenancePolicy " + policy.name() + " " + cause, remedy);

@@ -44,7 +44,15 @@ public final class SlotAllocator {
       PolicyLedger ledger, HealthFacts health, SortedMap<String, Long> turns) {}
 
   /// The nodes of one NodeWright that wait for a slot and are selected by the same policies.
-  private record Request(String nodeWright, List<PolicyState> policies, Deque<NodeView> nodes) {
+  private record Request(
+      String nodeWright, List<PolicyState> policies, Deque<NodeView> nodes, WaitingGroups groups) {
+
+    boolean allows(NodeView node) {
+      return policies.stream()
+          .map(PolicyState::ledger)
+          .allMatch(each -> each.obstacle(node).isEmpty() && !groups.awaitsSoak(node, each));
+    }
+
     long lastServed() {
       return policies.stream()
           .mapToLong(each -> each.turns().getOrDefault(nodeWright, 0L))
@@ -110,11 +118,15 @@ public final class SlotAllocator {
 
   private Collection<Request> requests(String nodeWright, List<String> nodes) {
     SortedMap<String, Request> byPolicies = new TreeMap<>();
-    for (NodeView node :
+    List<NodeView> waiting =
         nodes.stream()
             .flatMap(name -> Stream.ofNullable(snapshot.nodes().get(name)))
             .sorted(Comparator.comparing(each -> suspended(each, nodeWright)))
-            .toList()) {
+            .toList();
+    WaitingGroups groups =
+        new WaitingGroups(
+            Objects.requireNonNull(snapshot.nodeWrights().get(nodeWright)), waiting.stream());
+    for (NodeView node : waiting) {
       if (!node.ignored()) {
         List<PolicyState> selecting =
             policies.stream().filter(each -> each.ledger().selects(node)).toList();
@@ -123,7 +135,8 @@ public final class SlotAllocator {
                 .map(each -> each.ledger().policy().name())
                 .collect(Collectors.joining(","));
         byPolicies
-            .computeIfAbsent(key, _ -> new Request(nodeWright, selecting, new ArrayDeque<>()))
+            .computeIfAbsent(
+                key, _ -> new Request(nodeWright, selecting, new ArrayDeque<>(), groups))
             .nodes()
             .add(node);
       }
@@ -141,7 +154,7 @@ public final class SlotAllocator {
   private void serve(Request request) {
     while (!request.nodes().isEmpty()) {
       NodeView node = request.nodes().removeFirst();
-      if (request.policies().stream().allMatch(each -> each.ledger().obstacle(node).isEmpty())) {
+      if (request.allows(node)) {
         granted.add(node.name());
         request.policies().forEach(state -> claim(state, node, request.nodeWright()));
         return;
