@@ -192,7 +192,12 @@ class PlanStallsTest {
             "package vendor cannot start: ConfigMap nodewright/absent does not exist"),
         plan(manifest).blockers().stream().map(Plan.WaitCause::message).toList());
 
-    Plan together = plan(manifest + secret.formatted("later"));
+    String later = secret.formatted("later");
+    assertEquals(2, blockers(manifest + later).size());
+    assertEquals(3, blockers(manifest + later.replace("a: b", "other: b")).size());
+    assertEquals(3, blockers(manifest + later.replace("nodewright", "default")).size());
+
+    Plan together = plan(manifest + "---\n{apiVersion: example.com/v1, kind: ExternalSecret}\n");
     assertEquals(1, together.blockers().size());
     assertLinesMatch(
         List.of(">> others >>", "Secret nodewright/later: it does not exist yet; .*"),

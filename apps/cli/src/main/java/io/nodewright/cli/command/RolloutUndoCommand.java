@@ -115,8 +115,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
             List.of(
                 new ManifestObject(
                     "revision " + edit.target().number(), edit.manifestWithRemovals())),
-            new TreeSet<>(),
-            new TreeSet<>(),
+            new TreeSet<>(), List.of(),
             List.of());
     try {
       Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());

@@ -1,5 +1,6 @@
 package io.nodewright.cli.plan;
 
+import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
 import io.nodewright.engine.lifecycle.EnvEntry;
@@ -52,6 +53,10 @@ record EnvReferenceReview(ApiClient api, String namespace, PlanInput input) {
 
   private Optional<String> problem(Reference reference, PlanWarnings notices) {
     String object = "%s %s/%s".formatted(reference.kind(), namespace, reference.name());
+    Optional<JsonNode> given = inInput(reference);
+    if (given.filter(each -> hasKey(each, reference)).isPresent()) {
+      return Optional.empty();
+    }
     String path =
         "/api/v1/namespaces/%s/%ss/%s"
             .formatted(
@@ -60,7 +65,7 @@ record EnvReferenceReview(ApiClient api, String namespace, PlanInput input) {
                 ApiClient.encoded(reference.name()));
     String problem = "has no key " + reference.key();
     try {
-      if (api.json(path).path("data").has(reference.key())) {
+      if (hasKey(api.json(path), reference)) {
         return Optional.empty();
       }
     } catch (ApiFailure e) {
@@ -68,9 +73,9 @@ record EnvReferenceReview(ApiClient api, String namespace, PlanInput input) {
         notices.skip(object, e.line());
         return Optional.empty();
       }
-      problem = "does not exist";
+      problem = given.isPresent() ? problem : "does not exist";
     }
-    if (inputMayProvide(reference.kind())) {
+    if (inputMayGenerate(reference.kind())) {
       notices.skip(
           object, "it " + problem + " yet; the input's other objects are assumed to provide it");
       return Optional.empty();
@@ -78,10 +83,23 @@ record EnvReferenceReview(ApiClient api, String namespace, PlanInput input) {
     return Optional.of(object + " " + problem);
   }
 
-  /// Also true for what generates the object, such as an ExternalSecret or a kustomization.
-  private boolean inputMayProvide(String kind) {
+  private static boolean hasKey(JsonNode object, Reference reference) {
+    return object.path("data").has(reference.key()) || object.path("stringData").has(reference.key());
+  }
+
+  /// A manifest without a namespace is assumed to be applied to the operator's.
+  private Optional<JsonNode> inInput(Reference reference) {
+    return input.skipped().stream()
+        .filter(each -> each.kind().equals(reference.kind()) && each.name().equals(reference.name()))
+        .<JsonNode>map(ManifestObject::json)
+        .filter(each -> each.at("/metadata/namespace").stringValue(namespace).equals(namespace))
+        .findFirst();
+  }
+
+  /// Whether the input has a generator of this kind, such as an ExternalSecret or a kustomization.
+  private boolean inputMayGenerate(String kind) {
     return !input.kustomizeCommands().isEmpty()
-        || input.skippedKinds().stream().anyMatch(each -> each.endsWith(kind));
+        || input.skippedKinds().stream().anyMatch(each -> each.endsWith(kind) && !each.equals(kind));
   }
 
   private static Plan.WaitCause blocker(

@@ -16,12 +16,12 @@ import java.util.TreeSet;
 ///
 /// @param objects to apply, policies first
 /// @param deletions names of the NodeWrights to delete
-/// @param skippedKinds kinds in the files that were skipped because they belong to other API groups
+/// @param skipped objects in the files that belong to other API groups
 /// @param kustomizeCommands for each kustomization that was skipped, the command that includes it
 public record PlanInput(
     List<ManifestObject> objects,
     SortedSet<String> deletions,
-    SortedSet<String> skippedKinds,
+    List<ManifestObject> skipped,
     List<String> kustomizeCommands) {
 
   /// Reads files, directories and stdin.
@@ -29,7 +29,7 @@ public record PlanInput(
   /// @throws Failure if they are malformed, contradict each other or contain nothing to plan
   public static PlanInput read(List<String> files, List<String> deletions) {
     List<ManifestObject> objects = new ArrayList<>();
-    SortedSet<String> skipped = new TreeSet<>();
+    List<ManifestObject> skipped = new ArrayList<>();
     List<ManifestFile> all =
         files.stream().flatMap(name -> ManifestFile.read(name).stream()).distinct().toList();
     List<Kustomization> kustomizations =
@@ -43,7 +43,7 @@ public record PlanInput(
         if (relevant(object)) {
           objects.add(object);
         } else {
-          skipped.add(object.kind());
+          skipped.add(object);
         }
       }
     }
@@ -57,6 +57,10 @@ public record PlanInput(
     requireUniqueNames(objects, deletions);
     objects.sort(Comparator.comparing(PlanInputKind::of));
     return new PlanInput(objects, new TreeSet<>(deletions), skipped, commands);
+  }
+
+  SortedSet<String> skippedKinds() {
+    return new TreeSet<>(skipped.stream().map(ManifestObject::kind).toList());
   }
 
   /// Whether to plan the object. Matches a NodeWright in any API group, so that a mistyped
