@@ -115,7 +115,8 @@ final class RolloutUndoCommand implements Callable<Integer> {
             List.of(
                 new ManifestObject(
                     "revision " + edit.target().number(), edit.manifestWithRemovals())),
-            new TreeSet<>(), List.of(),
+            new TreeSet<>(),
+            List.of(),
             List.of());
     try {
       Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());

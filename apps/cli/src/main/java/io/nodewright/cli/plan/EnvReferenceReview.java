@@ -1,8 +1,8 @@
 package io.nodewright.cli.plan;
 
-import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.cli.cluster.ApiClient;
 import io.nodewright.cli.cluster.ApiFailure;
+import io.nodewright.cli.migrate.ManifestObject;
 import io.nodewright.engine.lifecycle.EnvEntry;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -84,13 +84,15 @@ record EnvReferenceReview(ApiClient api, String namespace, PlanInput input) {
   }
 
   private static boolean hasKey(JsonNode object, Reference reference) {
-    return object.path("data").has(reference.key()) || object.path("stringData").has(reference.key());
+    return object.path("data").has(reference.key())
+        || object.path("stringData").has(reference.key());
   }
 
   /// A manifest without a namespace is assumed to be applied to the operator's.
   private Optional<JsonNode> inInput(Reference reference) {
     return input.skipped().stream()
-        .filter(each -> each.kind().equals(reference.kind()) && each.name().equals(reference.name()))
+        .filter(
+            each -> each.kind().equals(reference.kind()) && each.name().equals(reference.name()))
         .<JsonNode>map(ManifestObject::json)
         .filter(each -> each.at("/metadata/namespace").stringValue(namespace).equals(namespace))
         .findFirst();
@@ -99,7 +101,8 @@ record EnvReferenceReview(ApiClient api, String namespace, PlanInput input) {
   /// Whether the input has a generator of this kind, such as an ExternalSecret or a kustomization.
   private boolean inputMayGenerate(String kind) {
     return !input.kustomizeCommands().isEmpty()
-        || input.skippedKinds().stream().anyMatch(each -> each.endsWith(kind) && !each.equals(kind));
+        || input.skippedKinds().stream()
+            .anyMatch(each -> each.endsWith(kind) && !each.equals(kind));
   }
 
   private static Plan.WaitCause blocker(
