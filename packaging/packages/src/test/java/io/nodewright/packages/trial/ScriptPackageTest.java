@@ -74,4 +74,15 @@ class ScriptPackageTest {
           .assertRejected("msg=\"step \"config.sh\" exited with 5");
     }
   }
+
+  @Test
+  void anEditThatArrivesBeforeTheCheckIsStillApplied() throws IOException {
+    try (LibraryHost host = new LibraryHost("script")) {
+      host.with(Map.of("apply.sh", "echo old >/etc/log")).stage("config");
+      LibraryHost.PackageCopy edited = host.with(Map.of("apply.sh", "echo new >/etc/log"));
+      assertEquals(1, edited.run("config-check").code());
+      edited.stage("config");
+      assertEquals("new", host.read("/etc/log"));
+    }
+  }
 }
