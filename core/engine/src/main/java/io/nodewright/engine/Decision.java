@@ -30,8 +30,8 @@ import java.util.TreeSet;
 /// @param requeueAt when to reconcile again if nothing changes earlier
 /// @param podsWanted the nodes whose pods must be watched from now on
 /// @param emittedEvents the events already emitted for problems or waits that still last. Pass it
-///   back in the next snapshot, so that each is emitted once. It is not persisted, so a restart
-///   repeats the events.
+///   back in the next snapshot, so that each is emitted once and waits are timed. It is not
+///   persisted, so a restart repeats the events.
 /// @param slotsWanted nodes that are ready to be cordoned once their MaintenancePolicies allow it
 /// @param drift one entry for each node and package that has `recheck` or has been verified
 /// @param workloadsWanted whether the next snapshots must include the pods of all nodes, to order

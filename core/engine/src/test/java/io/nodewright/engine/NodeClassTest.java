@@ -17,6 +17,7 @@ import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.IdleNodes;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
@@ -153,6 +154,7 @@ class NodeClassTest {
             batches,
             new NodeStartThrottle(Integer.MAX_VALUE),
             new SharedPlanState(gates, new NodeOrderAssigner(context), Instant.EPOCH),
+            new IdleNodes(context),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {
       NodeContext node = alone.get(i);

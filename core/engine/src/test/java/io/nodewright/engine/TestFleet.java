@@ -249,6 +249,7 @@ public final class TestFleet {
         last,
         "the uncached decision");
     if (last.quiet()) {
+      emittedEvents.put(nodeWright, last.emittedEvents()); // it has the start of each wait
       Decision later =
           engine.decide(
               snapshot(),
@@ -531,6 +532,12 @@ public final class TestFleet {
 
   public TestFleet deletionsEnd() {
     jobs.values().removeIf(JobFacts::deleting);
+    return this;
+  }
+
+  /// Forgets what the operator keeps only in memory.
+  TestFleet restartOperator() {
+    emittedEvents.clear();
     return this;
   }
 

@@ -36,7 +36,7 @@ public final class KubectlSuggestion {
 
       case LEFTOVER_POD -> "kubectl get pods -A --field-selector spec.nodeName=" + node;
       case POD_PENDING -> "kubectl describe jobs,pods -A -l " + Keys.NAME + "=" + nodeWright;
-      case PREFLIGHT, INSPECTING ->
+      case PREFLIGHT, INSPECTING, OVERDUE ->
           "kubectl get jobs,pods -A -L %s -l %s=%s"
               .formatted(Keys.STAGE, Keys.NODE, Names.labelValue(node));
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";

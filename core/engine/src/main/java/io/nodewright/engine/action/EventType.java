@@ -123,7 +123,7 @@ public enum EventType {
   UNTAINTED(Type.NORMAL, On.NODE, "AutoTaint", "Untainted"),
   /// The API server rejects the taint.
   TAINT_FAILED(Type.WARNING, On.NODE, "AutoTaint", "Taint"),
-  /// `status.waits` gains a reason with the severity `held`.
+  /// `status.waits` gains a reason with the severity `routine` or `held`.
   NODES_HELD(Type.NORMAL, On.NODEWRIGHT, "Wait", "NodesHeld"),
   /// `status.waits` gains a more severe reason.
   NODES_BLOCKED(Type.WARNING, On.NODEWRIGHT, "Wait", "NodesHeld"),

@@ -15,6 +15,7 @@ import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.internal.plan.IdleNodes;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.PlannedNode;
 import io.nodewright.engine.internal.plan.RequeueAfter;
@@ -54,6 +55,7 @@ public final class Reconcile {
   private final NodeCleanup cleanup;
   private final DriftReport drift;
   private final NodeOrderAssigner orders;
+  private final IdleNodes idle;
   private final List<NodeActions> nodeActions = new ArrayList<>();
   private final List<Action> own = new ArrayList<>();
   private final List<String> slotsWanted = new ArrayList<>();
@@ -82,6 +84,7 @@ public final class Reconcile {
     this.cleanup = new NodeCleanup(scope);
     this.drift = new DriftReport(scope);
     this.orders = new NodeOrderAssigner(context);
+    this.idle = new IdleNodes(context);
     this.verdicts = new Verdicts.Builder((1 + context.packages().size()) * scope.nodes().size());
   }
 
@@ -107,7 +110,7 @@ public final class Reconcile {
     checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
     SharedPlanState shared = new SharedPlanState(configDelivery, orders, scope.repairRound());
-    NodePlans plans = planner.plan(batches, startLimit, shared, verdicts);
+    NodePlans plans = planner.plan(batches, startLimit, shared, idle, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
     RolloutReport.rolledBack(context).ifPresent(verdicts::add);
@@ -122,7 +125,8 @@ public final class Reconcile {
 
     StatusReport report =
         new StatusReport(scope, planner.order(), plans, batches, configDelivery, drift);
-    return result(report.publish(verdicts.build(), own), plans, configDelivery.anyHeld());
+    return result(
+        report.publish(verdicts.build(), idle.lasting(), own), plans, configDelivery.anyHeld());
   }
 
   /// Whether the status is missing while a write that may cordon a node is in flight. If so, no
@@ -145,8 +149,12 @@ public final class Reconcile {
     boolean released = !context.snapshot().busyNodes().containsValue(context.name());
     for (NodeContext node : cleanup.touchedAnywhere(scope).values()) {
       cleanup.releaseNode(node).ifPresent(nodeActions::add);
-      released &= cleanup.released(node);
-      cleanup.blockingJob(node).ifPresent(verdicts::add);
+      List<Verdict> waits = cleanup.blockingJob(node).stream().toList();
+      verdicts.addAll(waits);
+      if (!cleanup.released(node)) {
+        released = false;
+        idle.observeRelease(node, waits).ifPresent(verdicts::add);
+      }
     }
     nodeActions.addAll(cleanup.outOfScope(List.of()));
     if (released) {
@@ -163,6 +171,7 @@ public final class Reconcile {
         Comparator.comparing((NodeActions each) -> !each.inProgress())
             .thenComparing(NodeActions::node));
     SortedMap<String, String> emitted = new TreeMap<>(orders.carriedOver());
+    emitted.putAll(idle.carriedOver());
     for (PlannedNode each : plans.individual()) {
       emitted.putAll(each.plan().emittedEvents());
       if (each.plan().podsWanted()) {
@@ -176,7 +185,9 @@ public final class Reconcile {
             now,
             Collections.min(
                 List.of(
-                    drift.changesAt(), RequeueAfter.at(scope, plans, poll, startLimit.reached()))));
+                    drift.changesAt(),
+                    idle.changesAt(),
+                    RequeueAfter.at(scope, plans, poll, startLimit.reached()))));
     return new Result(
         nodeActions,
         confirmMissingNodes(own),

@@ -53,12 +53,21 @@ public record HeldNodes(List<Verdict> waits) {
 
   /// The next `status.waits`: one entry for each reason that is not routine, most severe first.
   public List<WaitSummary> summarize(List<Verdict> verdicts, Instant now) {
+    return summarize(verdicts, List.of(), now);
+  }
+
+  /// Like [#summarize(List, Instant)], and also lists the routine waits among `lasting`.
+  public List<WaitSummary> summarize(List<Verdict> verdicts, List<Verdict> lasting, Instant now) {
+    List<Verdict> published = new ArrayList<>(Verdicts.perNode(verdicts, Severity.HELD));
+    lasting.stream()
+        .filter(wait -> wait.reason().severity() == Severity.ROUTINE)
+        .forEach(published::add);
     SortedMap<Reason, List<Verdict>> byReason =
         new TreeMap<>(
             Comparator.comparing(Reason::severity)
                 .reversed()
                 .thenComparing(Comparator.naturalOrder()));
-    for (Verdict wait : Verdicts.perNode(verdicts, Severity.HELD)) {
+    for (Verdict wait : published) {
       byReason.computeIfAbsent(wait.reason(), _ -> new ArrayList<>()).add(wait);
     }
     return byReason.values().stream()

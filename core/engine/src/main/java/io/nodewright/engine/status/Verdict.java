@@ -148,7 +148,9 @@ public record Verdict(
     PREFLIGHT("Preflight", Severity.ROUTINE, Category.STAGE),
     PREFLIGHT_FAILED("PreflightFailed", Severity.BLOCKED, Category.STAGE),
     INSPECTING("Inspecting", Severity.ROUTINE, Category.STAGE),
-    NODE_NOT_READY("NodeNotReady", Severity.BLOCKED, Category.NODE);
+    NODE_NOT_READY("NodeNotReady", Severity.BLOCKED, Category.NODE),
+    /// A wait that should take seconds has lasted ten minutes.
+    OVERDUE("Overdue", Severity.BLOCKED, Category.PROGRESS);
 
     private final String word;
     private final Severity severity;

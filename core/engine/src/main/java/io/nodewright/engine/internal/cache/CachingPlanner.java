@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.index.NodeIndex;
+import io.nodewright.engine.internal.plan.IdleNodes;
 import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
@@ -97,7 +98,11 @@ public final class CachingPlanner {
 
   /// Plans every node and adds its wait reasons to `verdicts`.
   public NodePlans plan(
-      Batches batches, NodeStartThrottle limit, SharedPlanState shared, Verdicts.Builder verdicts) {
+      Batches batches,
+      NodeStartThrottle limit,
+      SharedPlanState shared,
+      IdleNodes idle,
+      Verdicts.Builder verdicts) {
     ByName.Builder<NodePlan> plans = new ByName.Builder<>(scope.nodes());
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();
@@ -119,6 +124,7 @@ public final class CachingPlanner {
       }
       plans.add(scope.nodes().name(i), plan);
       verdicts.addAll(scope.nodes().name(i), plan.verdicts());
+      idle.observe(entry.node(), admission, plan).ifPresent(verdicts::add);
       deadline = plan.changesAt().isBefore(deadline) ? plan.changesAt() : deadline;
     }
     cache.keep(reusable.build());

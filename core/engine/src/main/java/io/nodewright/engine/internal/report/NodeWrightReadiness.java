@@ -12,7 +12,10 @@ import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Decides whether tools that wait for a NodeWright, such as those built on the kstatus library,
 /// see it as done, in progress or stalled.
@@ -69,8 +72,14 @@ final class NodeWrightReadiness {
   ///
   /// @param stopped the message of `RolloutStopped`; empty if no compartment is stopped
   /// @param held the message of `NodesHeld`; empty if no node is held
+  /// @param lasting the waits that have lasted too long to go unreported
   Optional<Stall> stall(
-      Status status, ByName<Status> nodes, RolloutStep step, String stopped, String held) {
+      Status status,
+      ByName<Status> nodes,
+      RolloutStep step,
+      String stopped,
+      String held,
+      List<Verdict> lasting) {
     if (status == Status.COMPLETE || context.suspended()) {
       return Optional.empty();
     }
@@ -83,6 +92,9 @@ final class NodeWrightReadiness {
     Optional<Verdict> rolledBack = RolloutReport.rolledBack(context);
     if (rolledBack.isPresent()) {
       return rolledBack.map(wait -> new Stall(wait.reason().word(), HeldNodes.describe(wait)));
+    }
+    if (onlyOverdueNodesRun(nodes, step, lasting)) {
+      return Optional.of(new Stall(Reason.OVERDUE.word(), held));
     }
     if (status == Status.IN_PROGRESS
         || held.isEmpty()
@@ -97,6 +109,19 @@ final class NodeWrightReadiness {
     return status == Status.ERRORING
         ? Optional.of(new Stall("NodesFailed", held))
         : Optional.empty();
+  }
+
+  private static boolean onlyOverdueNodesRun(
+      ByName<Status> nodes, RolloutStep step, List<Verdict> lasting) {
+    Set<String> overdue =
+        lasting.stream()
+            .filter(wait -> wait.reason() == Reason.OVERDUE)
+            .map(Verdict::node)
+            .collect(Collectors.toSet());
+    return !overdue.isEmpty()
+        && step.admitted().isEmpty()
+        && step.running().stream()
+            .allMatch(node -> overdue.contains(node) || nodes.get(node) == Status.ERRORING);
   }
 
   /// The value of `status.observedGeneration`: the last generation that completed, so that pending

@@ -155,7 +155,7 @@ public final class StatusActions {
     for (Verdict wait : change.newWaits()) {
       own.add(
           context.event(
-              wait.reason().severity() == Severity.HELD
+              wait.reason().severity().compareTo(Severity.HELD) <= 0
                   ? EventType.NODES_HELD
                   : EventType.NODES_BLOCKED,
               HeldNodes.describe(wait)));

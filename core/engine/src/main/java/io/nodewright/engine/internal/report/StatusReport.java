@@ -64,7 +64,10 @@ public final class StatusReport {
   }
 
   /// Derives the status and adds the writes and events that publish it to `actions`.
-  public PublishedStatus publish(List<Verdict> verdicts, List<Action> actions) {
+  ///
+  /// @param lasting the waits that have lasted too long to go unreported
+  public PublishedStatus publish(
+      List<Verdict> verdicts, List<Verdict> lasting, List<Action> actions) {
     StatusActions writes = new StatusActions(scope, actions);
     NodeTotals nodes = totals();
     Membership membership =
@@ -72,10 +75,15 @@ public final class StatusReport {
     BatchReport batches = new BatchReport(context, rollout);
     SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
     List<WaitSummary> waits =
-        HeldNodes.of(context.view().status()).summarize(verdicts, context.now());
+        HeldNodes.of(context.view().status()).summarize(verdicts, lasting, context.now());
     StatusParts derived =
         new StatusParts(
-            nodes, membership, compartments, waits, new RolloutReport(scope, compartments, waits));
+            nodes,
+            membership,
+            compartments,
+            waits,
+            lasting,
+            new RolloutReport(scope, compartments, waits));
     PublishedStatus status =
         assemble(
             derived, batches.stopped(compartments, plans), writes.applied(planned.individual()));
@@ -130,6 +138,7 @@ public final class StatusReport {
       Membership membership,
       SortedMap<String, CompartmentStatus> compartments,
       List<WaitSummary> waits,
+      List<Verdict> lasting,
       RolloutReport revision) {}
 
   /// @param threshold why a `failureThreshold` has stopped the rollout; empty if none has
@@ -161,7 +170,7 @@ public final class StatusReport {
     BudgetMessages.addTo(conditions, rollout.step().holds());
     String held = HeldNodes.setCondition(conditions, derived.waits());
     Optional<NodeWrightReadiness.Stall> stall =
-        readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held);
+        readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held, derived.lasting());
     readiness.addTo(conditions, stall);
     return new PublishedStatus(
         status,

@@ -1,0 +1,131 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import io.nodewright.engine.status.Verdict.Severity;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds out why a node that has work runs no pod, if `status.waits` does not say so already. The
+/// result is either a routine wait, or `Overdue` for a wait that should take seconds.
+record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
+
+  /// Waits that only the operator's own requests and watches end.
+  private static final Set<Reason> FOR_THE_OPERATOR =
+      EnumSet.of(
+          Reason.STARTING,
+          Reason.WAITS_FOR_WRITE,
+          Reason.WAITS_FOR_CORDON,
+          Reason.WAITS_FOR_CONFIG_MAP,
+          Reason.WAITS_FOR_PODS_TO_BE_SEEN,
+          Reason.WAITS_FOR_TAINT,
+          Reason.CONFIG_CHANGE_OPENING,
+          Reason.REBOOTED);
+
+  /// Waits that a terminating Job prolongs, although their messages do not name it.
+  private static final Set<Reason> FOR_JOBS =
+      EnumSet.of(Reason.PREFLIGHT, Reason.INSPECTING, Reason.WAITS_FOR_INTERRUPT);
+
+  private static final String CHECK_LOG = "check the operator's log for failed API requests";
+  private static final String CHECK_JOB = "check the finalizers of the Job and of its pods";
+
+  /// Whether there is something to explain.
+  boolean applies() {
+    return waits.stream().noneMatch(wait -> wait.reason().severity().compareTo(Severity.HELD) >= 0)
+        && node.jobs().stream().noneMatch(IdleCause::runsPod);
+  }
+
+  Verdict cause() {
+    return terminatingJob()
+        .or(this::jobWithoutPod)
+        .or(() -> first(FOR_THE_OPERATOR).map(wait -> overdue(wait, CHECK_LOG)))
+        .or(this::routine)
+        .orElseGet(this::unfinishedWrites);
+  }
+
+  private Optional<Verdict> terminatingJob() {
+    return first(Set.of(Reason.WAITS_FOR_JOB_TO_GO))
+        .or(() -> first(FOR_JOBS).flatMap(this::namingTerminatingJob))
+        .map(
+            wait ->
+                overdue(
+                    wait,
+                    node.jobs().stream().anyMatch(JobFacts::deleting) ? CHECK_JOB : CHECK_LOG));
+  }
+
+  private Optional<Verdict> namingTerminatingJob(Verdict wait) {
+    return node.jobs().stream()
+        .filter(JobFacts::deleting)
+        .findFirst()
+        .map(
+            job ->
+                new BlockingJob(job)
+                    .waitReason(wait.packageName(), wait.reason(), "waiting until %s is gone"));
+  }
+
+  private Optional<Verdict> jobWithoutPod() {
+    return node.jobs().stream()
+        .filter(job -> job.active() && !job.deleting())
+        .findFirst()
+        .map(
+            job ->
+                overdue(
+                    "",
+                    "Job %s has no running pod, but has not finished".formatted(job.name()),
+                    "check the Job's events, and that kube-controller-manager is running"));
+  }
+
+  /// A drain repeats its requests. With any other routine wait, the writes are what is late.
+  private Optional<Verdict> routine() {
+    return waits.stream()
+        .filter(wait -> wait.reason().severity() == Severity.ROUTINE)
+        .filter(wait -> !writes || wait.reason() == Reason.DRAINING)
+        .findFirst()
+        .map(wait -> wait.on(node.name()));
+  }
+
+  private Verdict unfinishedWrites() {
+    // The migration marks a node as busy without naming a NodeWright.
+    return "".equals(node.context().snapshot().busyNodes().get(node.name()))
+        ? overdue(
+            "",
+            "waiting for the Skyhook operator's package pods to end",
+            "run `kubectl nodewright migrate --check`")
+        : overdue("", "the operator's updates of this node or its Jobs do not succeed", CHECK_LOG);
+  }
+
+  private Optional<Verdict> first(Set<Reason> reasons) {
+    return waits.stream().filter(wait -> reasons.contains(wait.reason())).findFirst();
+  }
+
+  private Verdict overdue(Verdict wait, String remedy) {
+    return overdue(
+        wait.packageName(), wait.message(), wait.remedy().isEmpty() ? remedy : wait.remedy());
+  }
+
+  private Verdict overdue(String packageName, String cause, String remedy) {
+    return new Verdict(
+        node.name(),
+        packageName,
+        Reason.OVERDUE,
+        "no progress for over ten minutes: " + cause,
+        new Since.Unknown(),
+        remedy);
+  }
+
+  private static boolean runsPod(JobFacts job) {
+    return job.active()
+        && !job.deleting()
+        && job.attempts().stream()
+            .anyMatch(
+                pod ->
+                    pod.phase() != Attempt.Phase.SUCCEEDED && pod.phase() != Attempt.Phase.FAILED);
+  }
+}

@@ -1,0 +1,145 @@
+package io.nodewright.engine.internal.plan;
+
+import io.nodewright.engine.internal.admission.Admission;
+import io.nodewright.engine.internal.admission.NodeAdmission;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Times the nodes that have work but run no pod, so that each has a published wait after ten
+/// minutes without progress. The times pass from one reconcile to the next in memory, because
+/// storing them would cost a write for each stage. After a restart, only the published ones are
+/// known.
+public final class IdleNodes {
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  /// The key prefix in [Decision#emittedEvents][io.nodewright.engine.Decision]. The leading space
+  /// avoids a clash with that map's per-node keys.
+  private static final String KEY = " idle ";
+
+  private final ReconcileContext context;
+  private final SortedMap<String, String> timers = new TreeMap<>();
+  private final List<Verdict> lasting = new ArrayList<>();
+  private Instant changesAt = Instant.MAX;
+
+  /// @param state changes whenever the node makes progress
+  private record Timer(Instant since, String state, String reason) {
+    static Timer parse(String text) {
+      String[] parts = text.split(" ", 3);
+      return new Timer(Instant.ofEpochMilli(Long.parseLong(parts[0])), parts[1], parts[2]);
+    }
+
+    String text() {
+      return since.toEpochMilli() + " " + state + " " + reason;
+    }
+  }
+
+  public IdleNodes(ReconcileContext context) {
+    this.context = context;
+  }
+
+  /// Times a planned node. Returns its additional wait reason if it is overdue.
+  public Optional<Verdict> observe(NodeContext node, NodeAdmission admission, NodePlan plan) {
+    boolean writes = plan.actions().isPresent() || writing(node);
+    return writes || admitted(node, admission)
+        ? observe(new IdleCause(node, plan.verdicts(), writes))
+        : Optional.empty();
+  }
+
+  /// The same for a node that a deleted NodeWright has yet to release.
+  public Optional<Verdict> observeRelease(NodeContext node, List<Verdict> waits) {
+    return observe(new IdleCause(node, waits, true));
+  }
+
+  /// The waits that have lasted ten minutes, overdue or routine, by node name.
+  public List<Verdict> lasting() {
+    return lasting;
+  }
+
+  /// When the next wait will have lasted ten minutes; [Instant#MAX] for never.
+  public Instant changesAt() {
+    return changesAt;
+  }
+
+  /// The timers, for the next reconcile.
+  public SortedMap<String, String> carriedOver() {
+    return timers;
+  }
+
+  private boolean writing(NodeContext node) {
+    return node.busy() && context.name().equals(context.snapshot().busyNodes().get(node.name()));
+  }
+
+  /// A node that only waits for its turn is not admitted yet, even if it is in a batch.
+  private static boolean admitted(NodeContext node, NodeAdmission admission) {
+    boolean begun =
+        (node.member()
+                && !admission.throttled()
+                && !admission.holds().has(Admission.HoldOption.QUEUE))
+            || node.record().cordons();
+    return begun && !node.settled();
+  }
+
+  private Optional<Verdict> observe(IdleCause idle) {
+    if (!idle.applies()) {
+      return Optional.empty();
+    }
+    Verdict cause = idle.cause();
+    Timer timer = timer(idle, cause);
+    timers.put(KEY + cause.node(), timer.text());
+    Instant due = timer.since().plus(LIMIT);
+    if (context.now().isBefore(due)) {
+      changesAt = due.isBefore(changesAt) ? due : changesAt;
+      return Optional.empty();
+    }
+    Verdict wait =
+        new Verdict(
+            cause.node(),
+            cause.packageName(),
+            cause.reason(),
+            cause.message(),
+            new Since.At(timer.since()),
+            cause.remedy());
+    lasting.add(wait);
+    return wait.reason() == Reason.OVERDUE ? Optional.of(wait) : Optional.empty();
+  }
+
+  private Timer timer(IdleCause idle, Verdict cause) {
+    NodeContext node = idle.node();
+    String state =
+        node.node().uid() + "/" + node.record().cordons() + node.record().stateText().hashCode();
+    String reason = cause.reason().word();
+    String carried = context.emittedBefore().get(KEY + node.name());
+    if (carried == null) {
+      return new Timer(publishedSince(cause), state, reason);
+    }
+    Timer before = Timer.parse(carried);
+    // A busy node's wait reasons may be unknown, which is no sign of progress.
+    boolean sameWait = before.reason().equals(reason) || (node.busy() && idle.waits().isEmpty());
+    return sameWait && before.state().equals(state)
+        ? before
+        : new Timer(context.now(), state, reason);
+  }
+
+  private Instant publishedSince(Verdict cause) {
+    return HeldNodes.of(context.view().status())
+                .find(cause.reason())
+                .filter(stored -> stored.node().equals(cause.node()))
+                .filter(stored -> stored.message().equals(cause.message()))
+                .map(Verdict::since)
+                .orElse(new Since.Unknown())
+            instanceof Since.At(Instant since)
+        ? since
+        : context.now();
+  }
+}

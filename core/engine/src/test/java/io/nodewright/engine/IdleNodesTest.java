@@ -1,0 +1,152 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static java.time.temporal.ChronoUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.drain.PodBuilder;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.HeldNodes;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// A node that has work, runs no pod and makes no progress for ten minutes has a published wait.
+class IdleNodesTest {
+  private static final String PREFIX = "no progress for over ten minutes: ";
+
+  private final TestFleet fleet = new TestFleet().nodes("n1");
+
+  private static Fixtures.NodeWrightBuilder version(String version) {
+    return aNodeWright("nw").with(aPackage("a", version));
+  }
+
+  /// Leaves the Job of version 1.0.0 terminating, and returns its name.
+  private String replaceARunningJob() {
+    String job = fleet.nodeWright(version("1.0.0")).settle().jobNames().getFirst();
+    fleet.deletionsTakeTime().edit("nw", version("2.0.0")).settle();
+    return job;
+  }
+
+  @Test
+  void aJobThatDoesNotGoStallsTheRolloutAfterTenMinutes() {
+    String job = replaceARunningJob();
+    Instant began = fleet.now().truncatedTo(SECONDS);
+    assertEquals(List.of(), fleet.wait(ofSeconds(590)).settle().published("nw").waits());
+    assertEquals(began.plus(ofMinutes(10)), fleet.last().requeueAt().truncatedTo(SECONDS));
+
+    Verdict wait = published(fleet.wait(ofSeconds(10)).settle());
+
+    assertEquals(Reason.OVERDUE, wait.reason());
+    assertEquals(PREFIX + "waiting until Job " + job + " is gone", wait.message());
+    assertEquals(new Since.At(began), wait.since());
+    assertEquals(Optional.of("Overdue"), stalled());
+
+    fleet.deletionsEnd().settle();
+    assertEquals(List.of(), fleet.published("nw").waits());
+    assertEquals(Optional.empty(), stalled());
+  }
+
+  @Test
+  void aRestartChangesNoPublishedWait() {
+    replaceARunningJob();
+    Verdict before = published(fleet.wait(ofMinutes(10)).settle());
+
+    assertTrue(fleet.wait(ofMinutes(1)).restartOperator().reconcile("nw").quiet());
+    assertEquals(before, published(fleet));
+  }
+
+  @Test
+  void aPauseIsNotPartOfTheWaitThatFollowsIt() {
+    replaceARunningJob();
+    fleet.edit("nw", version("2.0.0").paused()).settle().wait(ofMinutes(30)).settle();
+
+    fleet.edit("nw", version("2.0.0")).settle();
+
+    assertEquals(List.of(), fleet.published("nw").waits());
+  }
+
+  @Test
+  void aJobWhosePodRunsIsNeverOverdue() {
+    fleet.nodeWright(version("1.0.0")).settle();
+    fleet.interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "").settle();
+
+    assertEquals(List.of(), fleet.wait(ofMinutes(50)).settle().published("nw").waits());
+  }
+
+  @Test
+  void aJobThatTheJobControllerIgnoresIsOverdue() {
+    String job = fleet.nodeWright(version("1.0.0")).settle().jobNames().getFirst();
+    fleet
+        .updateJob("n1", "a", each -> each.toBuilder().activeSince(Instant.EPOCH).build())
+        .settle();
+
+    Verdict wait = published(fleet.wait(ofMinutes(10)).settle());
+
+    assertEquals(
+        PREFIX + "Job " + job + " has no running pod, but has not finished", wait.message());
+  }
+
+  @Test
+  void writesThatNeverEndAreOverdue() {
+    fleet.nodeWright(version("1.0.0")).settle().complete("n1", "a").busy("n1", "nw").settle();
+
+    assertEquals(Reason.OVERDUE, published(fleet.wait(ofMinutes(10)).settle()).reason());
+  }
+
+  @Test
+  void aNodeThatWaitsForItsBatchIsNotReported() {
+    fleet.nodes("n2").nodeWright(version("1.0.0").budget(new Budget.Count(1))).settle();
+    fleet.interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "").settle();
+
+    assertEquals(List.of(), fleet.wait(ofMinutes(50)).settle().published("nw").waits());
+  }
+
+  @Test
+  void aRolloutIsNotStalledWhileAnotherNodeRuns() {
+    fleet.nodes("n2").nodeWright(version("1.0.0")).settle();
+    fleet.interruptPod("n2", "a", 0, new Attempt.ContainerState.Running(), "");
+    fleet.complete("n1", "a").busy("n1", "nw").settle().wait(ofMinutes(10)).settle();
+
+    assertEquals("n1", published(fleet).node());
+    assertEquals(Optional.empty(), stalled());
+  }
+
+  @Test
+  void aDeletionThatWaitsForAJobIsReported() {
+    fleet.nodeWright(version("1.0.0")).settle().deletionsTakeTime().delete("nw").settle();
+
+    assertEquals(Reason.OVERDUE, published(fleet.wait(ofMinutes(10)).settle()).reason());
+  }
+
+  @Test
+  void aLongDrainIsPublishedButIsNoStall() {
+    fleet.pods().add(PodBuilder.aPod("web").deletedAt(Fixtures.START.plus(ofMinutes(60))));
+    fleet.nodeWright(
+        aNodeWright("nw").with(aPackage("a", "1.0.0").interrupt(Interrupt.Type.REBOOT)));
+
+    assertEquals(Reason.DRAINING, published(fleet.settle().wait(ofMinutes(10)).settle()).reason());
+    assertEquals(Optional.empty(), stalled());
+  }
+
+  private static Verdict published(TestFleet fleet) {
+    List<Verdict> waits = HeldNodes.of(fleet.published("nw")).waits();
+    assertEquals(1, waits.size(), waits::toString);
+    return waits.getFirst();
+  }
+
+  private Optional<String> stalled() {
+    return fleet.condition("nw", "Stalled").map(Condition::reason);
+  }
+}
