@@ -53,7 +53,6 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <jackson.version>3.2.4</jackson.version>
     <jmh.version>1.37</jmh.version>
-    <josdk.version>5.3.2</josdk.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.0.3</junit.version>
     <logback.version>1.5.38</logback.version>
@@ -192,11 +191,6 @@
         <artifactId>nodewright-api</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.javaoperatorsdk</groupId>
-        <artifactId>operator-framework-core</artifactId>
-        <version>${josdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

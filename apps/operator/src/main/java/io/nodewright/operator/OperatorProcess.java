@@ -12,7 +12,6 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.operator.adapter.Fabric8Api;
-import io.nodewright.operator.adapter.ReconcileLoop;
 import io.nodewright.operator.admission.AdmissionContext;
 import io.nodewright.operator.admission.Webhooks;
 import io.nodewright.operator.certificates.CertificateIdentity;
@@ -69,7 +68,6 @@ final class OperatorProcess {
   private final Fabric8Api api;
   private final Controller controller;
   private final Migration migration;
-  private final ReconcileLoop loop;
   private final LeaderElection election;
   private volatile @Nullable Webhooks webhooks;
   private final AtomicBoolean started = new AtomicBoolean();
@@ -119,8 +117,8 @@ final class OperatorProcess {
                 instance,
                 controller::active,
                 controller::enqueueAll));
-    loop = new ReconcileLoop(client, controller);
     controller.queueDepths().forEach(metrics::watchQueue);
+    metrics.watchCacheCorrections(controller::cacheCorrections);
     metrics.watchPolicies(controller::maintenancePolicies);
     election = election(instance);
   }
@@ -136,7 +134,6 @@ final class OperatorProcess {
     serveMetrics(); // before the election, so a replica whose port is taken never leads
     election.start();
     migration.start();
-    loop.start();
     listed.join();
     started.set(true);
     controller.cachesSynced();

@@ -4,6 +4,7 @@ import io.nodewright.api.seen.WatchedPods;
 import io.nodewright.controller.action.ActionDispatcher;
 import io.nodewright.controller.action.ActionRunner;
 import io.nodewright.controller.action.RejectedCreates;
+import io.nodewright.controller.cache.CacheVerifier;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.DeletionVerifier;
 import io.nodewright.controller.cache.InitialSync;
@@ -36,14 +37,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/// The controller of one operator replica. The operator or simulator elects the leader and supplies
-/// the reconcile loop, which fills the NodeWright cache in [#caches] and calls [#reconcile].
+/// The controller of one operator replica. The operator or simulator elects the leader.
 public final class Controller {
   private final KubeApi api;
   private final String namespace;
@@ -58,6 +57,8 @@ public final class Controller {
   private final EventWriter events;
   private final ActionRunner runner;
   private final Reconciler reconciler;
+  private final CacheVerifier verifier;
+  private final Duration resyncInterval;
   private final MaintenancePolicyCache policies;
   private final MaintenanceLoop maintenance;
   private volatile boolean synced;
@@ -77,12 +78,13 @@ public final class Controller {
     this.api = api;
     this.fence = fence;
     namespace = settings.jobs().namespace();
-    watchdog = new Watchdog(scheduler::nanoTime, settings.stallTimeout());
+    resyncInterval = settings.engine().idleInterval();
+    watchdog = new Watchdog(scheduler::nanoTime, settings.stallTimeout(), resyncInterval);
     queue = new WorkQueue(scheduler, watchdog);
     LiveReadQueue liveReads = new LiveReadQueue(scheduler, queue::enqueueAll);
     caches = new Caches(queue, new DeletionVerifier(api, namespace, liveReads, this::caches));
-    initialSync =
-        new InitialSync(new JobReads(api, namespace, this::caches), liveReads, fence::term);
+    JobReads jobReads = new JobReads(api, namespace, this::caches);
+    initialSync = new InitialSync(jobReads, liveReads, fence::term);
     podCaches = new PodCaches(api, namespace, queue::enqueueAll);
     pods = new WatchedPods(podCaches, queue, scheduler);
     workloads = new WorkloadCache(api, namespace, scheduler, queue::enqueueAll);
@@ -96,6 +98,9 @@ public final class Controller {
             api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
     runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
     policies = new MaintenancePolicyCache(api, scheduler, namespace, fence::term, this::enqueueAll);
+    verifier = new CacheVerifier(api, scheduler, namespace, liveReads, this::active);
+    caches.verifyWith(verifier, jobReads);
+    policies.verifyWith(verifier);
     SnapshotReader reader =
         new SnapshotReader(settings.engine(), caches, pods, workloads, policies);
     Supplier<Optional<FleetSnapshot>> snapshots =
@@ -131,27 +136,20 @@ public final class Controller {
             hooks,
             maintenance::decided,
             queue,
-            watchdog,
-            this::active,
             scheduler);
+    queue.connect(this::toReconcile, this::reconcile);
   }
 
-  /// Connects the reconcile loop.
-  ///
-  /// @param enqueue asks the loop to reconcile a NodeWright
-  /// @param executor the executor on which the loop reconciles
-  public void connect(Consumer<String> enqueue, Executor executor) {
-    queue.connect(() -> caches.nodeWrights().views().keySet(), enqueue, executor);
-  }
-
-  /// Starts all watches except the NodeWright watch. The result completes when they have synced.
+  /// Starts the watches. The result completes when they have synced.
   public CompletableFuture<Void> startWatches() {
     return caches.watch(api, namespace);
   }
 
-  /// Allows reconciles. Call it when all caches have synced, including the NodeWright cache.
+  /// Allows reconciles. Call it once, when all caches have synced.
   public void cachesSynced() {
     synced = true;
+    queue.resyncEvery(resyncInterval);
+    verifier.start();
     queue.enqueueAll();
   }
 
@@ -160,11 +158,6 @@ public final class Controller {
   public void startedLeading() {
     initialSync.begin();
     policies.startedLeading();
-  }
-
-  /// Reconciles a NodeWright without blocking, and returns when to requeue it, if at all.
-  public Optional<Duration> reconcile(String nodeWright) {
-    return reconciler.reconcile(nodeWright);
   }
 
   /// Requests a reconcile of every NodeWright and MaintenancePolicy.
@@ -180,7 +173,12 @@ public final class Controller {
 
   /// Whether the reconcile loop is idle or making progress.
   public boolean healthy() {
-    return watchdog.healthy();
+    return watchdog.healthy(caches.nodeWrights().views().keySet(), synced && fence.isOpen());
+  }
+
+  /// How many cache entries a live read has corrected, by kind.
+  public SortedMap<String, Long> cacheCorrections() {
+    return verifier.corrections();
   }
 
   /// The informer caches. Other code that writes to the cluster must store the responses here.
@@ -207,10 +205,18 @@ public final class Controller {
     workloads.retain(Set.of());
   }
 
+  Optional<Duration> reconcile(String nodeWright) {
+    return reconciler.reconcile(nodeWright);
+  }
+
+  private Set<String> toReconcile() {
+    return active() ? caches.nodeWrights().views().keySet() : Set.of();
+  }
+
   /// Stops the pod watches that no NodeWright needs any more. Reconciles normally update the
   /// watches, but no reconcile runs after a NodeWright is deleted or leadership is lost.
   private void stopUnusedWatches() {
-    Set<String> nodeWrights = active() ? caches.nodeWrights().views().keySet() : Set.of();
+    Set<String> nodeWrights = toReconcile();
     pods.retain(nodeWrights);
     workloads.retain(nodeWrights);
   }

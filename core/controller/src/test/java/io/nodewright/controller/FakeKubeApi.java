@@ -39,6 +39,11 @@ public final class FakeKubeApi implements KubeApi {
     responses.put(line, response);
   }
 
+  /// Answers with 404 again.
+  public void forgets(String line) {
+    responses.remove(line);
+  }
+
   /// Runs `task` once, just before the next request that matches `line` gets its response.
   void during(String line, Runnable task) {
     inFlight.put(line, task);

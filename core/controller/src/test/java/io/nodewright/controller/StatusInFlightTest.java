@@ -43,7 +43,8 @@ class StatusInFlightTest {
   private final Controller controller =
       new Controller(
           api,
-          TestSchedulers.manual(this::queueIfDue, () -> now),
+          // The test calls each reconcile itself.
+          TestSchedulers.manual(this::queueIfDue, _ -> {}, () -> now),
           WriteFence.open(),
           settings(),
           (_, _, _, _, maxStarts) -> {
@@ -57,7 +58,7 @@ class StatusInFlightTest {
   void lead() {
     api.answers("GET /apis/batch/v1/namespaces/nodewright/jobs", new JobList());
     api.answers(WRITE, stored);
-    controller.caches().nodeWrights().putResponse(stored);
+    controller.caches().nodeWrights().write(() -> stored);
     controller.cachesSynced();
     controller.startedLeading();
     runTasks();

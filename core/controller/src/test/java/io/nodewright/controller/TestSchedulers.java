@@ -4,6 +4,7 @@ import io.nodewright.controller.port.Scheduler;
 import io.nodewright.controller.port.SystemScheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
@@ -13,10 +14,21 @@ public final class TestSchedulers {
 
   /// Hands tasks to the test instead of running them.
   public static Scheduler manual(BiConsumer<Duration, Runnable> tasks, LongSupplier clock) {
+    return manual(tasks, Runnable::run, clock);
+  }
+
+  /// Also hands over the tasks for the reconcile thread, which otherwise run at once.
+  public static Scheduler manual(
+      BiConsumer<Duration, Runnable> tasks, Executor reconciles, LongSupplier clock) {
     return new SystemScheduler() {
       @Override
       public void after(Duration delay, Runnable task) {
         tasks.accept(delay, task);
+      }
+
+      @Override
+      public void onReconcileThread(Runnable task) {
+        reconciles.execute(task);
       }
 
       @Override

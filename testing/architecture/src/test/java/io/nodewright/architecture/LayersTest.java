@@ -121,16 +121,6 @@ class LayersTest {
                   call -> call.getTargetOwner().isEquivalentTo(Action.Event.class)));
 
   @ArchTest
-  static final ArchRule OPERATOR_SDK_STAYS_IN_ADAPTERS =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages(
-              "io.nodewright.operator.adapter", "io.nodewright.operator.legacy")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.javaoperatorsdk..");
-
-  @ArchTest
   static final ArchRule CLI_LOGIC_HAS_NO_CLIENT =
       noClasses()
           .that()

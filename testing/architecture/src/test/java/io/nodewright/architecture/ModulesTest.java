@@ -117,7 +117,7 @@ class ModulesTest {
 
   @ArchTest
   static final ArchRule CLI =
-      independent("cli", "operator", "sandbox", "agent", "io.javaoperatorsdk");
+      independent("cli", "operator", "sandbox", "agent");
 
   @ArchTest
   static final ArchRule OCI =
@@ -141,12 +141,11 @@ class ModulesTest {
           "sandbox",
           "cli",
           "java.net",
-          "io.javaoperatorsdk",
           "io.nodewright.agent.process");
 
   @ArchTest
   static final ArchRule SANDBOX =
-      independent("sandbox", "operator", "agent", "io.javaoperatorsdk")
+      independent("sandbox", "operator", "agent")
           .because("it runs the operator and the agent as processes");
 
   @ArchTest

@@ -1,4 +1,4 @@
-/// Connects the controller to a real cluster, with fabric8 and the Java Operator SDK.
+/// Connects the controller to a real cluster, with fabric8.
 @NullMarked
 package io.nodewright.operator.adapter;
 

@@ -39,15 +39,18 @@ final class MigrationHoldReporter {
     try {
       NodeWright stored = context.client().resources(NodeWright.class).withName(name).require();
       String path = "%s/%s/status".formatted(LegacyKind.SKYHOOK.targetPath(), name);
-      NodeWright patched =
-          context
-              .writes()
-              .patch(
-                  path,
-                  PatchType.JSON_MERGE,
-                  hold.statusPatch(stored, Instant.now()),
-                  NodeWright.class);
-      context.caches().nodeWrights().putResponse(patched);
+      context
+          .caches()
+          .nodeWrights()
+          .write(
+              () ->
+                  context
+                      .writes()
+                      .patch(
+                          path,
+                          PatchType.JSON_MERGE,
+                          hold.statusPatch(stored, Instant.now()),
+                          NodeWright.class));
       context.reconcileAll().run(); // in case the hold ended during the write
     } catch (RuntimeException e) {
       LOG.atDebug()

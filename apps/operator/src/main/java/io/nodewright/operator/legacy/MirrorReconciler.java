@@ -1,82 +1,60 @@
 package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
-import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.javaoperatorsdk.operator.Operator;
-import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
-import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.fabric8.kubernetes.client.informers.cache.Store;
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.controller.cache.TrimmedCache;
-import io.nodewright.controller.port.NotLeaderException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /// Mirrors each object of one Skyhook API kind (the source): keeps a converted copy of it in the
 /// NodeWright API group (the target). Never deletes a target.
-abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S> {
-
-  /// Requeue interval, to notice a deleted target or a new leader. An idle run only reads caches.
-  private static final Duration RESYNC = Duration.ofSeconds(1);
+final class MirrorReconciler {
 
   /// The `MirrorFailed` event is repeated after this many failed attempts, which take about ten
   /// minutes at the longest back-off.
   private static final int REPORT_EVERY = 10;
 
-  // One subclass per kind, because the Java Operator SDK reads the resource type from the
-  // reconciler's class.
-  static final class SkyhookMirrorReconciler extends MirrorReconciler<LegacyObject.Skyhook> {
-    SkyhookMirrorReconciler(MigrationContext context) {
-      super(LegacyKind.SKYHOOK, context, context.caches().nodeWrights());
-    }
-  }
-
-  static final class PolicyMirrorReconciler extends MirrorReconciler<LegacyObject.Policy> {
-    PolicyMirrorReconciler(MigrationContext context) {
-      super(LegacyKind.POLICY, context, context.caches().policies());
-    }
-  }
-
   /// The outcome of the last attempt to mirror one generation of a source.
   ///
   /// @param failures consecutive failed attempts; 0 after a success
   /// @param reported whether the failure looked permanent, so that an event was emitted
-  private record Attempt(long generation, int failures, boolean reported) {}
+  /// @param version the source's resourceVersion; a failed attempt is repeated at once if it
+  ///   changes
+  /// @param retryAt when to repeat a failed attempt, on the monotonic clock
+  private record Attempt(
+      long generation, int failures, boolean reported, String version, long retryAt) {
+    static Attempt succeeded(long generation) {
+      return new Attempt(generation, 0, false, "", 0);
+    }
+  }
 
   private final LegacyKind kind;
   private final MigrationContext context;
   private final TrimmedCache<?, ?> targets;
   private final MirrorWrites writes;
-  private final ItemStore<S> sources = new BasicItemStore<>(Cache::metaNamespaceKeyFunc);
+  private final Store<? extends LegacyObject> sources;
   private final Map<String, Attempt> attemptsByUid = new ConcurrentHashMap<>();
 
-  private MirrorReconciler(LegacyKind kind, MigrationContext context, TrimmedCache<?, ?> targets) {
+  MirrorReconciler(
+      LegacyKind kind, MigrationContext context, Store<? extends LegacyObject> sources) {
     this.kind = kind;
     this.context = context;
-    this.targets = targets;
+    this.sources = sources;
+    this.targets =
+        switch (kind) {
+          case SKYHOOK -> context.caches().nodeWrights();
+          case POLICY -> context.caches().policies();
+        };
     this.writes = new MirrorWrites(context);
   }
 
-  void register(Operator framework) {
-    framework.register(
-        this,
-        controller ->
-            controller
-                .withName("legacy-" + kind.plural())
-                .withItemStore(sources)
-                .withTriggerReconcilerOnAllEvents(true)
-                .withGenerationAware(false));
-  }
-
   /// The legacy objects that are not being deleted.
-  List<S> sources() {
-    return sources.values().filter(each -> !each.isMarkedForDeletion()).toList();
+  List<? extends LegacyObject> sources() {
+    return sources.list().stream().filter(each -> !each.isMarkedForDeletion()).toList();
   }
 
   /// Whether the copy of any legacy object still has to be created or updated. Ignores copies that
@@ -85,24 +63,31 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
     return sources().stream().anyMatch(each -> !inSync(each) && !lastAttempt(each).reported());
   }
 
-  @Override
-  public UpdateControl<S> reconcile(S source, Context<S> event) {
-    if (event.isPrimaryResourceDeleted()) {
-      attemptsByUid.remove(source.getMetadata().getUid());
-      return UpdateControl.noUpdate();
-    }
-    Duration next = RESYNC;
-    try {
-      if (context.leading().getAsBoolean()) {
-        mirror(source);
+  /// Mirrors every source that needs it. Sends no request if all are in sync.
+  void reconcileAll() {
+    List<? extends LegacyObject> all = sources.list();
+    attemptsByUid
+        .keySet()
+        .retainAll(
+            all.stream().map(each -> each.getMetadata().getUid()).collect(Collectors.toSet()));
+    for (LegacyObject source : all) {
+      try {
+        if (context.leading().getAsBoolean() && !backsOff(source)) {
+          mirror(source);
+        }
+      } catch (RuntimeException e) {
+        failed(source, e);
       }
-    } catch (NotLeaderException | KubernetesClientException e) {
-      next = failed(source, e);
     }
-    return UpdateControl.<S>noUpdate().rescheduleAfter(next);
   }
 
-  private void mirror(S source) {
+  private boolean backsOff(LegacyObject source) {
+    Attempt last = lastAttempt(source);
+    return last.version().equals(source.getMetadata().getResourceVersion())
+        && System.nanoTime() - last.retryAt() < 0;
+  }
+
+  private void mirror(LegacyObject source) {
     ObjectMeta meta = source.getMetadata();
     if (source.isMarkedForDeletion()) {
       writes.removeFinalizer(kind, meta);
@@ -114,18 +99,19 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
                 "The spec differs from that of %s.%s/%s, which was edited or created separately and is not changed; edit that object instead"
                     .formatted(kind.targetPlural(), Keys.GROUP, meta.getName()));
       }
-      attemptsByUid.put(meta.getUid(), new Attempt(meta.getGeneration(), 0, false));
+      attemptsByUid.put(meta.getUid(), Attempt.succeeded(meta.getGeneration()));
     }
   }
 
-  /// Records a failure and returns the back-off. The SDK's own retry would log a stack trace even
-  /// for a user's mistake.
-  private Duration failed(S source, RuntimeException cause) {
+  private void failed(LegacyObject source, RuntimeException cause) {
     ObjectMeta meta = source.getMetadata();
     Attempt last = lastAttempt(source);
     int failures = last.generation() == meta.getGeneration() ? last.failures() + 1 : 1;
     boolean report = last.reported() || RetryPolicy.persistent(cause, failures);
-    attemptsByUid.put(meta.getUid(), new Attempt(meta.getGeneration(), failures, report));
+    long retryAt = System.nanoTime() + RetryPolicy.backOff(failures).toNanos();
+    attemptsByUid.put(
+        meta.getUid(),
+        new Attempt(meta.getGeneration(), failures, report, meta.getResourceVersion(), retryAt));
     if (report && (!last.reported() || failures % REPORT_EVERY == 1)) {
       String step =
           source.isMarkedForDeletion()
@@ -135,17 +121,16 @@ abstract class MirrorReconciler<S extends LegacyObject> implements Reconciler<S>
           .mirrorFailed(
               source, "Failed to %s: %s".formatted(step, MigrationContext.describe(cause)));
     }
-    return RetryPolicy.backOff(failures);
   }
 
-  private boolean inSync(S source) {
+  private boolean inSync(LegacyObject source) {
     Attempt last = lastAttempt(source);
     return last.failures() == 0
         && last.generation() == source.getMetadata().getGeneration()
         && targets.view(source.getMetadata().getName()).isPresent();
   }
 
-  private Attempt lastAttempt(S source) {
-    return attemptsByUid.getOrDefault(source.getMetadata().getUid(), new Attempt(0, 0, false));
+  private Attempt lastAttempt(LegacyObject source) {
+    return attemptsByUid.getOrDefault(source.getMetadata().getUid(), Attempt.succeeded(0));
   }
 }

@@ -1,34 +1,47 @@
 package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.javaoperatorsdk.operator.Operator;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.nodewright.api.legacy.LegacyKind;
-import io.nodewright.operator.adapter.OperatorSdk;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/// Runs a [MirrorReconciler] for each legacy kind that the cluster serves.
+/// Watches each legacy kind that the cluster serves, and runs its [MirrorReconciler]. It polls the
+/// watched objects instead of reacting to events, so no order of events can make it miss one.
 final class MirrorReconcilerRunner implements AutoCloseable {
 
-  private final Set<LegacyKind> kinds;
-  private final MirrorReconciler.SkyhookMirrorReconciler skyhooks;
-  private final MirrorReconciler.PolicyMirrorReconciler policies;
-  private final AtomicBoolean watchEnded = new AtomicBoolean();
-  private final @Nullable Operator framework;
+  /// An idle run only reads caches.
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
+
+  private final Map<LegacyKind, MirrorReconciler> mirrors = new EnumMap<>(LegacyKind.class);
+  private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
+  private final Thread thread = Thread.ofVirtual().name("mirror").unstarted(this::run);
 
   /// Starts a reconciler for each kind, and returns once they have listed their legacy objects.
   MirrorReconcilerRunner(MigrationContext context, Set<LegacyKind> kinds) {
-    this.kinds = Set.copyOf(kinds);
-    skyhooks = new MirrorReconciler.SkyhookMirrorReconciler(context);
-    policies = new MirrorReconciler.PolicyMirrorReconciler(context);
     // Probe each kind, so that a missing RBAC permission fails with the API server's own message.
     kinds.forEach(kind -> context.client().raw(kind.path() + "?limit=1"));
-    framework = kinds.isEmpty() ? null : start(context.client());
+    try {
+      for (LegacyKind kind : kinds) {
+        mirrors.put(
+            kind, new MirrorReconciler(kind, context, watch(context.client(), kind).getStore()));
+      }
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+    if (!kinds.isEmpty()) {
+      thread.start();
+    }
   }
 
   /// Asks API discovery which legacy CRDs are installed.
@@ -39,54 +52,60 @@ final class MirrorReconcilerRunner implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
+  /// Whether exactly these kinds are being mirrored. If not, the caller starts a new runner.
   boolean watches(Set<LegacyKind> served) {
-    return kinds.equals(served) && !watchEnded.get();
+    return mirrors.keySet().equals(served)
+        && informers.stream().allMatch(SharedIndexInformer::isRunning)
+        && (served.isEmpty() || thread.isAlive());
   }
 
   boolean servesSkyhooks() {
-    return kinds.contains(LegacyKind.SKYHOOK);
+    return mirrors.containsKey(LegacyKind.SKYHOOK);
   }
 
   /// Whether any legacy object is still waiting to be mirrored.
   boolean pending() {
-    return skyhooks.pending() || policies.pending();
+    return mirrors.values().stream().anyMatch(MirrorReconciler::pending);
   }
 
   /// The `status.status` of each Skyhook that is not being deleted, keyed by Skyhook name.
   Map<String, String> skyhookStatuses() {
-    return skyhooks.sources().stream()
+    return Stream.ofNullable(mirrors.get(LegacyKind.SKYHOOK))
+        .<LegacyObject>flatMap(mirror -> mirror.sources().stream())
         .collect(
             Collectors.toMap(each -> each.getMetadata().getName(), LegacyObject::rolloutStatus));
   }
 
   @Override
   public void close() {
-    if (framework != null) {
-      framework.stop();
-    }
+    thread.interrupt();
+    informers.forEach(SharedIndexInformer::stop);
   }
 
-  private Operator start(KubernetesClient client) {
-    Operator operator =
-        new Operator(
-            settings ->
-                settings
-                    .withKubernetesClient(client)
-                    .withCloseClientOnStop(false)
-                    .withExecutorService(
-                        Executors.newSingleThreadExecutor(
-                            Thread.ofVirtual().name("mirror").factory()))
-                    // Replace the SDK's default handler, which exits the process.
-                    .withInformerStoppedHandler((_, _) -> watchEnded.set(true))
-                    .withReconciliationTerminationTimeout(Duration.ofSeconds(1))
-                    .checkingCRDAndValidateLocalModel(false));
-    if (kinds.contains(LegacyKind.POLICY)) {
-      policies.register(operator);
+  private SharedIndexInformer<? extends LegacyObject> watch(
+      KubernetesClient client, LegacyKind kind) {
+    SharedIndexInformer<? extends LegacyObject> informer =
+        switch (kind) {
+          case SKYHOOK -> client.resources(LegacyObject.Skyhook.class).runnableInformer(0);
+          case POLICY -> client.resources(LegacyObject.Policy.class).runnableInformer(0);
+        };
+    informers.add(informer);
+    informer
+        .start()
+        .toCompletableFuture()
+        .orTimeout(SYNC_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        .join();
+    return informer;
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        mirrors.values().forEach(MirrorReconciler::reconcileAll);
+        Thread.sleep(INTERVAL);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
-    if (servesSkyhooks()) {
-      skyhooks.register(operator);
-    }
-    OperatorSdk.start(operator);
-    return operator;
   }
 }

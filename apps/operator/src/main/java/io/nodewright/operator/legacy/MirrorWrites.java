@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +45,9 @@ record MirrorWrites(MigrationContext context) {
     Conversion.update(source.get(), target.get())
         .ifPresent(
             patch ->
-                cache(kind, context.writes().patch(path, PatchType.JSON, patch, JsonNode.class)));
+                cache(
+                    kind,
+                    () -> context.writes().patch(path, PatchType.JSON, patch, JsonNode.class)));
     return !Conversion.conflicts(source.get(), target.get());
   }
 
@@ -80,23 +83,28 @@ record MirrorWrites(MigrationContext context) {
       // Mirror the policy first: the webhook rejects a NodeWright whose policy does not exist.
       sync(LegacyKind.POLICY, URLEncoder.encode(policy, StandardCharsets.UTF_8));
     }
-    cache(kind, context.writes().send("POST", kind.targetPath(), Conversion.target(kind, source)));
+    cache(
+        kind,
+        () -> context.writes().send("POST", kind.targetPath(), Conversion.target(kind, source)));
     LOG.atInfo()
         .addKeyValue("kind", kind.kind())
         .addKeyValue("object", Conversion.name(source))
         .log("Mirrored a legacy object");
   }
 
-  private void cache(LegacyKind kind, Object target) {
+  private void cache(LegacyKind kind, Supplier<Object> write) {
     KubernetesSerialization json = context.client().getKubernetesSerialization();
     switch (kind) {
       case SKYHOOK ->
-          context.caches().nodeWrights().putResponse(json.convertValue(target, NodeWright.class));
+          context
+              .caches()
+              .nodeWrights()
+              .write(() -> json.convertValue(write.get(), NodeWright.class));
       case POLICY ->
           context
               .caches()
               .policies()
-              .putResponse(json.convertValue(target, DeploymentPolicy.class));
+              .write(() -> json.convertValue(write.get(), DeploymentPolicy.class));
     }
     context.reconcileAll().run();
   }

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 
 /// Hands a Skyhook's node state and ConfigMaps over to its NodeWright (adopt), and later removes
@@ -52,13 +53,14 @@ final class SkyhookStateMigrator {
   synchronized int adoptNodes(String name) {
     LegacyNodeState state = new LegacyNodeState(name);
     Set<String> adopted = ConcurrentHashMap.newKeySet();
-    updateAll(
-        client.nodes(),
+    updateNodes(
         node -> {
-          patchNode(patchNode(node, "/status", state::copyConditions), "", state::copyMetadata);
+          Node patched =
+              patchNode(patchNode(node, "/status", state::copyConditions), "", state::copyMetadata);
           if (state.isOn(node.getMetadata())) {
             adopted.add(node.getMetadata().getName());
           }
+          return patched;
         });
     return adopted.size();
   }
@@ -79,18 +81,25 @@ final class SkyhookStateMigrator {
         .flatMap(
             skyhook ->
                 context.read(path).flatMap(target -> Conversion.configUpdates(skyhook, target)))
-        .map(
+        .ifPresent(
             patch ->
                 context
-                    .writes()
-                    .patch(path + "/status", PatchType.JSON_MERGE, patch, NodeWright.class))
-        .ifPresent(context.caches().nodeWrights()::putResponse);
+                    .caches()
+                    .nodeWrights()
+                    .write(
+                        () ->
+                            context
+                                .writes()
+                                .patch(
+                                    path + "/status",
+                                    PatchType.JSON_MERGE,
+                                    patch,
+                                    NodeWright.class)));
   }
 
   synchronized void prune(String name) {
     LegacyNodeState state = new LegacyNodeState(name);
-    updateAll(
-        client.nodes(),
+    updateNodes(
         node ->
             patchNode(
                 patchNode(disownCordon(node, name), "/status", state::pruneConditions),
@@ -128,13 +137,17 @@ final class SkyhookStateMigrator {
 
   private Node patchNode(Node node, String subresource, Function<Node, Optional<String>> patch) {
     String path = "/api/v1/nodes/" + node.getMetadata().getName() + subresource;
-    Node current =
-        patch
-            .apply(node)
-            .map(body -> context.writes().patch(path, PatchType.STRATEGIC_MERGE, body, Node.class))
-            .orElse(node);
-    context.caches().nodes().putResponse(current);
-    return current;
+    return patch
+        .apply(node)
+        .map(body -> context.writes().patch(path, PatchType.STRATEGIC_MERGE, body, Node.class))
+        .orElse(node);
+  }
+
+  /// Also caches the nodes that need no patch, because an earlier leader may have just made it.
+  private void updateNodes(UnaryOperator<Node> update) {
+    try (var responses = context.caches().nodes().expectResponses()) {
+      updateAll(client.nodes(), node -> responses.store(update.apply(node)));
+    }
   }
 
   private void patchConfigMaps(
@@ -147,13 +160,17 @@ final class SkyhookStateMigrator {
   private void patchConfigMap(ObjectMeta meta, String patch) {
     String path =
         "/api/v1/namespaces/%s/configmaps/%s".formatted(meta.getNamespace(), meta.getName());
-    ConfigMap patched = context.writes().patch(path, PatchType.JSON_MERGE, patch, ConfigMap.class);
-    Map<String, String> labels = NullDefaults.map(patched.getMetadata().getLabels());
-    if (labels.containsKey(Keys.NAME)) {
-      context.caches().configMaps().putResponse(patched);
-    }
-    if (labels.containsKey(Keys.NODE_METADATA)) {
-      context.caches().metadata().putResponse(patched);
+    try (var packages = context.caches().configMaps().expectResponses();
+        var metadata = context.caches().metadata().expectResponses()) {
+      ConfigMap patched =
+          context.writes().patch(path, PatchType.JSON_MERGE, patch, ConfigMap.class);
+      Map<String, String> labels = NullDefaults.map(patched.getMetadata().getLabels());
+      if (labels.containsKey(Keys.NAME)) {
+        packages.store(patched);
+      }
+      if (labels.containsKey(Keys.NODE_METADATA)) {
+        metadata.store(patched);
+      }
     }
   }
 

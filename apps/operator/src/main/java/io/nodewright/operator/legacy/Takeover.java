@@ -230,16 +230,18 @@ final class Takeover implements Runnable {
     String patch =
         Patches.merge(
             uid, Map.of("annotations", Map.of(annotation, Times.text(Instant.now()))), Map.of());
-    NodeWright stamped =
-        context
-            .writes()
-            .patch(
-                LegacyKind.SKYHOOK.targetPath() + "/" + name,
-                PatchType.JSON_MERGE,
-                patch,
-                NodeWright.class);
-    context.caches().nodeWrights().putResponse(stamped);
-    return stamped;
+    return context
+        .caches()
+        .nodeWrights()
+        .write(
+            () ->
+                context
+                    .writes()
+                    .patch(
+                        LegacyKind.SKYHOOK.targetPath() + "/" + name,
+                        PatchType.JSON_MERGE,
+                        patch,
+                        NodeWright.class));
   }
 
   private Optional<NodeWrightView> cached() {

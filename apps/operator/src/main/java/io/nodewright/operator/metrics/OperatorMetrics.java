@@ -4,6 +4,7 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.prometheus.metrics.config.EscapingScheme;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -77,6 +78,21 @@ public final class OperatorMetrics {
   /// @param depth the number of queued and running items
   public void watchQueue(String name, IntSupplier depth) {
     queues.put(name, depth);
+  }
+
+  /// Exports the number of corrected cache entries, by kind.
+  public void watchCacheCorrections(Supplier<? extends Map<String, Long>> corrections) {
+    registry.register(
+        CounterWithCallback.builder()
+            .name("nodewright_cache_corrections_total")
+            .help("Cache entries that a live read corrected because their watch did not.")
+            .labelNames("kind")
+            .callback(
+                state ->
+                    corrections
+                        .get()
+                        .forEach((kind, count) -> state.call(count.doubleValue(), kind)))
+            .build());
   }
 
   /// Publishes the status of these MaintenancePolicies from now on.

@@ -31,6 +31,10 @@ public final class ActionRunner {
   /// broken webhook look like API server overload, and must not hold back other nodes forever.
   private static final int STUCK_AFTER = 8;
 
+  /// The next decision may repeat a sequence that changed nothing, which must not become a hot
+  /// loop.
+  private static final Duration PAUSE_AFTER_NOTHING_DONE = Duration.ofSeconds(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(ActionRunner.class);
 
   private final ActionExecutor performer;
@@ -83,13 +87,17 @@ public final class ActionRunner {
     return running.size();
   }
 
-  /// The nodes with a running sequence, each mapped to the sequence's NodeWright.
+  /// The nodes with a running sequence, each mapped to the sequence's NodeWright. The caller skips
+  /// them, so this call also arranges a reconcile for when each sequence ends.
   public synchronized SortedMap<String, String> busyNodes() {
     SortedMap<String, String> busy = new TreeMap<>();
     running.forEach(
         (target, nodeWright) -> {
           switch (target) {
-            case Target.OfNode(String node) -> busy.put(node, nodeWright);
+            case Target.OfNode(String node) -> {
+              busy.put(node, nodeWright);
+              awaited.add(target);
+            }
             case Target.OfNodeWright _ -> {}
           }
         });
@@ -196,14 +204,22 @@ public final class ActionRunner {
       }
       case ActionSequence.Result.Failed(Action action, RequestFailure failure) -> {
         boolean unusual = failure.kind() == RequestFailure.Kind.REFUSED;
-        log(unusual ? LOG.atWarn() : LOG.atDebug(), target, nodeWright)
+        boolean repeated = failures(target) % STUCK_AFTER == STUCK_AFTER - 1;
+        log(unusual || repeated ? LOG.atWarn() : LOG.atDebug(), target, nodeWright)
             .addKeyValue("error", failure.message())
-            .log("{} was {}", action.getClass().getSimpleName(), unusual ? "refused" : "dropped");
+            .log(
+                "{} {}",
+                action.getClass().getSimpleName(),
+                unusual ? "was refused" : repeated ? "keeps failing" : "was dropped");
         yield failure.kind() == RequestFailure.Kind.NOT_LEADING
             ? Duration.ZERO
             : backOff(target, failure.mayBeOverload());
       }
     };
+  }
+
+  private synchronized int failures(Target target) {
+    return failures.getOrDefault(target, 0);
   }
 
   private synchronized Duration resetBackOff(Target target) {
@@ -249,7 +265,10 @@ public final class ActionRunner {
     if (wake) {
       queue.enqueueAll(); // other NodeWrights may have skipped the node while it was busy
     } else if (reconcileWaits) {
-      queue.enqueue(nodeWright);
+      switch (target) {
+        case Target.OfNodeWright _ -> queue.enqueue(nodeWright);
+        case Target.OfNode _ -> scheduler.after(PAUSE_AFTER_NOTHING_DONE, queue::enqueueAll);
+      }
     }
   }
 

@@ -45,7 +45,7 @@ final class ConfigMapWrites {
     Owner owner = new Owner(action.owner().name(), action.owner().uid());
     String object = "ConfigMap " + wanted.getMetadata().getName();
     try {
-      caches.configMaps().putResponse(api.create(wanted));
+      caches.configMaps().write(() -> api.create(wanted));
       refusals.clear(claim);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
@@ -68,11 +68,12 @@ final class ConfigMapWrites {
   Outcome claim(Action.ClaimFirstNode action) {
     caches
         .configMaps()
-        .putResponse(
-            api.patch(
-                Ref.configMap(namespace, action.seen().name()),
-                PatchType.JSON_MERGE,
-                ConfigMapPatches.claim(action)));
+        .write(
+            () ->
+                api.patch(
+                    Ref.configMap(namespace, action.seen().name()),
+                    PatchType.JSON_MERGE,
+                    ConfigMapPatches.claim(action)));
     return Outcome.DONE;
   }
 
@@ -89,7 +90,7 @@ final class ConfigMapWrites {
   private Outcome patch(ConfigMapView seen, PatchType type, String body) {
     JobKey claim = new JobKey(seen.nodeWright(), seen.ref(), Stage.APPLY, "");
     try {
-      caches.configMaps().putResponse(api.patch(Ref.configMap(namespace, seen.name()), type, body));
+      caches.configMaps().write(() -> api.patch(Ref.configMap(namespace, seen.name()), type, body));
       refusals.clear(claim);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
@@ -110,7 +111,7 @@ final class ConfigMapWrites {
 
   void reread(Action.CreateConfigMap action) {
     String name = Names.packageConfigMap(action.owner().name(), action.spec().ref());
-    api.get(Ref.configMap(namespace, name)).ifPresent(caches.configMaps()::putResponse);
+    caches.configMaps().read(api, Ref.configMap(namespace, name));
   }
 
   void reread(ConfigMapView seen) {
@@ -125,23 +126,28 @@ final class ConfigMapWrites {
       KubernetesClientException exists) {
     // If the conflicting ConfigMap is gone by now, rethrow the 409 to retry the create.
     ConfigMap found =
-        api.get(Ref.configMap(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
+        caches
+            .configMaps()
+            .read(api, Ref.configMap(namespace, wanted.getMetadata().getName()))
+            .orElseThrow(() -> exists);
+    if (found.getMetadata().getDeletionTimestamp() != null) {
+      return awaitDeletion(claim, object);
+    }
     return switch (owner.claimOn(found)) {
       case OURS -> {
-        caches.configMaps().putResponse(found);
         refusals.clear(claim);
         yield Outcome.DONE;
       }
-      case OUR_PREDECESSORS -> {
-        caches.configMaps().putResponse(found);
-        refusals.record(
-            claim, Refusal.Kind.REJECTED, object, "the previous one has not been deleted yet");
-        yield new Outcome.Deferred(
-            "a ConfigMap from a deleted NodeWright with the same name still exists");
-      }
+      case OUR_PREDECESSORS -> awaitDeletion(claim, object);
       case NOBODYS -> adopt(owner, found, claim, object);
       case FOREIGN -> nameConflict(claim, object);
     };
+  }
+
+  private Outcome awaitDeletion(JobKey claim, String object) {
+    String message = "the previous one has not been deleted yet";
+    refusals.record(claim, Refusal.Kind.REJECTED, object, message);
+    return new Outcome.Deferred(message);
   }
 
   /// Adopts an ownerless ConfigMap, but only if it has our label.
@@ -152,11 +158,12 @@ final class ConfigMapWrites {
     }
     caches
         .configMaps()
-        .putResponse(
-            api.patch(
-                Ref.configMap(namespace, found.getMetadata().getName()),
-                PatchType.JSON_MERGE,
-                ConfigMapPatches.adopt(found, owner)));
+        .write(
+            () ->
+                api.patch(
+                    Ref.configMap(namespace, found.getMetadata().getName()),
+                    PatchType.JSON_MERGE,
+                    ConfigMapPatches.adopt(found, owner)));
     refusals.clear(claim);
     return Outcome.DONE;
   }

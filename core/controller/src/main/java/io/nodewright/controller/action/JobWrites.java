@@ -1,7 +1,6 @@
 package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -27,7 +26,6 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.List;
-import java.util.Optional;
 
 /// Writes Jobs and their pods. Job names are deterministic, so a create counts as successful if our
 /// own Job of that name already exists.
@@ -71,9 +69,7 @@ final class JobWrites {
 
   private Outcome create(JobKey key, String nodeWrightUid, Job wanted) {
     try {
-      Job created = api.create(wanted);
-      dropped.check(wanted, created);
-      caches.jobs().putResponse(created);
+      dropped.check(wanted, caches.jobs().write(() -> api.create(wanted)));
       refusals.clear(key);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
@@ -90,9 +86,11 @@ final class JobWrites {
   }
 
   Outcome delete(JobFacts seen) {
-    Optional<Job> terminating =
-        deletions.deleteInForeground(Ref.job(namespace, seen.name()), seen.uid());
-    terminating.ifPresentOrElse(caches.jobs()::putResponse, () -> reads.markDeleted(seen));
+    try (var responses = caches.jobs().expectResponses()) {
+      deletions
+          .deleteInForeground(Ref.job(namespace, seen.name()), seen.uid())
+          .ifPresentOrElse(responses::store, () -> reads.markDeleted(seen));
+    }
     return Outcome.DONE;
   }
 
@@ -128,12 +126,13 @@ final class JobWrites {
   }
 
   Outcome prune(Action.PruneAttempt action) {
-    Optional<Pod> terminating = deletions.delete(Ref.pod(namespace, action.pod()), action.uid());
-    terminating
-        .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
-        .ifPresentOrElse(
-            caches.attempts()::putResponse,
-            () -> caches.attempts().markDeleted(action.pod(), action.uid()));
+    try (var responses = caches.attempts().expectResponses()) {
+      deletions
+          .delete(Ref.pod(namespace, action.pod()), action.uid())
+          .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
+          .ifPresentOrElse(
+              responses::store, () -> caches.attempts().markDeleted(action.pod(), action.uid()));
+    }
     return Outcome.DONE;
   }
 
@@ -149,7 +148,7 @@ final class JobWrites {
   }
 
   private void reread(String name) {
-    api.get(Ref.job(namespace, name)).ifPresent(caches.jobs()::putResponse);
+    caches.jobs().read(api, Ref.job(namespace, name));
   }
 
   void reread(JobFacts seen) {
@@ -166,16 +165,17 @@ final class JobWrites {
       JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
     // If the conflicting Job is gone by now, rethrow the 409 to retry the create.
     Job found =
-        api.get(Ref.job(namespace, wanted.getMetadata().getName())).orElseThrow(() -> exists);
+        caches
+            .jobs()
+            .read(api, Ref.job(namespace, wanted.getMetadata().getName()))
+            .orElseThrow(() -> exists);
     boolean recognised = JobViews.of(found).isPresent();
     Owner.Claim claim = new Owner(key.nodeWright(), nodeWrightUid).claimOn(found);
     if (claim == Owner.Claim.OURS && recognised) {
-      caches.jobs().putResponse(found);
       refusals.clear(key);
       return Outcome.DONE;
     }
     if (claim == Owner.Claim.OUR_PREDECESSORS && recognised) {
-      caches.jobs().putResponse(found);
       return new Outcome.Deferred(
           "a Job from a deleted NodeWright with the same name still exists");
     }
@@ -192,7 +192,7 @@ final class JobWrites {
   private Outcome patch(JobFacts seen, String body) {
     caches
         .jobs()
-        .putResponse(api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
+        .write(() -> api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
     return Outcome.DONE;
   }
 

@@ -82,27 +82,27 @@ final class NodeMetadataWrites {
     caches.metadata().refresh(api, Ref.configMap(namespace, seen.name()), seen.uid());
   }
 
-  /// @return false if the ConfigMap no longer exists
+  /// @return false if the ConfigMap was deleted or replaced
   private boolean replace(MetadataView known, ConfigMap wanted) {
     String body = ConfigMapPatches.rewrite(known.uid(), wanted);
     try {
       caches
           .metadata()
-          .putResponse(
-              api.patch(Ref.configMap(namespace, known.name()), PatchType.JSON_MERGE, body));
+          .write(
+              () -> api.patch(Ref.configMap(namespace, known.name()), PatchType.JSON_MERGE, body));
       return true;
     } catch (KubernetesClientException e) {
       if (RequestFailure.of(e).kind() != RequestFailure.Kind.PRECONDITION) {
         throw e;
       }
-      caches.metadata().markDeleted(known.name(), known.uid());
+      reread(known);
       return false;
     }
   }
 
   private Outcome create(NodeWrightView nodeWright, ConfigMap wanted, SequenceContext context) {
     try {
-      caches.metadata().putResponse(api.create(wanted));
+      caches.metadata().write(() -> api.create(wanted));
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {

@@ -59,14 +59,16 @@ final class NodeWrightWrites {
   }
 
   private Outcome patch(NodeWrightView seen, String body) {
-    NodeWright response = api.patch(Ref.nodeWright(seen.name()), PatchType.JSON_MERGE, body);
-    boolean lastFinalizer =
-        response.getMetadata().getDeletionTimestamp() != null
-            && NullDefaults.list(response.getMetadata().getFinalizers()).isEmpty();
-    if (lastFinalizer) {
-      caches.nodeWrights().markDeleted(seen.name(), seen.uid());
-    } else {
-      caches.nodeWrights().putResponse(response);
+    try (var responses = caches.nodeWrights().expectResponses()) {
+      NodeWright response = api.patch(Ref.nodeWright(seen.name()), PatchType.JSON_MERGE, body);
+      boolean lastFinalizer =
+          response.getMetadata().getDeletionTimestamp() != null
+              && NullDefaults.list(response.getMetadata().getFinalizers()).isEmpty();
+      if (lastFinalizer) {
+        caches.nodeWrights().markDeleted(seen.name(), seen.uid());
+      } else {
+        responses.store(response);
+      }
     }
     return Outcome.DONE;
   }

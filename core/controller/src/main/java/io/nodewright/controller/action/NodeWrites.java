@@ -118,7 +118,6 @@ final class NodeWrites {
       // case it is the latter, retry with the patch that creates the map.
       response = send(seen, unannotated.get().orElseThrow(() -> e));
     }
-    caches.nodes().putResponse(response);
     context.node(response);
   }
 
@@ -138,11 +137,12 @@ final class NodeWrites {
   Outcome setConditions(Action.SetNodeConditions action) {
     caches
         .nodes()
-        .putResponse(
-            api.patch(
-                Ref.node(action.seen().name()).status(),
-                PatchType.STRATEGIC_MERGE,
-                ConditionPatches.of(action)));
+        .write(
+            () ->
+                api.patch(
+                    Ref.node(action.seen().name()).status(),
+                    PatchType.STRATEGIC_MERGE,
+                    ConditionPatches.of(action)));
     return Outcome.DONE;
   }
 
@@ -150,9 +150,7 @@ final class NodeWrites {
   Outcome confirmGone(Action.ConfirmGone confirm) {
     SortedSet<String> existing = new TreeSet<>();
     for (String name : confirm.nodes()) {
-      Optional<Node> live = api.get(Ref.node(name));
-      if (live.isPresent()) {
-        caches.nodes().putResponse(live.get());
+      if (caches.nodes().read(api, Ref.node(name)).isPresent()) {
         existing.add(name);
       }
     }
@@ -177,6 +175,8 @@ final class NodeWrites {
   }
 
   private Node send(NodeView seen, JsonPatch patch) {
-    return api.patch(Ref.node(seen.name()), PatchType.JSON, patch.json());
+    return caches
+        .nodes()
+        .write(() -> api.patch(Ref.node(seen.name()), PatchType.JSON, patch.json()));
   }
 }

@@ -53,10 +53,12 @@ final class RevisionWrites {
             namespace);
     String name = wanted.getMetadata().getName();
     try {
-      return stored(owner.name(), api.create(wanted));
+      caches.revisions().write(() -> api.create(wanted));
+      return stored(owner.name());
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {
-        case EXISTS -> existing(action, api.get(ref(name)).orElseThrow(() -> e));
+        case EXISTS ->
+            existing(action, caches.revisions().read(api, ref(name)).orElseThrow(() -> e));
         case REFUSED -> refused(owner.name(), name, RequestFailure.of(e).message());
         case OTHER -> throw e;
       };
@@ -70,7 +72,7 @@ final class RevisionWrites {
             .find(action.id())
             .isPresent();
     return usable
-        ? stored(owner.name(), found)
+        ? stored(owner.name())
         : refused(owner.name(), found.getMetadata().getName(), "the name belongs to another owner");
   }
 
@@ -78,11 +80,11 @@ final class RevisionWrites {
     RevisionView seen = action.seen();
     return unlessRefused(
         seen,
-        () ->
-            stored(
-                seen.nodeWright(),
-                api.patch(
-                    ref(seen.name()), PatchType.JSON_MERGE, ControllerRevisions.patch(action))));
+        () -> {
+          String patch = ControllerRevisions.patch(action);
+          caches.revisions().write(() -> api.patch(ref(seen.name()), PatchType.JSON_MERGE, patch));
+          return stored(seen.nodeWright());
+        });
   }
 
   Outcome delete(RevisionView seen) {
@@ -91,14 +93,12 @@ final class RevisionWrites {
         () -> {
           new Deletions(api).delete(ref(seen.name()), seen.uid());
           caches.revisions().markDeleted(seen.name(), seen.uid());
-          refusals.clear(RevisionView.refusalKey(seen.nodeWright()));
-          return Outcome.DONE;
+          return stored(seen.nodeWright());
         });
   }
 
   void reread(Action.CreateRevision action) {
-    api.get(ref(Names.revision(action.owner().name(), action.id())))
-        .ifPresent(caches.revisions()::putResponse);
+    caches.revisions().read(api, ref(Names.revision(action.owner().name(), action.id())));
   }
 
   void reread(RevisionView seen) {
@@ -116,8 +116,7 @@ final class RevisionWrites {
     }
   }
 
-  private Outcome stored(String nodeWright, ControllerRevision revision) {
-    caches.revisions().putResponse(revision);
+  private Outcome stored(String nodeWright) {
     refusals.clear(RevisionView.refusalKey(nodeWright));
     return Outcome.DONE;
   }

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.job.AttemptViews;
 import io.nodewright.api.job.ConfigMapViews;
-import io.nodewright.api.job.JobViews;
 import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.resource.ControllerRevisions;
@@ -77,7 +76,7 @@ public final class Caches {
             (_, origin) -> enqueueRules.anything(origin));
     jobs =
         new TrimmedCache<>(
-            mapper(Job::new, JobViews::of, Caches::compareViews, LiveReadRequests::mayVanish),
+            new JobMapper(),
             jobsByNode::jobChanged,
             verifying(enqueueRules::job, missingObjects::job));
     attempts =
@@ -98,18 +97,31 @@ public final class Caches {
             (_, origin) -> enqueueRules.anything(origin));
   }
 
-  /// Starts the watch of each cache. The reconcile loop starts the NodeWright watch itself.
+  /// Starts the watch of each cache.
   ///
   /// @return completes when all have synced
   public CompletableFuture<Void> watch(KubeApi api, String namespace) {
     return CompletableFuture.allOf(
         watch(api, Query.all(Node.class), nodes),
+        watch(api, Query.all(NodeWright.class), nodeWrights),
         watch(api, Query.all(DeploymentPolicy.class), policies),
         watch(api, Query.in(namespace, Job.class).withLabel(Keys.NAME), jobs),
         watch(api, Query.in(namespace, Pod.class).withLabel(Keys.NAME), attempts),
         watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NAME), configMaps),
         watch(api, Query.in(namespace, ConfigMap.class).withLabel(Keys.NODE_METADATA), metadata),
         watch(api, Query.in(namespace, ControllerRevision.class).withLabel(Keys.NAME), revisions));
+  }
+
+  /// Has each cache corrected if its watch loses an event.
+  public void verifyWith(CacheVerifier verifier, JobReads jobReads) {
+    verifier.add(Node.class, nodes);
+    verifier.add(NodeWright.class, nodeWrights);
+    verifier.add(DeploymentPolicy.class, policies);
+    verifier.add(Job.class, jobs, (_, job) -> jobReads.reread(job));
+    verifier.add(Pod.class, attempts);
+    verifier.add(ConfigMap.class, configMaps);
+    verifier.add(ConfigMap.class, metadata);
+    verifier.add(ControllerRevision.class, revisions);
   }
 
   private static <T extends HasMetadata> CompletableFuture<Void> watch(

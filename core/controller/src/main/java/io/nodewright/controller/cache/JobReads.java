@@ -30,15 +30,18 @@ public final class JobReads {
   ///
   /// @throws KubernetesClientException if the caller should retry
   public void reread(JobFacts seen) {
-    api.get(Ref.job(namespace, seen.name()))
-        .ifPresentOrElse(caches.get().jobs()::putResponse, () -> markDeleted(seen));
+    if (caches.get().jobs().read(api, Ref.job(namespace, seen.name())).isEmpty()) {
+      markDeleted(seen);
+    }
   }
 
   /// Caches all Jobs that have not succeeded.
   public void cacheIncomplete() {
-    api.forEach(
-        Query.in(namespace, Job.class).withLabel(Keys.NAME).withField("status.successful", "0"),
-        caches.get().jobs()::putResponse);
+    try (var responses = caches.get().jobs().expectResponses()) {
+      api.forEach(
+          Query.in(namespace, Job.class).withLabel(Keys.NAME).withField("status.successful", "0"),
+          responses::store);
+    }
   }
 
   /// Drops a deleted Job from the cache. An unfinished Job stays until its remaining pods are

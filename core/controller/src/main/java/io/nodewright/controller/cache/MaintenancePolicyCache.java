@@ -70,6 +70,11 @@ public final class MaintenancePolicyCache {
     liveReads.submit(() -> list(current));
   }
 
+  /// Has the cache corrected if its watch loses an event.
+  public void verifyWith(CacheVerifier verifier) {
+    verifier.add(MaintenancePolicy.class, cache);
+  }
+
   /// Whether a list got a response (even 403 or 404) since this replica last became the leader.
   public boolean synced() {
     return listedInTerm.get() == term.getAsLong();
@@ -83,8 +88,8 @@ public final class MaintenancePolicyCache {
   /// Stores a view's status by compare-and-swap, and caches the response.
   public void writeStatus(MaintenancePolicyView policy) {
     markers.mark(policy);
-    cache.putResponse(
-        api.patch(ref(policy).status(), PatchType.JSON, MaintenancePolicies.statusPatch(policy)));
+    String patch = MaintenancePolicies.statusPatch(policy);
+    cache.write(() -> api.patch(ref(policy).status(), PatchType.JSON, patch));
   }
 
   /// Reads a policy from the API server in the background.
@@ -125,9 +130,12 @@ public final class MaintenancePolicyCache {
   }
 
   private void listAndWatch(boolean store) {
-    List<MaintenancePolicy> listed = api.list(ALL);
-    if (store) {
-      listed.forEach(cache::putResponse);
+    List<MaintenancePolicy> listed;
+    try (var responses = cache.expectResponses()) {
+      listed = api.list(ALL);
+      if (store) {
+        listed.forEach(responses::store);
+      }
     }
     if (watching.compareAndSet(false, true)) {
       api.watch(ALL, cache, cache::listed);
@@ -169,8 +177,7 @@ public final class MaintenancePolicyCache {
     }
   }
 
-  private static final class PolicyMapper
-      implements ViewMapper<MaintenancePolicy, MaintenancePolicyView> {
+  static final class PolicyMapper implements ViewMapper<MaintenancePolicy, MaintenancePolicyView> {
     @Override
     public MaintenancePolicy empty() {
       return new MaintenancePolicy();

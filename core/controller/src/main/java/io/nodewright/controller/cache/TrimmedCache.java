@@ -4,27 +4,26 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.nodewright.api.seen.Origin;
-import io.nodewright.api.seen.Tombstones;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;
-import io.nodewright.engine.names.ByName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An informer store that keeps a small view of each object instead of the object.
 ///
 /// It provides read-your-writes: API responses are stored at once, and a watch event with a lower
-/// resourceVersion never replaces them. The [ItemStore] methods show only what the watch delivered,
-/// so the informer's own bookkeeping is unaffected by those responses.
+/// resourceVersion never replaces them. The cache must know when a request is sent, to recognize a
+/// response that the watch has overtaken. The [ItemStore] methods show only what the watch
+/// delivered, so the informer's own bookkeeping is unaffected by responses.
 ///
 /// @param <T> the Kubernetes resource type
 /// @param <V> the cached view
@@ -40,17 +39,30 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     default void missing(V view) {}
   }
 
+  /// Takes the responses to requests that are sent while it is open.
+  public final class Responses implements AutoCloseable {
+    private final PendingRequest request;
+    private final Origin origin;
+
+    private Responses(PendingRequest request, Origin origin) {
+      this.request = request;
+      this.origin = origin;
+    }
+
+    /// Stores an object, unless something newer is known.
+    public void store(T object) {
+      update(() -> contents.response(request, object, origin));
+    }
+
+    @Override
+    public void close() {
+      update(() -> contents.requestEnded(request));
+    }
+  }
+
   private final ViewMapper<T, V> mapper;
-  private final Consumer<ViewChange<V>> index;
-  private final Listener<V> listener;
+  private final CacheContents<T, V> contents;
   private final Queue<Runnable> notifications = new ConcurrentLinkedQueue<>();
-  private final TreeMap<String, CacheEntry<V>> entries = new TreeMap<>();
-  private final Tombstones tombstones = new Tombstones();
-
-  /// The views in `entries`, kept sorted so that [#views()] can copy them in linear time.
-  private final SortedMap<String, V> live = new TreeMap<>();
-
-  private @Nullable SortedMap<String, V> views;
 
   public TrimmedCache(ViewMapper<T, V> mapper, Listener<V> listener) {
     this(mapper, _ -> {}, listener);
@@ -60,22 +72,34 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   ///   components
   TrimmedCache(ViewMapper<T, V> mapper, Consumer<ViewChange<V>> index, Listener<V> listener) {
     this.mapper = mapper;
-    this.index = index;
-    this.listener = listener;
+    this.contents =
+        new CacheContents<>(
+            mapper,
+            new Listener<>() {
+              @Override
+              public void changed(ViewChange<V> change, Origin origin) {
+                index.accept(change);
+                notifications.add(() -> listener.changed(change, origin));
+              }
+
+              @Override
+              public void missing(V view) {
+                notifications.add(() -> listener.missing(view));
+              }
+            });
+  }
+
+  public ViewMapper<T, V> mapper() {
+    return mapper;
   }
 
   /// An immutable map of all views by key. The same instance is returned until something changes.
   public synchronized SortedMap<String, V> views() {
-    SortedMap<String, V> current = views;
-    if (current == null) {
-      current = ByName.copyOf(live);
-      views = current;
-    }
-    return current;
+    return contents.views();
   }
 
   public synchronized Optional<V> view(String name) {
-    CacheEntry<V> entry = entries.get(name);
+    CacheEntry<V> entry = contents.entries().get(name);
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.view());
   }
 
@@ -83,75 +107,75 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   /// because changes such as heartbeats do not replace a view. Empty if `view` is no longer the
   /// cached view.
   public synchronized Optional<String> latestVersion(String name, V view) {
-    CacheEntry<V> entry = entries.get(name);
+    CacheEntry<V> entry = contents.entries().get(name);
     return entry != null && view.equals(entry.view())
         ? Optional.of(Long.toString(entry.version()))
         : Optional.empty();
   }
 
-  /// Stores an API response, unless something newer is cached.
-  public void putResponse(T object) {
-    storeResponse(object);
-    notifyListener();
+  synchronized List<UnconfirmedEntry> unconfirmed() {
+    return contents.unconfirmed();
   }
 
-  private synchronized void storeResponse(T object) {
-    accept(object, Origin.ANSWERED);
-    CacheEntry<V> now = entries.get(mapper.key(object));
-    if (now != null && now.missing() && now.uid().equals(object.getMetadata().getUid())) {
-      entries.put(mapper.key(object), now.missing(false));
+  /// Sends a write and stores its response. The caller enqueues a reconcile if one is needed.
+  public T write(Supplier<T> request) {
+    try (Responses responses = expectResponses()) {
+      T response = request.get();
+      responses.store(response);
+      return response;
     }
+  }
+
+  /// For requests that [#write] cannot express. Call it before sending the first.
+  public Responses expectResponses() {
+    return expect(Origin.ANSWERED);
+  }
+
+  /// Reads an object from the API server, and stores it if it exists. A change counts as watched,
+  /// because the watch event that follows will change nothing.
+  public Optional<T> read(KubeApi api, Ref<T> ref) {
+    try (Responses responses = expect(Origin.WATCHED)) {
+      Optional<T> live = api.get(ref);
+      live.ifPresent(responses::store);
+      return live;
+    }
+  }
+
+  /// Like [#read], but also drops the cached object with this UID if the read finds nothing.
+  public Optional<T> refresh(KubeApi api, Ref<T> ref, String uid) {
+    Optional<T> live = read(api, ref);
+    if (live.isEmpty()) {
+      update(() -> contents.notFound(ref.name(), uid, Origin.WATCHED));
+    }
+    return live;
   }
 
   /// Records that the object with this UID is deleted. Another object of the same name stays.
   public void markDeleted(String name, String uid) {
-    storeNotFound(name, uid);
-    notifyListener();
-  }
-
-  private synchronized void storeNotFound(String name, String uid) {
-    CacheEntry<V> before = entries.get(name);
-    if (before == null || !before.uid().equals(uid)) {
-      return;
-    }
-    if (before.watched() && !before.missing()) {
-      // Watch events in flight may still show the object, so keep its entry, marked as deleted.
-      entries.put(name, before.gone());
-    } else {
-      removeEntry(name, before.gone());
-    }
-    report(name, before.view(), null, Origin.ANSWERED);
-  }
-
-  /// Reads an object from the API server and stores the result.
-  ///
-  /// @param uid the UID of the cached object, which is dropped if the read finds nothing
-  public Optional<T> refresh(KubeApi api, Ref<T> ref, String uid) {
-    Optional<T> live = api.get(ref);
-    live.ifPresentOrElse(this::putResponse, () -> markDeleted(ref.name(), uid));
-    return live;
+    update(() -> contents.notFound(name, uid, Origin.ANSWERED));
   }
 
   /// Call when a list has completed at this resourceVersion. An object that is cached only from an
   /// earlier API response and is missing from the list is treated as having left the watch.
   public void listed(String version) {
-    dropUnlisted(version);
+    update(() -> contents.listed(version));
+  }
+
+  private synchronized Responses expect(Origin origin) {
+    return new Responses(contents.requestSent(), origin);
+  }
+
+  private void update(Runnable change) {
+    synchronized (this) {
+      change.run();
+    }
     notifyListener();
   }
 
-  private synchronized void dropUnlisted(String version) {
-    long listed = number(version);
-    List<Map.Entry<String, CacheEntry<V>>> lost =
-        entries.entrySet().stream()
-            .filter(each -> !each.getValue().watched() && each.getValue().version() <= listed)
-            .map(each -> Map.entry(each.getKey(), each.getValue()))
-            .toList();
-    lost.forEach(each -> dropOrVerify(each.getKey(), each.getValue()));
-  }
-
-  private void removeEntry(String name, CacheEntry<V> last) {
-    entries.remove(name);
-    tombstones.add(name, last.uid(), last.version(), last.confirmedGone());
+  private void notifyListener() {
+    for (Runnable next = notifications.poll(); next != null; next = notifications.poll()) {
+      next.run();
+    }
   }
 
   // The ItemStore methods below are called by the informer.
@@ -163,20 +187,9 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
 
   @Override
   public @Nullable T put(String key, T object) {
-    T previous = storeWatched(key, object);
-    notifyListener();
+    T previous = get(key);
+    update(() -> contents.watched(object));
     return previous;
-  }
-
-  private synchronized @Nullable T storeWatched(String key, T object) {
-    CacheEntry<V> before = entries.get(key);
-    accept(object, Origin.WATCHED);
-    CacheEntry<V> now = entries.get(key);
-    ObjectMeta meta = object.getMetadata();
-    if (now != null) {
-      entries.put(key, now.watchedAs(meta.getUid(), meta.getResourceVersion()));
-    }
-    return before == null || !before.watched() ? null : skeleton(key, before);
   }
 
   @Override
@@ -187,63 +200,28 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   private synchronized @Nullable T dropWatched(String key) {
-    CacheEntry<V> before = entries.get(key);
-    if (before == null || !before.watched()) {
-      return null;
-    }
-    if (before.uid().equals(before.watchedUid())) {
-      if (!dropOrVerify(key, before)) {
-        return null;
-      }
-    } else {
-      // The watch reported the deletion of an older object of this name. Keep the newer one.
-      entries.put(key, before.watchedAs("", ""));
-    }
-    return skeleton(key, before);
-  }
-
-  /// Handles an object that the watch no longer shows. Either drops its entry and returns true, or
-  /// keeps it, requests a live read and returns false.
-  private boolean dropOrVerify(String key, CacheEntry<V> entry) {
-    V view = entry.view();
-    if (view == null || mapper.mayVanish(view)) {
-      removeEntry(key, entry);
-      report(key, view, null, Origin.WATCHED);
-      return true;
-    }
-    if (!entry.missing()) {
-      entries.put(key, entry.missing(true));
-      notifications.add(() -> listener.missing(view));
-    }
-    return false;
+    T previous = get(key);
+    return contents.leftWatch(key) ? previous : null;
   }
 
   @Override
-  public synchronized Stream<String> keySet() {
-    return entries.entrySet().stream()
-        .filter(each -> each.getValue().watched())
-        .map(Map.Entry::getKey)
-        .toList()
-        .stream();
+  public Stream<String> keySet() {
+    return watchedEntries().stream().map(Map.Entry::getKey);
   }
 
   @Override
-  public synchronized Stream<T> values() {
-    return entries.entrySet().stream()
-        .filter(each -> each.getValue().watched())
-        .map(each -> skeleton(each.getKey(), each.getValue()))
-        .toList()
-        .stream();
+  public Stream<T> values() {
+    return watchedEntries().stream().map(each -> skeleton(each.getKey(), each.getValue()));
   }
 
   @Override
-  public synchronized int size() {
-    return (int) entries.values().stream().filter(CacheEntry::watched).count();
+  public int size() {
+    return watchedEntries().size();
   }
 
   @Override
   public synchronized @Nullable T get(String key) {
-    CacheEntry<V> entry = entries.get(key);
+    CacheEntry<V> entry = contents.entries().get(key);
     return entry == null || !entry.watched() ? null : skeleton(key, entry);
   }
 
@@ -253,63 +231,11 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     return false;
   }
 
-  private void accept(T object, Origin origin) {
-    ObjectMeta meta = object.getMetadata();
-    String key = mapper.key(object);
-    long version = number(meta.getResourceVersion());
-    CacheEntry<V> before = entries.get(key);
-    if (before == null
-        ? tombstones.supersede(key, meta.getUid(), version)
-        : before.supersedes(meta.getUid(), version)) {
-      return;
-    }
-    V old = before == null || !before.uid().equals(meta.getUid()) ? null : before.view();
-    V now = mapper.view(object).orElse(null);
-    ViewMapper.Difference difference =
-        old == null || now == null ? ViewMapper.Difference.CONTENT : mapper.difference(old, now);
-    V kept = difference == ViewMapper.Difference.NONE ? old : now;
-    String watchedUid = before == null ? "" : before.watchedUid();
-    String watchedVersion = before == null ? "" : before.watchedVersion();
-    entries.put(
-        key,
-        new CacheEntry<>(meta.getUid(), version, watchedUid, watchedVersion, false, false, kept));
-    V replaced = before == null ? null : before.view();
-    if (difference == ViewMapper.Difference.CONTENT) {
-      report(key, replaced, kept, origin);
-    } else if (difference == ViewMapper.Difference.VERSION) {
-      storeView(key, kept);
-    }
-  }
-
-  private void storeView(String name, @Nullable V view) {
-    views = null;
-    if (view == null) {
-      live.remove(name);
-    } else {
-      live.put(name, view);
-    }
-  }
-
-  private void report(String name, @Nullable V before, @Nullable V now, Origin origin) {
-    storeView(name, now);
-    if (before != null && now != null) {
-      changed(new ViewChange.Changed<>(before, now), origin);
-    } else if (now != null) {
-      changed(new ViewChange.Appeared<>(now), origin);
-    } else if (before != null) {
-      changed(new ViewChange.Gone<>(before), origin);
-    }
-  }
-
-  private void changed(ViewChange<V> change, Origin origin) {
-    index.accept(change);
-    notifications.add(() -> listener.changed(change, origin));
-  }
-
-  private void notifyListener() {
-    for (Runnable next = notifications.poll(); next != null; next = notifications.poll()) {
-      next.run();
-    }
+  private synchronized List<Map.Entry<String, CacheEntry<V>>> watchedEntries() {
+    return contents.entries().entrySet().stream()
+        .filter(each -> each.getValue().watched())
+        .map(each -> Map.entry(each.getKey(), each.getValue()))
+        .toList();
   }
 
   private T skeleton(String name, CacheEntry<V> entry) {
@@ -317,16 +243,8 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
     ObjectMeta meta = new ObjectMeta();
     meta.setName(name);
     meta.setUid(entry.watchedUid());
-    meta.setResourceVersion(entry.watchedVersion());
+    meta.setResourceVersion(Long.toString(entry.watchedVersion()));
     object.setMetadata(meta);
     return object;
-  }
-
-  private static long number(@Nullable String version) {
-    try {
-      return version == null ? 0 : Long.parseLong(version);
-    } catch (NumberFormatException e) {
-      throw new IllegalStateException("non-numeric resourceVersion: " + version, e);
-    }
   }
 }

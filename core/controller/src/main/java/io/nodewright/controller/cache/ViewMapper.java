@@ -28,6 +28,11 @@ public interface ViewMapper<T extends HasMetadata, V> {
     return true;
   }
 
+  /// Whether the object should be gone within seconds, so that staying suggests a lost event.
+  default boolean aboutToGo(V view) {
+    return false;
+  }
+
   /// How two views of the same object differ.
   enum Difference {
     /// Equal. The old instance is kept, so that the engine's cached results for it stay valid.

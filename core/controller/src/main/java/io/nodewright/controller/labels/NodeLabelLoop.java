@@ -159,7 +159,7 @@ public final class NodeLabelLoop {
             edit,
             snapshot.nodeWrights().keySet());
     try {
-      caches.nodes().putResponse(api.patch(Ref.node(name), PatchType.JSON, patch.json()));
+      caches.nodes().write(() -> api.patch(Ref.node(name), PatchType.JSON, patch.json()));
       written.run();
       return true;
     } catch (KubernetesClientException e) {

@@ -118,7 +118,7 @@ public final class HealthMonitor {
     Ref<Node> node = Ref.node(seen.name());
     JsonPatch patch = NodePatches.unverified(seen, policies);
     try {
-      caches.nodes().putResponse(api.patch(node, PatchType.JSON, patch.json()));
+      caches.nodes().write(() -> api.patch(node, PatchType.JSON, patch.json()));
       queue.enqueueAll();
       return true;
     } catch (KubernetesClientException e) {
@@ -154,12 +154,8 @@ public final class HealthMonitor {
   }
 
   private void read(String name, Collection<MaintenancePolicyView> policies) {
-    Optional<NodeView> cached = caches.nodes().view(name);
-    String uid = cached.map(NodeView::uid).orElse("");
+    String uid = caches.nodes().view(name).map(NodeView::uid).orElse("");
     Optional<Node> live = caches.nodes().refresh(api, Ref.node(name), uid);
-    if (!cached.equals(caches.nodes().view(name))) {
-      queue.enqueueAll();
-    }
     Map<String, String> failures = new TreeMap<>();
     for (MaintenancePolicyView policy : policies) {
       Optional<HealthVerification> verification =

@@ -22,6 +22,9 @@ public interface Scheduler extends InstantSource {
     after(Duration.ZERO, task);
   }
 
+  /// Runs a task that never blocks on the one reconcile thread, after those submitted earlier.
+  void onReconcileThread(Runnable task);
+
   void sleep(Duration duration) throws InterruptedException;
 
   /// Blocks the calling task until another one completes `signal`.

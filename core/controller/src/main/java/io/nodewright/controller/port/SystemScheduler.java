@@ -13,6 +13,11 @@ import java.util.concurrent.ThreadLocalRandom;
 public class SystemScheduler implements Scheduler, AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
+  /// A platform thread: virtual threads are not preempted, so on one CPU a long reconcile would
+  /// delay the Lease's renewal.
+  private final ExecutorService reconciles =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("reconcile").factory());
+
   @Override
   public Instant instant() {
     return Instant.now();
@@ -49,6 +54,11 @@ public class SystemScheduler implements Scheduler, AutoCloseable {
         throw e;
       }
     }
+  }
+
+  @Override
+  public void onReconcileThread(Runnable task) {
+    reconciles.execute(task);
   }
 
   @Override

@@ -259,11 +259,12 @@ public final class StatusWriter {
     public void put(NodeWrightView seen, PublishedStatus status) {
       caches
           .nodeWrights()
-          .putResponse(
-              api.patch(
-                  Ref.nodeWright(seen.name()).status(),
-                  PatchType.JSON,
-                  NodeWrightPatches.status(seen, status)));
+          .write(
+              () ->
+                  api.patch(
+                      Ref.nodeWright(seen.name()).status(),
+                      PatchType.JSON,
+                      NodeWrightPatches.status(seen, status)));
     }
 
     @Override

@@ -12,16 +12,16 @@ import io.nodewright.engine.Decision;
 import io.nodewright.engine.DecisionCache;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.snapshot.FleetSnapshot;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.PublishedStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,6 @@ public final class Reconciler {
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY = Duration.ofSeconds(60);
 
-  private final ReentrantLock oneAtATime = new ReentrantLock();
   private final Planner planner;
   private final BacklogLimit backlog;
   private DecisionCache decisionCache = new DecisionCache();
@@ -48,9 +47,8 @@ public final class Reconciler {
   private final ReconcileHooks hooks;
   private final Consumer<Decision> slotRequests;
   private final ReconcileThrottle throttle;
-  private final Watchdog watchdog;
-  private final BooleanSupplier mayDecide;
   private final Scheduler clock;
+  private final Map<String, String> uids = new HashMap<>();
   private final Map<String, Integer> internalErrors = new HashMap<>();
   private final Map<String, PublishedStatus> lastStatus = new HashMap<>();
 
@@ -58,7 +56,6 @@ public final class Reconciler {
   /// only in memory, so they are emitted again after a restart.
   private final Map<String, SortedMap<String, String>> emittedEvents = new HashMap<>();
 
-  /// @param mayDecide whether this replica leads and its caches have synced
   public Reconciler(
       Planner planner,
       BacklogLimit backlog,
@@ -71,8 +68,6 @@ public final class Reconciler {
       ReconcileHooks hooks,
       Consumer<Decision> slotRequests,
       WorkQueue queue,
-      Watchdog watchdog,
-      BooleanSupplier mayDecide,
       Scheduler clock) {
     this.planner = planner;
     this.backlog = backlog;
@@ -87,77 +82,68 @@ public final class Reconciler {
     this.hooks = hooks;
     this.slotRequests = slotRequests;
     this.throttle = queue.throttle();
-    this.watchdog = watchdog;
-    this.mayDecide = mayDecide;
     this.clock = clock;
   }
 
-  /// Reconciles one NodeWright.
+  /// Reconciles one NodeWright. Call it only on the reconcile thread.
   ///
   /// @return when to requeue it; empty if something else will enqueue it
   public Optional<Duration> reconcile(String nodeWright) {
-    oneAtATime.lock();
+    if (runner.blocksReconcile(nodeWright)) {
+      return Optional.empty();
+    }
     try {
-      watchdog.reconcileStarted();
-      if (!mayDecide.getAsBoolean() || runner.blocksReconcile(nodeWright)) {
-        return Optional.empty();
-      }
-      Optional<Duration> delay = hooks.delay(nodeWright);
-      if (delay.isPresent()) {
-        return delay;
-      }
-      long begun = clock.nanoTime();
-      try {
-        return Optional.of(decide(nodeWright));
-      } finally {
-        Duration took = Duration.ofNanos(clock.nanoTime() - begun);
-        throttle.reconcileTook(took);
-        hooks.reconciled(took);
-      }
+      return hooks.delay(nodeWright).or(() -> Optional.of(timed(nodeWright)));
+    } catch (RuntimeException error) {
+      return Optional.of(afterInternalError(nodeWright, error));
+    }
+  }
+
+  private Duration timed(String nodeWright) {
+    long begun = clock.nanoTime();
+    try {
+      return decide(nodeWright);
     } finally {
-      watchdog.reconcileEnded();
-      oneAtATime.unlock();
+      Duration took = Duration.ofNanos(clock.nanoTime() - begun);
+      throttle.reconcileTook(took);
+      hooks.reconciled(took);
     }
   }
 
   private Duration decide(String nodeWright) {
     Instant now = clock.instant();
-    try {
-      boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
-      // Read the busy nodes first, then the caches. A node stays busy until its writes are cached,
-      // so the snapshot includes all writes to the nodes that are not busy.
-      SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
-      FleetSnapshot snapshot =
-          reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
-      forgetAllBut(snapshot.nodeWrights().keySet());
-      int maxStarts = maxStarts(snapshot, nodeWright, now);
-      Decision decision = planner.decide(snapshot, nodeWright, now, decisionCache, maxStarts);
-      if (reporting && actsOnDroppedMember(decision)) {
-        return FIRST_RETRY;
-      }
-
-      emittedEvents.put(nodeWright, decision.emittedEvents());
-      reader.watchPods(decision);
-      orphans.scan(snapshot);
-      runner.startNodes(decision);
-      // Actions on the NodeWright would conflict with the status write in flight, so skip them. The
-      // NodeWright is requeued when that write ends.
-      if (reporting) {
-        decision.stageEvents().forEach(events::record);
-      } else {
-        lastStatus.put(nodeWright, decision.status());
-        runner.startOwn(decision);
-      }
-      hooks.decided(snapshot, decision);
-      slotRequests.accept(decision);
-      internalErrors.remove(nodeWright);
-      Duration pause = Duration.between(now, decision.requeueAt());
-      return pause.compareTo(ReconcileThrottle.MIN_INTERVAL) < 0
-          ? ReconcileThrottle.MIN_INTERVAL
-          : pause;
-    } catch (RuntimeException error) {
-      return afterInternalError(nodeWright, error);
+    forgetDeleted();
+    boolean reporting = runner.ownSequenceRunning(nodeWright) || statuses.writing(nodeWright);
+    // Read the busy nodes first, then the caches. A node stays busy until its writes are cached,
+    // so the snapshot includes all writes to the nodes that are not busy.
+    SortedMap<String, String> busy = hooks.busyNodes(nodeWright, runner.busyNodes());
+    FleetSnapshot snapshot =
+        reader.read(busy, refusals.current(caches::ownersExist), emittedEvents);
+    int maxStarts = maxStarts(snapshot, nodeWright, now);
+    Decision decision = planner.decide(snapshot, nodeWright, now, decisionCache, maxStarts);
+    if (reporting && actsOnDroppedMember(decision)) {
+      return FIRST_RETRY;
     }
+
+    emittedEvents.put(nodeWright, decision.emittedEvents());
+    reader.watchPods(decision);
+    orphans.scan(snapshot);
+    runner.startNodes(decision);
+    // Actions on the NodeWright would conflict with the status write in flight, so skip them. The
+    // NodeWright is requeued when that write ends.
+    if (reporting) {
+      decision.stageEvents().forEach(events::record);
+    } else {
+      lastStatus.put(nodeWright, decision.status());
+      runner.startOwn(decision);
+    }
+    hooks.decided(snapshot, decision);
+    slotRequests.accept(decision);
+    internalErrors.remove(nodeWright);
+    Duration pause = Duration.between(now, decision.requeueAt());
+    return pause.compareTo(ReconcileThrottle.MIN_INTERVAL) < 0
+        ? ReconcileThrottle.MIN_INTERVAL
+        : pause;
   }
 
   /// How many nodes may start. Fewer start while a status write is slow, to relieve the API server.
@@ -179,9 +165,18 @@ public final class Reconciler {
                     && !inFlight.nodePriority().containsKey(node));
   }
 
-  /// Drops the state of deleted NodeWrights. This is driven by the snapshot, not by delete events,
-  /// because such an event can race with the response to our last write.
-  private void forgetAllBut(Set<String> nodeWrights) {
+  /// Drops the state of deleted NodeWrights, also if another has taken the name. This is driven by
+  /// the cache, not by delete events, because such an event can race with our last write.
+  private void forgetDeleted() {
+    SortedMap<String, NodeWrightView> cached = caches.nodeWrights().views();
+    Set<String> nodeWrights = new HashSet<>();
+    uids.keySet().retainAll(cached.keySet());
+    cached.forEach(
+        (name, view) -> {
+          if (view.uid().equals(uids.put(name, view.uid()))) {
+            nodeWrights.add(name);
+          }
+        });
     emittedEvents.keySet().retainAll(nodeWrights);
     internalErrors.keySet().retainAll(nodeWrights);
     lastStatus.keySet().retainAll(nodeWrights);

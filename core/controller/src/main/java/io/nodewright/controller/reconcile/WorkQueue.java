@@ -2,42 +2,41 @@ package io.nodewright.controller.reconcile;
 
 import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.controller.port.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Batches reconcile requests into rounds, paced by [ReconcileThrottle]. Every request is served by
-/// a round that starts after the request. Holds no lock, so any thread can call it safely.
+/// The reconcile loop. It batches requests into rounds, paced by [ReconcileThrottle]. Every request
+/// is served by a round that starts after the request, and nothing depends on a NodeWright's
+/// earlier events. Enqueuing takes no lock, so any thread can do it safely.
 public final class WorkQueue implements Enqueuer {
 
   private final ReconcileThrottle throttle;
   private final Scheduler scheduler;
   private final Watchdog watchdog;
+  private final RequeueTimers timers;
   private final NavigableSet<String> waiting = new ConcurrentSkipListSet<>();
   private final AtomicBoolean allWaiting = new AtomicBoolean();
   private final AtomicBoolean scheduled = new AtomicBoolean();
-  private volatile ConnectedLoop target = new ConnectedLoop(Set::of, _ -> {}, Runnable::run);
-
   private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
+  private volatile Target target = new Target(Set::of, _ -> Optional.empty());
 
-  private record ConnectedLoop(
-      Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {}
-
-  WorkQueue(ReconcileThrottle throttle, Scheduler scheduler, Watchdog watchdog) {
-    this.throttle = throttle;
-    this.scheduler = scheduler;
-    this.watchdog = watchdog;
-  }
+  private record Target(
+      Supplier<Set<String>> names, Function<String, Optional<Duration>> reconcile) {}
 
   public WorkQueue(Scheduler scheduler, Watchdog watchdog) {
-    this(new ReconcileThrottle(scheduler::nanoTime), scheduler, watchdog);
+    this.throttle = new ReconcileThrottle(scheduler::nanoTime);
+    this.scheduler = scheduler;
+    this.watchdog = watchdog;
+    this.timers = new RequeueTimers(scheduler, this::enqueue);
   }
 
   ReconcileThrottle throttle() {
@@ -46,9 +45,20 @@ public final class WorkQueue implements Enqueuer {
 
   /// Connects the queue to the reconciler.
   ///
-  /// @param enqueue requests a reconcile of one NodeWright
-  public void connect(Supplier<Set<String>> names, Consumer<String> enqueue, Executor executor) {
-    target = new ConnectedLoop(names, enqueue, executor);
+  /// @param names the NodeWrights that this replica may reconcile now
+  /// @param reconcile reconciles one of them, and returns when to requeue it, if at all
+  public void connect(Supplier<Set<String>> names, Function<String, Optional<Duration>> reconcile) {
+    target = new Target(names, reconcile);
+  }
+
+  /// Enqueues all NodeWrights at this interval, which bounds the cost of a missed wake-up.
+  public void resyncEvery(Duration interval) {
+    scheduler.after(
+        interval,
+        () -> {
+          resyncEvery(interval);
+          enqueueAll();
+        });
   }
 
   /// Runs `listener` in every round, even one without NodeWrights.
@@ -75,18 +85,19 @@ public final class WorkQueue implements Enqueuer {
 
   private void schedule() {
     if (scheduled.compareAndSet(false, true)) {
-      scheduler.after(throttle.untilNext(), this::round);
+      watchdog.workQueued();
+      scheduler.after(throttle.untilNext(), () -> scheduler.onReconcileThread(this::round));
     }
   }
 
   private void round() {
+    watchdog.queueAdvanced();
     scheduled.set(false);
     if (throttle.untilNext().isPositive()) {
       schedule(); // the previous round ran longer than expected, which extends the pause
       return;
     }
     throttle.roundBegins();
-    watchdog.workQueued();
     Set<String> due = new TreeSet<>();
     for (String name = waiting.pollFirst(); name != null; name = waiting.pollFirst()) {
       due.add(name);
@@ -94,9 +105,20 @@ public final class WorkQueue implements Enqueuer {
     if (allWaiting.getAndSet(false)) {
       due.addAll(target.names().get());
     }
-    due.forEach(target.enqueue());
-    afterRound.forEach(Runnable::run);
-    // Report progress even if this round has no reconciles, as when its NodeWrights were deleted.
-    target.executor().execute(watchdog::queueAdvanced);
+    // One task each, so that an Error in one NodeWright does not skip the others.
+    due.forEach(name -> scheduler.onReconcileThread(() -> reconcile(name)));
+    afterRound.forEach(scheduler::onReconcileThread);
+  }
+
+  private void reconcile(String nodeWright) {
+    if (!target.names().get().contains(nodeWright)) {
+      return;
+    }
+    watchdog.reconcileStarted(nodeWright);
+    try {
+      target.reconcile().apply(nodeWright).ifPresent(delay -> timers.set(nodeWright, delay));
+    } finally {
+      watchdog.reconcileEnded();
+    }
   }
 }

@@ -100,7 +100,7 @@ class NodeWritesTest {
   @Test
   @DisplayName("a deleted node is patched only once and then removed from the cache")
   void deletedBeforeThePatch() {
-    caches.nodes().putResponse(node("n1"));
+    caches.nodes().write(() -> node("n1"));
 
     var failed = assertThrows(KubernetesClientException.class, this::taint);
     assertEquals(RequestFailure.Kind.PRECONDITION, RequestFailure.of(failed).kind());

@@ -10,13 +10,11 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.resource.Statuses;
+import io.nodewright.api.seen.Enqueuer;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.controller.TestSchedulers;
 import io.nodewright.controller.port.Scheduler;
-import io.nodewright.controller.reconcile.Watchdog;
-import io.nodewright.controller.reconcile.WorkQueue;
 import io.nodewright.engine.action.Action;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +28,23 @@ class RunningSequencesTest {
 
   private final FakeActionExecutor cluster = new FakeActionExecutor();
   private final List<Runnable> tasks = new ArrayList<>();
+  private final List<String> enqueued = new ArrayList<>();
   private final Scheduler scheduler = TestSchedulers.manual((_, task) -> tasks.add(task), () -> 0);
   private final ActionRunner runner =
       new ActionRunner(
           cluster,
           scheduler,
-          new WorkQueue(scheduler, new Watchdog(() -> 0, Duration.ofMinutes(1))),
+          new Enqueuer() {
+            @Override
+            public void enqueue(String nodeWright) {
+              enqueued.add(nodeWright);
+            }
+
+            @Override
+            public void enqueueAll() {
+              enqueued.add("all");
+            }
+          },
           e -> fail(e));
 
   @ParameterizedTest
@@ -63,6 +72,22 @@ class RunningSequencesTest {
         anOwnDecision(new Action.WriteStatus(aNodeWright(), Statuses.read(status), true)));
 
     assertEquals(admits, runner.blocksReconcile("tuning"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSequenceThatChangesNothingWakesAllIfAReconcileSkippedItsNode(boolean skipped) {
+    cluster.answers("no-op", () -> Outcome.UNCHANGED);
+    runner.startNodes(aDecision(aSequence("n1", anAction("no-op"))));
+    if (skipped) {
+      assertEquals(Set.of("n1"), runner.busyNodes().keySet());
+    }
+
+    while (!tasks.isEmpty()) {
+      tasks.removeFirst().run();
+    }
+
+    assertEquals(skipped ? List.of("all") : List.of(), enqueued);
   }
 
   @ParameterizedTest

@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.nodewright.api.seen.Origin;
 import io.nodewright.api.seen.ViewChange;
+import io.nodewright.controller.FakeKubeApi;
+import io.nodewright.controller.port.Ref;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +63,7 @@ class TrimmedCacheTest {
   @Test
   void aStaleEventNeverOverwritesAnOwnWrite() {
     watched(anObject("10", "a"));
-    cache.putResponse(anObject("12", "ours"));
+    cache.write(() -> anObject("12", "ours"));
     notifications.clear();
 
     watched(anObject("11", "theirs, before ours"));
@@ -76,7 +78,7 @@ class TrimmedCacheTest {
   @Test
   void aResponseOlderThanTheWatchChangesNothing() {
     watched(anObject("12", "newer"));
-    cache.putResponse(anObject("11", "older"));
+    cache.write(() -> anObject("11", "older"));
 
     assertEquals(Optional.of("newer"), cache.view("name"));
   }
@@ -101,7 +103,7 @@ class TrimmedCacheTest {
   @Test
   void aDeletionOfAnOlderObjectLeavesTheOneCreatedUnderItsName() {
     watched(anObject("10", "old"));
-    cache.putResponse(withUid(anObject("20", "new"), "second"));
+    cache.write(() -> withUid(anObject("20", "new"), "second"));
 
     cache.remove("name"); // the watch reports the deletion of the first object
 
@@ -161,8 +163,8 @@ class TrimmedCacheTest {
 
   @Test
   void aListRemovesOlderObjectsThatItOmits() {
-    cache.putResponse(anObject("10", "created, then deleted by others"));
-    cache.putResponse(named(anObject("30", "created after the list"), "later"));
+    cache.write(() -> anObject("10", "created, then deleted by others"));
+    cache.write(() -> named(anObject("30", "created after the list"), "later"));
 
     cache.listed("20");
 
@@ -172,7 +174,7 @@ class TrimmedCacheTest {
 
   @Test
   void anObjectKnownOnlyFromAResponseGetsALiveReadIfAListOmitsIt() {
-    cache.putResponse(anObject("10", "held"));
+    cache.write(() -> anObject("10", "held"));
     notifications.clear();
 
     cache.listed("20");
@@ -201,7 +203,7 @@ class TrimmedCacheTest {
   void anObjectFoundByALiveReadIsReadAgainWhenNextMissing() {
     watched(anObject("10", "held"));
     cache.remove("name");
-    cache.putResponse(anObject("10", "held"));
+    cache.write(() -> anObject("10", "held"));
     assertEquals(Optional.of("held"), cache.view("name"));
     notifications.clear();
 
@@ -237,8 +239,73 @@ class TrimmedCacheTest {
   }
 
   @Test
+  void aResponseDoesNotRestoreAnObjectThatWasDeletedSinceItsRequest() {
+    watched(anObject("10", "a"));
+
+    cache.write(
+        () -> {
+          watched(anObject("11", "terminating"));
+          cache.remove("name");
+          return anObject("11", "terminating");
+        });
+
+    assertEquals(Optional.empty(), cache.view("name"));
+  }
+
+  @Test
+  void aResponseDoesNotAddAnObjectThatALaterListOmits() {
+    cache.write(
+        () -> {
+          cache.listed("20");
+          return anObject("10", "created, then deleted by others");
+        });
+
+    assertEquals(Optional.empty(), cache.view("name"));
+  }
+
+  @Test
+  void aLaterRequestRestoresAnObjectThatAListOmittedWrongly() {
+    watched(anObject("10", "a"));
+    cache.remove("name");
+    cache.listed("20");
+
+    cache.write(() -> anObject("10", "a"));
+
+    assertEquals(Optional.of("a"), cache.view("name"));
+  }
+
+  @Test
+  void aLateResponseIsRecognizedAfterManyOtherDeletions() {
+    watched(anObject("10", "a"));
+
+    cache.write(
+        () -> {
+          cache.remove("name");
+          for (int i = 0; i < 5_000; i++) {
+            watched(withUid(named(anObject("20", "other"), "other-" + i), "uid-" + i));
+            cache.remove("other-" + i);
+          }
+          return anObject("10", "a");
+        });
+
+    assertEquals(Optional.empty(), cache.view("name"));
+  }
+
+  /// The watch event that follows changes nothing, so it would enqueue no reconcile.
+  @Test
+  void aChangeThatAReadFindsFirstCountsAsWatched() {
+    Ref<ConfigMap> ref = Ref.configMap("nodewright", "name");
+    FakeKubeApi server = new FakeKubeApi();
+    server.answers("GET " + ref.path(), anObject("10", "a"));
+
+    cache.read(server, ref);
+
+    assertEquals(List.of("WATCHED Appeared[now=a]"), notifications);
+  }
+
+  @Test
   void theInformerFindsOnlyWhatItPut() {
-    cache.putResponse(anObject("10", "ours alone"));
+    cache.write(() -> anObject("10", "ours alone"));
     assertEquals(List.of(), cache.keySet().toList());
     assertEquals(0, cache.size());
 

@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,18 +20,67 @@ class WorkQueueTest {
   private long now;
   private final Deque<DelayedTask> delayed = new ArrayDeque<>();
   private final List<String> reconciled = new ArrayList<>();
-  private final ReconcileThrottle pace = new ReconcileThrottle(() -> now);
-  private final Watchdog watchdog = new Watchdog(() -> now, Duration.ofMinutes(2));
+  private final Set<String> existing = new TreeSet<>(Set.of("a", "b"));
+  private final Watchdog watchdog =
+      new Watchdog(() -> now, Duration.ofMinutes(2), Duration.ofMinutes(10));
   private final WorkQueue queue =
       new WorkQueue(
-          pace,
           TestSchedulers.manual(
               (delay, task) -> delayed.add(new DelayedTask(delay, task)), () -> now),
           watchdog);
+  private final ReconcileThrottle pace = queue.throttle();
+  private Runnable duringReconcile = () -> {};
 
   @BeforeEach
   void connect() {
-    queue.connect(() -> Set.of("a", "b"), reconciled::add, Runnable::run);
+    queue.connect(
+        () -> existing,
+        name -> {
+          reconciled.add(name);
+          duringReconcile.run();
+          return Optional.empty();
+        });
+  }
+
+  @Test
+  void aNodeWrightThatIsCreatedAgainDuringItsLastReconcileIsReconciled() {
+    duringReconcile =
+        () -> {
+          queue.enqueue("a"); // deleted
+          queue.enqueue("a"); // created
+          duringReconcile = () -> {};
+        };
+    queue.enqueue("a");
+
+    runNext();
+    runNext();
+
+    assertEquals(List.of("a", "a"), reconciled);
+  }
+
+  @Test
+  void aNodeWrightThatIsDeletedWhileQueuedIsReconciledOnceItExistsAgain() {
+    queue.enqueue("a");
+    existing.remove("a");
+    runNext();
+    assertEquals(List.of(), reconciled);
+
+    existing.add("a");
+    queue.enqueue("a");
+    runNext();
+
+    assertEquals(List.of("a"), reconciled);
+  }
+
+  @Test
+  void theResyncReconcilesNodeWrightsThatNothingEnqueued() {
+    queue.resyncEvery(Duration.ofMinutes(10));
+
+    assertEquals(Duration.ofMinutes(10), runNext());
+    assertEquals(Duration.ofMinutes(10), delayed.removeFirst().delay());
+    runNext();
+
+    assertEquals(List.of("a", "b"), reconciled);
   }
 
   @Test
@@ -111,22 +162,20 @@ class WorkQueueTest {
 
   @Test
   void aRoundThatNeverReachesTheReconcileThreadIsAStall() {
-    queue.connect(() -> Set.of("a"), reconciled::add, _ -> {});
     queue.enqueueAll();
-    runNext();
     now += Duration.ofMinutes(3).toNanos();
 
-    assertEquals(false, watchdog.healthy());
+    assertEquals(false, watchdog.healthy(existing, true));
   }
 
   @Test
   void aRoundWithNothingToReconcileIsNotAStall() {
-    queue.connect(Set::of, reconciled::add, Runnable::run);
+    existing.clear();
     queue.enqueueAll();
     runNext();
     now += Duration.ofMinutes(3).toNanos();
 
-    assertEquals(true, watchdog.healthy());
+    assertEquals(true, watchdog.healthy(existing, true));
   }
 
   /// Advances the clock by the next task's delay, runs the task and returns the delay.

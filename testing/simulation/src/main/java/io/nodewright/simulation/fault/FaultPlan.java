@@ -19,6 +19,16 @@ public interface FaultPlan {
     return WatchDelivery.AT_ONCE;
   }
 
+  /// How long a list takes to reach its subscriber after the API server has read it.
+  default Duration listDelay(String subscriber, long version) {
+    return Duration.ZERO;
+  }
+
+  /// Whether watches drop the event that a terminating Job is gone.
+  default boolean losesJobDeletions() {
+    return false;
+  }
+
   /// Whether and when the kubelet admits a new Pod.
   default PodAdmission pod(PodInfo pod) {
     return PodAdmission.ACCEPTED;

@@ -29,6 +29,9 @@ interface Invariant {
   /// Called after a user action has succeeded and its writes have been reported.
   default void acted(CheckContext context, UserAction action) {}
 
+  /// Called at regular intervals, for rules about what does not happen.
+  default void polled(CheckContext context, Findings findings) {}
+
   /// Called at the end of a run, once the cluster has converged and the operator has stopped
   /// writing.
   default void settled(CheckContext context, Findings findings) {}

@@ -99,7 +99,8 @@ public final class Invariants {
             new RestartAllowanceInvariant(),
             new SkippedStateInvariant(),
             new UninstallInterruptInvariant(),
-            new ObservedGenerationInvariant());
+            new ObservedGenerationInvariant(),
+            new ExplainedWaitInvariant());
   }
 
   public ClusterState state() {
@@ -124,6 +125,11 @@ public final class Invariants {
   public void acted(UserAction action) {
     CheckContext context = context();
     all.forEach(each -> each.acted(context, action));
+  }
+
+  public void polled() {
+    CheckContext context = context();
+    all.forEach(each -> each.polled(context, findings));
   }
 
   /// Runs the final checks, once the cluster has converged and the operator has stopped writing.

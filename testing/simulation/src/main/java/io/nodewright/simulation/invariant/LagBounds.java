@@ -14,6 +14,9 @@ final class LagBounds {
   /// The time allowed for one successful retry after a fault has ended.
   private static final Duration ONE_REQUEST = Duration.ofSeconds(5);
 
+  /// The time allowed for the operator to notice a lost event.
+  private static final Duration CACHE_CORRECTION = Duration.ofSeconds(90);
+
   private LagBounds() {}
 
   static Duration of(Scenario scenario) {
@@ -31,7 +34,7 @@ final class LagBounds {
         latest = latest.plus(window.to().minus(window.from())).plus(ONE_REQUEST);
       }
     }
-    return latest;
+    return scenario.has(Fault.LostJobDeletions.class) ? latest.plus(CACHE_CORRECTION) : latest;
   }
 
   /// Whether `lag` is the minimum, which means that no fault delays or reorders watch events.
@@ -56,6 +59,7 @@ final class LagBounds {
     return fault instanceof Fault.Outage
         || fault instanceof Fault.ApiErrors
         || fault instanceof Fault.SlowApi
+        || fault instanceof Fault.SlowResponses
         || fault instanceof Fault.LostRequests;
   }
 
@@ -69,6 +73,7 @@ final class LagBounds {
   private static Duration of(Fault fault) {
     return switch (fault) {
       case Fault.LateWatches late -> MINIMUM.plus(late.most());
+      case Fault.SlowResponses slow -> MINIMUM.plus(slow.most());
       case Fault.MergedWatches merged -> MINIMUM.plus(merged.lag().multipliedBy(2));
       case Fault.RedeliveredWatches again -> MINIMUM.plus(again.again().multipliedBy(2));
       case Fault.BrokenWatches broken -> MINIMUM.plus(broken.until().multipliedBy(4));

@@ -90,7 +90,17 @@ final class MutantApi implements KubeApi {
     if (off(Safeguard.FOREGROUND_DELETION)) {
       options.setPropagationPolicy(null);
     }
-    return api.delete(ref, options);
+    Optional<T> response = api.delete(ref, options);
+    return ref.type() == Job.class && off(Safeguard.OVERTAKEN_RESPONSES)
+        ? response.map(job -> underAnotherUid(ref, job))
+        : response;
+  }
+
+  /// The cache then cannot tell that the watch has already reported this object's deletion.
+  private static <T extends HasMetadata> T underAnotherUid(Ref<T> ref, T object) {
+    T copy = Kind.<T>of(ref.type()).copy(object);
+    copy.getMetadata().setUid("late-" + object.getMetadata().getUid());
+    return copy;
   }
 
   @Override

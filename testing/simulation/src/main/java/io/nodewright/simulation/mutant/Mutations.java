@@ -70,6 +70,9 @@ final class Mutations {
               action ->
                   action instanceof Action.ConfirmGone || action instanceof Action.ConfirmPods);
     }
+    if (!safeguards.on(Safeguard.IDLE_TIMERS)) {
+      decision = decision.toBuilder().emittedEvents(new TreeMap<>()).build();
+    }
     if (!safeguards.on(Safeguard.CONFIRMED_NODE)) {
       decision = without(decision, action -> action instanceof Action.ConfirmNode);
     }

@@ -114,6 +114,10 @@ public enum Safeguard {
   REPAIR_ALL_STEPS("repair-all-steps"),
   /// `pauseAt` applies to repairs.
   REPAIR_APPROVAL("repair-approval"),
+  /// A response that the watch has overtaken does not restore a deleted Job.
+  OVERTAKEN_RESPONSES("overtaken-responses"),
+  /// A node that makes no progress gets a published wait.
+  IDLE_TIMERS("idle-timers"),
   /// An unchanged status is not written again.
   STATUS_SKIPPED_WHEN_EQUAL("status-skipped-when-equal");
 

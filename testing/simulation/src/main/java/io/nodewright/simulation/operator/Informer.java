@@ -6,12 +6,16 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.controller.cache.TrimmedCache;
+import io.nodewright.controller.cache.ViewMapper;
 import io.nodewright.controller.port.Query;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.WatchStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -48,6 +52,36 @@ record Informer<T extends HasMetadata>(
             store.put(store.getKey(object), object);
           }
         });
+  }
+
+  /// How the cache differs from `stored`, the API server's objects of this kind.
+  ///
+  /// @return one description for each cache key that differs
+  SortedMap<String, String> differences(List<T> stored) {
+    return store instanceof TrimmedCache<T, ?> cache ? differences(cache, stored) : new TreeMap<>();
+  }
+
+  private <V> SortedMap<String, String> differences(TrimmedCache<T, V> cache, List<T> stored) {
+    ViewMapper<T, V> mapper = cache.mapper();
+    SortedMap<String, String> found = new TreeMap<>();
+    cache.views().keySet().forEach(key -> found.put(key, "is cached, but does not exist"));
+    for (T object : stored.stream().filter(this::selects).toList()) {
+      String key = mapper.key(object);
+      mapper
+          .view(object)
+          .ifPresent(
+              actual -> {
+                V cached = cache.view(key).orElse(null);
+                if (cached == null) {
+                  found.put(key, "exists, but is not cached");
+                } else if (mapper.difference(cached, actual) != ViewMapper.Difference.NONE) {
+                  found.put(key, "is cached as " + cached + ", but is " + actual);
+                } else {
+                  found.remove(key);
+                }
+              });
+    }
+    return found;
   }
 
   static boolean matches(Query<?> query, HasMetadata object) {

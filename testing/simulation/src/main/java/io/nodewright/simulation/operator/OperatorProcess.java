@@ -1,10 +1,7 @@
 package io.nodewright.simulation.operator;
 
-import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.Controller;
 import io.nodewright.controller.ControllerSettings;
-import io.nodewright.controller.port.KubeApi;
-import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.controller.reconcile.ReconcileHooks;
 import io.nodewright.engine.Decision;
@@ -16,13 +13,12 @@ import io.nodewright.simulation.server.WatchStream;
 import io.nodewright.simulation.time.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// One operator process: the production [Controller], with stand-ins for leader election and the
-/// Java Operator SDK's reconcile loop.
+/// One operator process: the production [Controller], with a stand-in for leader election.
 final class OperatorProcess implements ReconcileHooks {
   /// The lease duration. It outlasts any run, so that only the scenario ends a leadership.
   private static final Duration LEASE = Duration.ofDays(365);
@@ -42,7 +38,6 @@ final class OperatorProcess implements ReconcileHooks {
   private final WriteFence fence;
   private final SimulatedApi api;
   private final Controller controller;
-  private final Map<String, EventQueue.Entry> queued = new HashMap<>();
 
   OperatorProcess(
       OperatorProcessContext environment,
@@ -72,10 +67,7 @@ final class OperatorProcess implements ReconcileHooks {
   }
 
   void start() {
-    controller.connect(name -> enqueue(name, Duration.ZERO), Runnable::run);
-    KubeApi.Watch nodeWrights =
-        api.watch(Query.all(NodeWright.class), controller.caches().nodeWrights(), _ -> {});
-    var _ = controller.startWatches().runAfterBoth(nodeWrights.synced(), controller::cachesSynced);
+    var _ = controller.startWatches().thenRun(controller::cachesSynced);
   }
 
   void lead() {
@@ -113,6 +105,20 @@ final class OperatorProcess implements ReconcileHooks {
     api.watches().forEach(watch -> watch.disconnectAndRelist(until, emptyFirst));
   }
 
+  List<CacheDifference> cacheDifferences() {
+    return api.cacheDifferences();
+  }
+
+  SortedMap<String, Long> cacheCorrections() {
+    return controller.cacheCorrections();
+  }
+
+  @Override
+  public Optional<Duration> delay(String nodeWright) {
+    scheduler.reconciling(nodeWright);
+    return Optional.empty();
+  }
+
   @Override
   public SortedMap<String, String> busyNodes(
       String nodeWright, SortedMap<String, String> inProgress) {
@@ -129,17 +135,5 @@ final class OperatorProcess implements ReconcileHooks {
   @Override
   public void internalError(RuntimeException error) {
     throw error;
-  }
-
-  private void enqueue(String nodeWright, Duration delay) {
-    queued.getOrDefault(nodeWright, EventQueue.Entry.NONE).cancel();
-    queued.put(nodeWright, scheduler.callAfter(delay, "reconcile", () -> reconcile(nodeWright)));
-  }
-
-  private void reconcile(String nodeWright) {
-    if (controller.caches().nodeWrights().view(nodeWright).isPresent()) {
-      scheduler.reconciling(nodeWright);
-      controller.reconcile(nodeWright).ifPresent(delay -> enqueue(nodeWright, delay));
-    }
   }
 }

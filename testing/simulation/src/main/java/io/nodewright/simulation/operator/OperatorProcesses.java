@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// The operator processes of a run. Usually there is one leader, but it may crash and be replaced,
 /// or overlap with a second leader.
@@ -20,7 +21,7 @@ public final class OperatorProcesses {
   private final WriteFaultPlan plan;
   private final DecisionListener listener;
   private final List<OperatorProcess> processes = new ArrayList<>();
-  private int begun;
+  private final List<OperatorProcess> everStarted = new ArrayList<>();
 
   public OperatorProcesses(
       OperatorProcessContext environment,
@@ -116,8 +117,23 @@ public final class OperatorProcesses {
     processes.forEach(each -> each.breakWatches(until, emptyFirst));
   }
 
+  /// How the caches of the newest process differ from the API server.
+  public List<CacheDifference> cacheDifferences() {
+    return processes.isEmpty() ? List.of() : processes.getLast().cacheDifferences();
+  }
+
+  /// The kinds of which any process has corrected a cache entry.
+  public List<String> correctedKinds() {
+    return everStarted.stream()
+        .flatMap(process -> process.cacheCorrections().entrySet().stream())
+        .filter(count -> count.getValue() > 0)
+        .map(Map.Entry::getKey)
+        .distinct()
+        .toList();
+  }
+
   private OperatorProcess begin() {
-    int number = begun++;
+    int number = everStarted.size();
     OperatorProcess process =
         new OperatorProcess(
             environment,
@@ -127,6 +143,7 @@ public final class OperatorProcesses {
             plan,
             listener);
     processes.add(process);
+    everStarted.add(process);
     process.start();
     return process;
   }

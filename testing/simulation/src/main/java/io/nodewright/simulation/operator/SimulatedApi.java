@@ -18,7 +18,9 @@ import io.nodewright.simulation.server.ObjectPart;
 import io.nodewright.simulation.server.PatchKind;
 import io.nodewright.simulation.server.WatchStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +33,7 @@ final class SimulatedApi implements KubeApi {
   private final SimulatedScheduler scheduler;
   private final Network network;
   private final WriteFence fence;
-  private final List<WatchStream<?>> watches = new ArrayList<>();
+  private final Map<WatchStream<?>, Informer<?>> watches = new LinkedHashMap<>();
   private int opened;
 
   SimulatedApi(
@@ -148,7 +150,7 @@ final class SimulatedApi implements KubeApi {
             environment.faults(),
             environment.counts(),
             informer);
-    watches.add(watch);
+    watches.put(watch, informer);
     return new Watch(
         synced,
         () -> {
@@ -158,7 +160,22 @@ final class SimulatedApi implements KubeApi {
   }
 
   List<WatchStream<?>> watches() {
-    return List.copyOf(watches);
+    return List.copyOf(watches.keySet());
+  }
+
+  /// How the caches of all running watches differ from the API server.
+  List<CacheDifference> cacheDifferences() {
+    List<CacheDifference> all = new ArrayList<>();
+    watches.values().forEach(informer -> addDifferences(informer, all));
+    return all;
+  }
+
+  private <T extends HasMetadata> void addDifferences(
+      Informer<T> informer, List<CacheDifference> all) {
+    Kind<T> kind = Kind.of(informer.query().type());
+    informer
+        .differences(environment.server().list(kind))
+        .forEach((key, how) -> all.add(new CacheDifference(kind.name(), key, how)));
   }
 
   private static DeleteRequest deletion(DeleteOptions options) {

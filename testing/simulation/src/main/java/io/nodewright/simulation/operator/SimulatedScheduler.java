@@ -59,6 +59,11 @@ final class SimulatedScheduler implements Scheduler {
   }
 
   @Override
+  public void onReconcileThread(Runnable task) {
+    callAfter(Duration.ZERO, "reconcile", task);
+  }
+
+  @Override
   public void sleep(Duration duration) {
     if (duration.isPositive()) {
       block(wake -> callAfter(duration, "sleep", wake));

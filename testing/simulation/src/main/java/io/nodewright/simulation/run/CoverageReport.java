@@ -16,6 +16,8 @@ public final class CoverageReport {
   private static final List<String> INVARIANTS =
       List.of(
           "V-budget",
+          "V-cache",
+          "V-explained",
           "V-running",
           "V-status",
           "V-first",
@@ -74,6 +76,10 @@ public final class CoverageReport {
   private static final List<String> FAULTS =
       List.of(
           "slow request",
+          "slow response",
+          "slow list",
+          "cache corrected",
+          "watch lost a deletion",
           "request refused with 429",
           "request refused with 500",
           "request refused with 503",
@@ -134,6 +140,8 @@ public final class CoverageReport {
           "action PowerOn",
           "action Reboot",
           "action RecreateNode",
+          "action RecreateNodeWright",
+          "action ReplaceAll",
           "action Relabel",
           "action RemoveStateRecordedAnnotation",
           "action RemoveNode",

@@ -43,6 +43,7 @@ public final class ScenarioRun {
   private static final Duration PENDING = Duration.ofSeconds(100);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration INVARIANT_INTERVAL = Duration.ofSeconds(30);
   private static final Duration REPAIR = Duration.ofMinutes(5);
 
   /// The time allowed for final writes after the cluster has converged.
@@ -56,6 +57,7 @@ public final class ScenarioRun {
   private final Invariants invariants;
   private final ConvergenceCheck convergence;
   private final DriftCheck drift;
+  private final CacheCheck caches;
   private final HotLoopDetector hotLoop;
 
   private @Nullable Change<?> lastOperatorChange;
@@ -75,6 +77,7 @@ public final class ScenarioRun {
             scenario, system.queue(), system.cluster().server(), system.origin(), hosts, findings);
     this.convergence = new ConvergenceCheck(invariants.state(), hosts);
     this.drift = new DriftCheck(invariants.state(), hosts, scenario);
+    this.caches = new CacheCheck(system, findings);
     this.hotLoop = new HotLoopDetector(scenario.nodes().size(), scenario.nodeWrights().size());
     system.cluster().server().observe(this::changed);
   }
@@ -98,13 +101,16 @@ public final class ScenarioRun {
       for (Disturbance each : scenario.disturbances()) {
         schedule(each);
       }
+      pollInvariants();
       Instant faultsEnd = scenario.begin().plus(scenario.faultsEnd());
+      system.queue().at(faultsEnd.plus(PENDING), "cache check", caches::run);
       system.queue().at(faultsEnd.plusMillis(1), "calm", this::endFaults);
       if (runUntil(faultsEnd.plusMillis(2))
           && settles(
               Collections.max(List.of(faultsEnd, scenario.maintenance().night().lastOpening())))) {
         staysQuiet();
         if (!findings.broken()) {
+          caches.run();
           invariants.settled();
         }
       }
@@ -139,6 +145,11 @@ public final class ScenarioRun {
                 }
               });
     }
+  }
+
+  private void pollInvariants() {
+    invariants.polled();
+    system.queue().after(INVARIANT_INTERVAL, "invariant check", this::pollInvariants);
   }
 
   private void endFaults() {
@@ -246,6 +257,7 @@ public final class ScenarioRun {
       lastOperatorChange = change;
     }
     observer.changed(change);
+    caches.changed(change);
     invariants.changed(change);
   }
 

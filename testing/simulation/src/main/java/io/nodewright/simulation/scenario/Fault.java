@@ -9,6 +9,10 @@ public sealed interface Fault {
   /// The operator's requests are delayed by up to `most`.
   record SlowApi(Duration most) implements Fault {}
 
+  /// The responses to the operator's requests and lists are each delayed by up to `most`, so that
+  /// watch events and later responses overtake them.
+  record SlowResponses(Duration most) implements Fault {}
+
   /// Some of the operator's requests fail with that HTTP status.
   record ApiErrors(double share, int code) implements Fault {}
 
@@ -37,6 +41,9 @@ public sealed interface Fault {
   /// `emptyFirst`, the first list wrongly returns no objects.
   record BrokenWatches(String kind, double share, Duration until, boolean emptyFirst)
       implements Fault {}
+
+  /// The watch of Jobs never reports that a terminating Job is gone.
+  record LostJobDeletions() implements Fault {}
 
   /// A kubelet rejects some Pods.
   record KubeletRejectsPods(String node, double share, String reason) implements Fault {}

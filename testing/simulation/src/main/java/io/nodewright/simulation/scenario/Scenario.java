@@ -82,6 +82,14 @@ public record Scenario(
         seed, settings, nodes, policies, nodeWrights, workloads, others, until, maintenance);
   }
 
+  /// Whether a fault of this type is injected at any time.
+  public boolean has(Class<? extends Fault> type) {
+    return disturbances.stream()
+        .anyMatch(
+            each ->
+                each instanceof Disturbance.FaultWindow window && type.isInstance(window.fault()));
+  }
+
   /// A node to create.
   ///
   /// @param zone the value of its `zone` label

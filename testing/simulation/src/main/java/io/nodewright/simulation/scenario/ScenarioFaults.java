@@ -61,6 +61,10 @@ public class ScenarioFaults implements FaultPlan {
           there = there.plus(random.between(Duration.ZERO, most, "slow", keys));
           counts.fired("slow request");
         }
+        case Fault.SlowResponses(Duration most) -> {
+          back = back.plus(random.between(Duration.ZERO, most, "slow response", keys));
+          counts.fired("slow response");
+        }
         case Fault.ApiErrors(double share, int code) -> {
           if (random.happens(share, "error", keys)) {
             return new RequestOutcome.Rejected(there.plus(back), code);
@@ -92,6 +96,24 @@ public class ScenarioFaults implements FaultPlan {
       }
     }
     return new RequestOutcome.Served(there, back);
+  }
+
+  @Override
+  public Duration listDelay(String subscriber, long version) {
+    for (Disturbance.FaultWindow window : windows) {
+      if (on(window, queue.now()) && window.fault() instanceof Fault.SlowResponses(Duration most)) {
+        counts.fired("slow list");
+        return random.between(Duration.ZERO, most, "slow list", window.id(), subscriber, version);
+      }
+    }
+    return Duration.ZERO;
+  }
+
+  @Override
+  public boolean losesJobDeletions() {
+    return windows.stream()
+        .anyMatch(
+            window -> window.fault() instanceof Fault.LostJobDeletions && on(window, queue.now()));
   }
 
   @Override

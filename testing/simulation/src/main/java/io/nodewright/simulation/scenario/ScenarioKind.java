@@ -57,6 +57,10 @@ public enum ScenarioKind {
   }
 
   public Scenario scenario(long seed) {
+    return ReorderingGenerator.extend(base(seed));
+  }
+
+  private Scenario base(long seed) {
     return switch (this) {
       case ALL -> ScenarioGenerator.of(seed);
       case INTERRUPTS -> ScenarioGenerator.interrupting(seed, size(seed));

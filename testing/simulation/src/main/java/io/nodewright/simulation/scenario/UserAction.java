@@ -58,6 +58,13 @@ public sealed interface UserAction {
   /// Re-creates a deleted NodeWright with its initial spec.
   record CreateNodeWright(String nodeWright) implements UserAction {}
 
+  /// Deletes a NodeWright, and creates it again with its initial spec as soon as it is gone.
+  record RecreateNodeWright(String nodeWright) implements UserAction {}
+
+  /// Deletes every object of a kind, and at once creates a copy under the same name, as `kubectl
+  /// replace --force` does.
+  record ReplaceAll(String kind) implements UserAction {}
+
   /// Sets or clears the `pause` annotation.
   record Pause(String nodeWright, boolean on) implements UserAction {}
 

@@ -1,6 +1,7 @@
 package io.nodewright.simulation.server;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.fault.FaultPlan;
 import io.nodewright.simulation.fault.WatchDelivery;
@@ -111,13 +112,23 @@ public final class WatchStream<T extends HasMetadata> {
     inFlight.clear();
     lastDelivery = queue.now();
     subscription = server.subscribe(kind, this::changed);
-    listener.listed(
-        server.list(kind).stream().filter(listener::selects).toList(), server.version());
+    List<T> all = server.list(kind).stream().filter(listener::selects).toList();
+    long version = server.version();
+    Duration delay = faults.listDelay(subscriber, version);
+    if (delay.isZero()) {
+      listener.listed(all, version);
+    } else {
+      schedule(delay, () -> listener.listed(all, version));
+    }
   }
 
   private void changed(Change<T> change) {
     T before = change.before();
     if (!listener.selects(change.object()) && (before == null || !listener.selects(before))) {
+      return;
+    }
+    if (endsTerminatingJob(change) && faults.losesJobDeletions()) {
+      counts.fired("watch lost a deletion");
       return;
     }
     WatchDelivery delivery =
@@ -154,6 +165,12 @@ public final class WatchStream<T extends HasMetadata> {
       }
       case WatchDelivery.Disconnected _ -> throw new IllegalStateException("handled above");
     }
+  }
+
+  private static boolean endsTerminatingJob(Change<?> change) {
+    return change.after() == null
+        && change.before() instanceof Job job
+        && job.getMetadata().getDeletionTimestamp() != null;
   }
 
   private static boolean sameObject(Change<?> one, Change<?> other) {

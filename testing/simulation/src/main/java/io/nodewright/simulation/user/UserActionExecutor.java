@@ -18,6 +18,7 @@ public final class UserActionExecutor {
 
   private final SpecEdits specs;
   private final ConfigEdits config;
+  private final Recreations recreations;
   private final MaintenanceEdits maintenance;
   private final NodeStateCommands records;
   private final NodeWrightCommands commands;
@@ -37,6 +38,7 @@ public final class UserActionExecutor {
       FaultCounts counts) {
     this.specs = new SpecEdits(scenario, cluster.server().as(PERSON));
     this.config = new ConfigEdits(specs);
+    this.recreations = new Recreations(cluster.server(), queue, specs);
     this.maintenance = new MaintenanceEdits(cluster.server().as(PERSON));
     this.records = new NodeStateCommands(cluster.server().as(PERSON));
     this.commands = new NodeWrightCommands(cluster.server().as(PERSON), records);
@@ -115,6 +117,8 @@ public final class UserActionExecutor {
       case UserAction.SetUninstall edit -> specs.askUninstall(edit);
       case UserAction.DeleteNodeWright(String name) -> specs.delete(name);
       case UserAction.CreateNodeWright(String name) -> specs.create(name);
+      case UserAction.RecreateNodeWright(String name) -> recreations.nodeWright(name);
+      case UserAction.ReplaceAll(String kind) -> recreations.replaceAll(kind);
       case UserAction.Pause(String name, boolean on) -> commands.pause(name, on);
       case UserAction.Disable(String name, boolean on) -> commands.disable(name, on);
       case UserAction.DeletePolicy(String name) -> specs.deletePolicy(name);

@@ -79,6 +79,8 @@ class MutantsTest {
       SECOND_ANSWER,             V-running,      HOSTS_NEED_DIFFERENT_DISRUPTIONS,
       RECHECK_ALONE,             V-exclusive,    VERIFY_DURING_ANOTHER_ROLLOUT,
       REPAIR_ALL_STEPS,          V-drift,        TWO_HOSTS_DRIFT_UNDER_PAUSE_AT,
+      OVERTAKEN_RESPONSES,       V-cache,        RERUN_WITH_LATE_RESPONSES,
+      IDLE_TIMERS,               V-explained,    JOB_STAYS_TERMINATING,
       REPAIR_APPROVAL,           V-approval,     TWO_HOSTS_DRIFT_UNDER_PAUSE_AT,
       """;
 

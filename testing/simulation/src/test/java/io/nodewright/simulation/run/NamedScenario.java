@@ -30,6 +30,27 @@ enum NamedScenario {
           .at(5, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .at(69, new UserAction.KillOperator(ofSeconds(2)))),
   SLOW_API_SERVER(nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)))),
+  RERUN_WITH_LATE_RESPONSES(
+      nodes(2)
+          .from(0, new Fault.SlowResponses(ofSeconds(1)))
+          .at(50, new UserAction.Reset("alpha", ""))),
+  JOB_DELETIONS_ARE_LOST(
+      nodes(2)
+          .faultsEndAt(400)
+          .from(0, new Fault.LostJobDeletions())
+          .at(30, new UserAction.Reset("alpha", ""))),
+  NODEWRIGHT_RECREATED_BEHIND_A_LATE_WATCH(
+      nodes(2)
+          .from(0, new Fault.LateWatches("NodeWright", ofSeconds(5)))
+          .every(20, new UserAction.RecreateNodeWright("alpha"))),
+  JOB_STAYS_TERMINATING(
+      nodes(1)
+          .faultsEndAt(900)
+          .from(0, new Fault.PodsStuckTerminating(""))
+          .from(0, new Fault.SlowSteps("", ofSeconds(40)))
+          .at(3, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
+  NODE_PATCHES_KEEP_FAILING(
+      nodes(2).faultsEndAt(900).from(2, new Fault.Conflicts("Node", "n0", 1))),
   LATE_NODE_WATCH(
       nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)))),
   WRITES_STORED_BUT_UNANSWERED(
