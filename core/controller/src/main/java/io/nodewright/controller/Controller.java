@@ -45,6 +45,7 @@ import java.util.function.Supplier;
 /// The controller of one operator replica. The operator or simulator elects the leader.
 public final class Controller {
   private final KubeApi api;
+  private final Scheduler scheduler;
   private final String namespace;
   private final WriteFence fence;
   private final Watchdog watchdog;
@@ -76,6 +77,7 @@ public final class Controller {
       HealthProbe probe,
       ReconcileHooks hooks) {
     this.api = api;
+    this.scheduler = scheduler;
     this.fence = fence;
     namespace = settings.jobs().namespace();
     resyncInterval = settings.engine().idleInterval();
@@ -156,6 +158,7 @@ public final class Controller {
   /// Call this each time the replica becomes the leader. Reconciles resume once the Jobs that the
   /// previous leader created are cached.
   public void startedLeading() {
+    scheduler.onReconcileThread(reconciler::startedLeading);
     initialSync.begin();
     policies.startedLeading();
   }

@@ -85,6 +85,30 @@ class IdleNodesTest {
     assertEquals(List.of(), fleet.wait(ofMinutes(50)).settle().published("nw").waits());
   }
 
+  /// No reconcile runs when a pod starts, so the last one may have seen the Job without a pod.
+  @Test
+  void aStageThatEndsJustBeforeTenMinutesIsProgress() {
+    fleet.nodeWright(version("1.0.0")).settle().wait(ofSeconds(599));
+
+    fleet.complete("n1", "a").busy("n1", "nw").settle().wait(ofSeconds(2)).settle();
+
+    assertEquals(List.of(), fleet.published("nw").waits());
+  }
+
+  @Test
+  void aConfigEditThatCannotBeDeliveredIsOverdue() {
+    Fixtures.PackageBuilder app = aPackage("a", "1.0.0");
+    fleet.nodeWright(aNodeWright("nw").with(app.config("k", "1"))).runToCompletion();
+    fleet.edit("nw", aNodeWright("nw").with(app.config("k", "2")));
+    fleet.killAfter(0).reconcile("nw");
+
+    Decision later = fleet.wait(ofMinutes(10)).killAfter(0).reconcile("nw");
+
+    assertEquals(
+        List.of(PREFIX + "applying a configMap change"),
+        HeldNodes.of(later.status()).waits().stream().map(Verdict::message).toList());
+  }
+
   @Test
   void aJobThatTheJobControllerIgnoresIsOverdue() {
     String job = fleet.nodeWright(version("1.0.0")).settle().jobNames().getFirst();

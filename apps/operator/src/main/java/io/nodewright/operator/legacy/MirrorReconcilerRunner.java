@@ -25,6 +25,7 @@ final class MirrorReconcilerRunner implements AutoCloseable {
   private final Map<LegacyKind, MirrorReconciler> mirrors = new EnumMap<>(LegacyKind.class);
   private final List<SharedIndexInformer<?>> informers = new ArrayList<>();
   private final Thread thread = Thread.ofVirtual().name("mirror").unstarted(this::run);
+  private volatile boolean closed;
 
   /// Starts a reconciler for each kind, and returns once they have listed their legacy objects.
   MirrorReconcilerRunner(MigrationContext context, Set<LegacyKind> kinds) {
@@ -78,6 +79,7 @@ final class MirrorReconcilerRunner implements AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     thread.interrupt();
     informers.forEach(SharedIndexInformer::stop);
   }
@@ -100,7 +102,7 @@ final class MirrorReconcilerRunner implements AutoCloseable {
 
   private void run() {
     try {
-      while (true) {
+      while (!closed) {
         mirrors.values().forEach(MirrorReconciler::reconcileAll);
         Thread.sleep(INTERVAL);
       }

@@ -99,6 +99,12 @@ public final class Reconciler {
     }
   }
 
+  /// Forgets what the last decisions passed on, as a new process would. Otherwise the time without
+  /// leadership would make every wait overdue. Call it only on the reconcile thread.
+  public void startedLeading() {
+    emittedEvents.clear();
+  }
+
   private Duration timed(String nodeWright) {
     long begun = clock.nanoTime();
     try {

@@ -107,6 +107,7 @@ public final class CachingPlanner {
     ByName.Builder<CachedNode> reusable = new ByName.Builder<>(0);
     List<PlannedNode> individual = new ArrayList<>();
     InspectionSchedule inspections = new InspectionSchedule(scope, batches);
+    boolean delivering = shared.configDelivery().delivering();
     Instant deadline = inspections.changesAt();
     for (int i = 0; i < entries.size(); i++) {
       PreparedNode entry = entries.get(i);
@@ -124,7 +125,7 @@ public final class CachingPlanner {
       }
       plans.add(scope.nodes().name(i), plan);
       verdicts.addAll(scope.nodes().name(i), plan.verdicts());
-      idle.observe(entry.node(), admission, plan).ifPresent(verdicts::add);
+      idle.observe(entry.node(), admission, plan, delivering).ifPresent(verdicts::add);
       deadline = plan.changesAt().isBefore(deadline) ? plan.changesAt() : deadline;
     }
     cache.keep(reusable.build());

@@ -8,10 +8,13 @@ import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.Verdict.Severity;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds out why a node that has work runs no pod, if `status.waits` does not say so already. The
 /// result is either a routine wait, or `Overdue` for a wait that should take seconds.
@@ -40,6 +43,22 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   boolean applies() {
     return waits.stream().noneMatch(wait -> wait.reason().severity().compareTo(Severity.HELD) >= 0)
         && node.jobs().stream().noneMatch(IdleCause::runsPod);
+  }
+
+  /// Changes whenever the node makes progress. No reconcile may have seen a pod while it ran, so
+  /// the end of a pod or Job counts too. Recorded Jobs do not, because they expire.
+  String progress() {
+    List<String> ended = new ArrayList<>();
+    for (JobFacts job : node.jobs()) {
+      if (!job.processed() && !job.deleting()) {
+        job.attempts().stream().filter(IdleCause::ended).forEach(pod -> ended.add(pod.uid()));
+        if (!job.unfinished()) {
+          ended.add(job.uid());
+        }
+      }
+    }
+    return node.node().uid()
+        + Objects.hash(node.record().cordons(), node.record().stateText(), ended);
   }
 
   Verdict cause() {
@@ -71,7 +90,7 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   }
 
   private Optional<Verdict> jobWithoutPod() {
-    return node.jobs().stream()
+    return Stream.concat(node.ownJobs().stream(), node.ownInspections().stream())
         .filter(job -> job.active() && !job.deleting())
         .findFirst()
         .map(
@@ -121,11 +140,10 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   }
 
   private static boolean runsPod(JobFacts job) {
-    return job.active()
-        && !job.deleting()
-        && job.attempts().stream()
-            .anyMatch(
-                pod ->
-                    pod.phase() != Attempt.Phase.SUCCEEDED && pod.phase() != Attempt.Phase.FAILED);
+    return job.active() && !job.deleting() && !job.attempts().stream().allMatch(IdleCause::ended);
+  }
+
+  private static boolean ended(Attempt pod) {
+    return pod.phase() == Attempt.Phase.SUCCEEDED || pod.phase() == Attempt.Phase.FAILED;
   }
 }

@@ -27,12 +27,15 @@ public final class IdleNodes {
   /// avoids a clash with that map's per-node keys.
   private static final String KEY = " idle ";
 
+  private static final Verdict DELIVERY =
+      Verdict.onAllNodes("", Reason.CONFIG_CHANGE_OPENING, "applying a configMap change", "");
+
   private final ReconcileContext context;
   private final SortedMap<String, String> timers = new TreeMap<>();
   private final List<Verdict> lasting = new ArrayList<>();
   private Instant changesAt = Instant.MAX;
 
-  /// @param state changes whenever the node makes progress
+  /// @param state see [IdleCause#progress]
   private record Timer(Instant since, String state, String reason) {
     static Timer parse(String text) {
       String[] parts = text.split(" ", 3);
@@ -49,8 +52,16 @@ public final class IdleNodes {
   }
 
   /// Times a planned node. Returns its additional wait reason if it is overdue.
-  public Optional<Verdict> observe(NodeContext node, NodeAdmission admission, NodePlan plan) {
+  ///
+  /// @param delivering whether a `configMap` edit is about to be written to its ConfigMap
+  public Optional<Verdict> observe(
+      NodeContext node, NodeAdmission admission, NodePlan plan, boolean delivering) {
     boolean writes = plan.actions().isPresent() || writing(node);
+    if (delivering && !plan.complete()) {
+      List<Verdict> waits = new ArrayList<>(plan.verdicts());
+      waits.add(DELIVERY);
+      return observe(new IdleCause(node, waits, writes));
+    }
     return writes || admitted(node, admission)
         ? observe(new IdleCause(node, plan.verdicts(), writes))
         : Optional.empty();
@@ -116,8 +127,7 @@ public final class IdleNodes {
 
   private Timer timer(IdleCause idle, Verdict cause) {
     NodeContext node = idle.node();
-    String state =
-        node.node().uid() + "/" + node.record().cordons() + node.record().stateText().hashCode();
+    String state = idle.progress();
     String reason = cause.reason().word();
     String carried = context.emittedBefore().get(KEY + node.name());
     if (carried == null) {
