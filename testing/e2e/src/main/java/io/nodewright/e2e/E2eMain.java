@@ -7,6 +7,7 @@ import io.nodewright.e2e.cluster.ReleasePublisher;
 import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.Prerequisites;
 import io.nodewright.e2e.scenario.AlertsScenario;
+import io.nodewright.e2e.scenario.CacheCorrectionCheck;
 import io.nodewright.e2e.scenario.HelmRelease;
 import io.nodewright.e2e.scenario.ManualChangesScenario;
 import io.nodewright.e2e.scenario.MetricsScenario;
@@ -221,6 +222,7 @@ public final class E2eMain implements Callable<Integer> {
           });
       for (OptionalScenario part : parts) {
         run(part, install);
+        new CacheCorrectionCheck(cluster, install).run();
       }
       RbacAudit permissions =
           new RbacAudit(cluster, project.resolve("testing/e2e/grants-not-used.txt"));

@@ -53,11 +53,13 @@ public final class ChartRelease {
   private final Sandbox sandbox;
   private final PodSpec pod;
   private final int webhookPort;
+  private final String apiServer;
 
-  private ChartRelease(Sandbox sandbox, PodSpec pod, int webhookPort) {
+  private ChartRelease(Sandbox sandbox, PodSpec pod, int webhookPort, String apiServer) {
     this.sandbox = sandbox;
     this.pod = pod;
     this.webhookPort = webhookPort;
+    this.apiServer = apiServer;
   }
 
   /// Installs or upgrades to this checkout's chart, and adds this build's agent image.
@@ -103,7 +105,13 @@ public final class ChartRelease {
             .getFirst();
     PodSpec pod = deployment.getSpec().getTemplate().getSpec();
     MountedSecrets.mount(sandbox.client(), NAMESPACE, pod, volumeRoot(sandbox));
-    return new ChartRelease(sandbox, pod, webhookPort);
+    return new ChartRelease(sandbox, pod, webhookPort, sandbox.clientConfig().getMasterUrl());
+  }
+
+  /// This release, with operators that reach the API server through the proxy at `url`. The proxy
+  /// needs a certificate from the cluster's CA.
+  public ChartRelease through(String url) {
+    return new ChartRelease(sandbox, pod, webhookPort, url);
   }
 
   private static Path volumeRoot(Sandbox sandbox) {
@@ -138,19 +146,31 @@ public final class ChartRelease {
         .doubleValue();
   }
 
-  private OperatorProcess start(OperatorProcess.Command command) throws IOException {
+  /// Starts a further replica of this build's operator, without waiting for it. The API server
+  /// calls only the webhooks of the first replica.
+  public OperatorProcess startReplica(String name) throws IOException {
+    return OperatorProcess.replica(
+        sandbox, name, agentImage(), localEnvironment(FreePorts.reserve()));
+  }
+
+  private Map<String, String> localEnvironment(int webhooks) throws IOException {
     Map<String, String> environment = environment();
     SECRET_DIRECTORIES.forEach(
         (setting, path) ->
             environment.putIfAbsent(setting, volumeRoot(sandbox).resolve(path).toString()));
     environment.put("KUBECONFIG", writeKubeconfig().toString());
-    environment.put("WEBHOOK_PORT", "127.0.0.1:" + webhookPort);
+    environment.put("WEBHOOK_PORT", "127.0.0.1:" + webhooks);
     environment.put("PROBE_PORT", OperatorProcess.freeAddress());
     if (!"0".equals(environment.get("METRICS_PORT"))) {
       environment.put("METRICS_PORT", OperatorProcess.freeAddress());
     }
+    return environment;
+  }
+
+  private OperatorProcess start(OperatorProcess.Command command) throws IOException {
     OperatorProcess operator =
-        OperatorProcess.replica(sandbox, "operator", agentImage(), environment, command);
+        OperatorProcess.replica(
+            sandbox, "operator", agentImage(), localEnvironment(webhookPort), command);
     try {
       Await.until(
           "the operator and its webhooks are ready",
@@ -247,6 +267,6 @@ public final class ChartRelease {
         contexts: [{name: sandbox, context: {cluster: sandbox, user: operator, namespace: %s}}]
         current-context: sandbox
         """
-            .formatted(cluster.getMasterUrl(), cluster.getCaCertData(), token, NAMESPACE));
+            .formatted(apiServer, cluster.getCaCertData(), token, NAMESPACE));
   }
 }

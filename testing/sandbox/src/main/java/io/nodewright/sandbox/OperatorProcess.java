@@ -87,7 +87,10 @@ public final class OperatorProcess implements AutoCloseable {
     environment.put("PROBE_PORT", freeAddress());
     environment.put("ENABLE_WEBHOOKS", "false");
     environment.putAll(settings);
-    return new OperatorProcess(sandbox.folder(), sandbox.kubeconfig(), name, environment, command);
+    OperatorProcess operator =
+        new OperatorProcess(sandbox.folder(), sandbox.kubeconfig(), name, environment, command);
+    OperatorListener.ALL.forEach(listener -> listener.started(sandbox, operator));
+    return operator;
   }
 
   public synchronized boolean alive() {

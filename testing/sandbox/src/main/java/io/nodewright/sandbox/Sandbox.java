@@ -188,6 +188,7 @@ public final class Sandbox implements AutoCloseable {
     } catch (IOException e) {
       throw new IllegalStateException("failed to stop the control plane", e);
     }
+    OperatorListener.ALL.forEach(listener -> listener.closed(this));
   }
 
   private void bringUp() throws IOException {

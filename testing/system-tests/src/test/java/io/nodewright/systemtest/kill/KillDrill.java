@@ -15,6 +15,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestOperators;
 import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import io.nodewright.sandbox.process.FolderRemoval;
@@ -172,8 +173,8 @@ final class KillDrill implements AutoCloseable {
       }
       if (Instant.now().isAfter(end)) {
         throw new AssertionError(
-            "stuck before %s\n%s\n%s\noperator:\n%s"
-                .formatted(what, kills.report(), EndState.of(sandbox), logTail()));
+            "stuck before %s\n%s\n%s\n%s"
+                .formatted(what, kills.report(), EndState.of(sandbox), TestOperators.diagnostics()));
       }
     }
   }

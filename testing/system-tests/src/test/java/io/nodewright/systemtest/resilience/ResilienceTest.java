@@ -23,6 +23,7 @@ import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import io.nodewright.sandbox.TestFolder;
+import io.nodewright.sandbox.TestOperators;
 import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
@@ -158,6 +159,8 @@ class ResilienceTest {
     try (OperatorProcess operator = start("outage", "")) {
       Await.until("the replica leads", TIMEOUT, () -> leads("outage"));
       applyNodeWright("during-outage");
+      // With their reconnect back-off, the watches can stay silent for a minute.
+      TestOperators.allowCacheCorrections(operator);
       sandbox.stopApiServer();
       try {
         for (int second = 0; second < 3 * STALL_TIMEOUT.toSeconds(); second++) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.TestOperators;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,7 @@ class FailoverTest {
       replicas.sandbox().apply(NODE_WRIGHT.formatted(2));
       replicas.until("work has begun", () -> replicas.status("fleet").nodesInProgress() > 0);
 
+      replicas.all().values().forEach(TestOperators::allowCacheCorrections);
       replicas.sandbox().stopApiServer();
       Instant back = Instant.now().plus(LONG);
       Await.until("the outage is over", LONG.multipliedBy(2), () -> Instant.now().isAfter(back));

@@ -23,12 +23,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// A real Alertmanager on a loopback port, with clustering off.
-final class LocalAlertmanager implements AutoCloseable {
+public final class LocalAlertmanager implements AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final String address = OperatorProcess.freeAddress();
   private final Process process;
 
-  LocalAlertmanager(Path folder) throws IOException {
+  public LocalAlertmanager(Path folder) throws IOException {
     assumeTrue(
         System.getenv("ALERTMANAGER") != null || HostPrograms.find("apt-get").isPresent(),
         "without apt, set ALERTMANAGER to the path of an Alertmanager");
@@ -55,7 +55,7 @@ final class LocalAlertmanager implements AutoCloseable {
     assertTrue(process.isAlive(), Files.readString(log));
   }
 
-  String url() {
+  public String url() {
     return "http://" + address;
   }
 
@@ -65,7 +65,7 @@ final class LocalAlertmanager implements AutoCloseable {
   }
 
   /// Fires an alert with these labels, and returns whether Alertmanager mutes it.
-  boolean mutes(Map<String, String> labels) {
+  public boolean mutes(Map<String, String> labels) {
     String alerts = JsonMapper.shared().writeValueAsString(List.of(Map.of("labels", labels)));
     send(
         request("alerts")

@@ -90,11 +90,7 @@ final class OperatorReplicas implements AutoCloseable {
     try {
       Await.until(what, TIMEOUT, () -> answered(holds));
     } catch (IllegalStateException e) {
-      throw new AssertionError(
-          "%s\n%s%s"
-              .formatted(
-                  e.getMessage(), new TimeoutDiagnostics(sandbox.client()).describe(), logs()),
-          e);
+      throw new AssertionError(e.getMessage() + "\n" + logs(), e);
     }
   }
 

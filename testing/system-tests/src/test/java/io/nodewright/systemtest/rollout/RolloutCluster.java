@@ -17,7 +17,6 @@ import io.nodewright.sandbox.TestFolder;
 import io.nodewright.sandbox.TestSandboxes;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,19 +129,12 @@ final class RolloutCluster implements AutoCloseable {
     return this;
   }
 
-  /// Waits for a condition. On timeout, fails with the cluster's unfinished work and the end of the
-  /// operator's log.
+  /// Waits for a condition. Keeps polling while the API server is unavailable.
   void until(String what, BooleanSupplier holds) {
     try {
       Await.until(what, TIMEOUT, () -> answered(holds));
     } catch (IllegalStateException e) {
-      throw new AssertionError(
-          e.getMessage()
-              + "\n"
-              + new TimeoutDiagnostics(client()).describe()
-              + "operator:\n"
-              + logTail(),
-          e);
+      throw new AssertionError(e.getMessage(), e);
     }
   }
 
@@ -162,15 +154,6 @@ final class RolloutCluster implements AutoCloseable {
         .filter(event -> event.getRegarding().getName().equals(name))
         .map(Event::getNote)
         .toList();
-  }
-
-  private String logTail() {
-    try {
-      List<String> lines = Files.readAllLines(operator.log());
-      return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static Node labelled(Node node, String key, String value) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.status.Status;
+import io.nodewright.sandbox.TestOperators;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,8 @@ class SurvivalTest {
     try (RolloutCluster cluster = demo(4)) {
       cluster.until("work has begun", () -> cluster.status("host-basics").nodesInProgress() > 0);
       long pid = cluster.operator().pid();
+      // With their reconnect back-off, the watches can stay silent for a minute.
+      TestOperators.allowCacheCorrections(cluster.operator());
       cluster.sandbox().stopApiServer();
       Instant back = Instant.now().plus(LONGER_THAN_THE_LEASE);
       Await.until(
@@ -114,7 +117,7 @@ class SurvivalTest {
           assertEquals(
               step.getValue().longValue(),
               runs,
-              () -> where + "\n" + new TimeoutDiagnostics(cluster.client()).describe());
+              () -> where + "\n" + TestOperators.diagnostics());
         }
       }
     }
