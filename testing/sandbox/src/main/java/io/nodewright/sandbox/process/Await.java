@@ -15,8 +15,8 @@ public final class Await {
 
   private static volatile Supplier<String> diagnostics = () -> "";
 
-  /// Carries the diagnostics as a suppressed exception. A stack trace then prints them once, however
-  /// often callers repeat the timeout's message.
+  /// Carries the diagnostics as a suppressed exception. A stack trace then prints them once,
+  /// however often callers repeat the timeout's message.
   private static final class Diagnostics extends Exception {
     Diagnostics(String text) {
       super("\n" + text, null, false, false);

@@ -174,7 +174,8 @@ final class KillDrill implements AutoCloseable {
       if (Instant.now().isAfter(end)) {
         throw new AssertionError(
             "stuck before %s\n%s\n%s\n%s"
-                .formatted(what, kills.report(), EndState.of(sandbox), TestOperators.diagnostics()));
+                .formatted(
+                    what, kills.report(), EndState.of(sandbox), TestOperators.diagnostics()));
       }
     }
   }

@@ -21,7 +21,11 @@ class FaultyNetworkFailoverTest {
   void eachStageRunsOnceThroughAHandoverADeletedLeaseAndAKill() throws Exception {
     try (ProxiedCluster cluster = new ProxiedCluster(1)) {
       Resource<Lease> lease =
-          cluster.client().leases().inNamespace(OperatorProcess.NAMESPACE).withName(Leadership.LEASE);
+          cluster
+              .client()
+              .leases()
+              .inNamespace(OperatorProcess.NAMESPACE)
+              .withName(Leadership.LEASE);
       OneNodeRollout rollout = new OneNodeRollout(cluster, "failover", "hollow-0");
       cluster.until("the first replica leads", () -> holds(lease, "operator"));
       try (OperatorProcess standby = cluster.startStandby()) {

@@ -108,7 +108,8 @@ class FaultyNetworkPartsTest {
     String silence = "silence: {matchers: [{name: round, value: '%d'}]}";
     createPolicy("silenced", "hollow-1", silence.formatted(0));
     cluster.apply(
-        nodeWright("silenced", "hollow-1", ProxiedCluster.ENDLESS_IMAGE, "interrupt: {type: reboot}"));
+        nodeWright(
+            "silenced", "hollow-1", ProxiedCluster.ENDLESS_IMAGE, "interrupt: {type: reboot}"));
     for (int round = 0; round < 3; round++) {
       if (round > 0) {
         recreatePolicy("silenced", "hollow-1", silence.formatted(round));
@@ -138,13 +139,15 @@ class FaultyNetworkPartsTest {
         .client()
         .nodes()
         .withName("hollow-2")
-        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":{\"gate-2\":\"\"}}}");
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"labels\":{\"gate-2\":\"\"}}}");
     rollout.awaitComplete("the last policy's check has passed");
   }
 
   @Test
   void metricsFollowARecreatedNodeWrightAndEndWithIt() throws GeneralSecurityException {
-    Resource<NodeWright> measured = cluster.client().resources(NodeWright.class).withName("measured");
+    Resource<NodeWright> measured =
+        cluster.client().resources(NodeWright.class).withName("measured");
     String complete =
         "nodewright_node_status_count{nodewright_name=\"measured\",status=\"complete\"} ";
     cluster.apply(nodeWright("measured", "hollow-3", "nodewright.local/motd", ""));

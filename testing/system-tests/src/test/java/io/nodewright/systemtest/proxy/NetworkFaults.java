@@ -6,8 +6,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Draws and counts the proxy's faults. A seed fixes the sequence of draws, but not the request that
-/// each one meets, so a race may need several runs.
+/// Draws and counts the proxy's faults. A seed fixes the sequence of draws, but not the request
+/// that each one meets, so a race may need several runs.
 final class NetworkFaults {
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(2);
   private static final Duration LONGEST_WATCH = Duration.ofMinutes(2);

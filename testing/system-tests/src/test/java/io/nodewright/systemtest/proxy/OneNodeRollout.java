@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A user's actions on a NodeWright that has one node to itself. Each action waits until the node
-/// has run the stages that it calls for, exactly once, and the NodeWright is complete. The package's
-/// version never changes, so each stage reuses the name of its previous Job.
+/// has run the stages that it calls for, exactly once, and the NodeWright is complete. The
+/// package's version never changes, so each stage reuses the name of its previous Job.
 final class OneNodeRollout {
   private static final List<String> INSTALL =
       List.of("apply", "config", "interrupt", "post-interrupt");
@@ -74,9 +74,7 @@ final class OneNodeRollout {
     for (Job job : jobs.withLabel(Keys.NAME, name).list().getItems()) {
       if (job.getStatus().getCompletionTime() != null
           && job.getSpec().getTtlSecondsAfterFinished() != null) {
-        jobs.resource(job)
-            .withPropagationPolicy(DeletionPropagation.FOREGROUND)
-            .delete();
+        jobs.resource(job).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
       }
     }
   }

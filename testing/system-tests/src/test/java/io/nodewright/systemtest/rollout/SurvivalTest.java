@@ -115,9 +115,7 @@ class SurvivalTest {
               files.filter(file -> file.getFileName().toString().startsWith(prefix)).count();
           String where = step.getKey() + " on node-" + i + ", " + what;
           assertEquals(
-              step.getValue().longValue(),
-              runs,
-              () -> where + "\n" + TestOperators.diagnostics());
+              step.getValue().longValue(), runs, () -> where + "\n" + TestOperators.diagnostics());
         }
       }
     }
