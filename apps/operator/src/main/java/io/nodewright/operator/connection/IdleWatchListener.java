@@ -12,6 +12,8 @@ final class IdleWatchListener implements WebSocket.Listener {
 
   private static final int NORMAL_CLOSURE = 1000;
 
+  private static final Duration PROBE_AFTER = Duration.ofSeconds(2);
+
   private final WebSocket.Listener watch;
   private final Duration timeout;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -64,6 +66,7 @@ final class IdleWatchListener implements WebSocket.Listener {
 
   private void closeWhenIdle(WebSocket socket) {
     try {
+      probe(socket);
       while (!closed.await(remainingNanos(), TimeUnit.NANOSECONDS)) {
         if (remainingNanos() <= 0) {
           onClose(socket, NORMAL_CLOSURE, "idle");
@@ -71,6 +74,15 @@ final class IdleWatchListener implements WebSocket.Listener {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /// The JDK does not report a connection that is cut just after its handshake, until something is
+  /// written to it. The API server ignores the message.
+  private void probe(WebSocket socket) throws InterruptedException {
+    long delay = Math.min(PROBE_AFTER.toNanos(), timeout.toNanos());
+    if (!closed.await(delay, TimeUnit.NANOSECONDS) && !socket.send(ByteBuffer.allocate(0))) {
+      onClose(socket, NORMAL_CLOSURE, "cut");
     }
   }
 
