@@ -47,6 +47,8 @@ install() {
   [ "$package" = openjdk ] || options+=(--no-deps)
   printf 'nodewright: installing %s %s from conda-forge\n' "$package" "$version" >&2
   rm -rf "$prefix"
+  # By default the clients keep their downloads, and a list of environments, in the home directory.
+  export CONDA_PKGS_DIRS=${CONDA_PKGS_DIRS:-$cache/pkgs} CONDA_REGISTER_ENVS=false
   if ! "$client" create "${options[@]}" "$package=$version=$build" >"$prefix.log" 2>&1; then
     tail -n 10 "$prefix.log" >&2
     die "$client could not install $package $version; check the network and try again (log: $prefix.log)"
