@@ -16,19 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Keys;
 
 /// Follows one cluster in Chromium, from empty through a blocked rollout to an outage.
 @Tag("sandbox")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DashboardTest {
 
   private static final Path FIXTURES = Path.of("src/test/resources/dashboard");
@@ -39,7 +33,7 @@ class DashboardTest {
   @AutoClose private RunningDashboard dashboard;
   @AutoClose private OperatorSandbox cluster;
 
-  @BeforeAll
+  @BeforeEach
   void start() throws IOException {
     browser = new Browser();
     cluster = new OperatorSandbox(options -> options.withNodes(1).withHollowNodes(5).withAudit());
@@ -52,8 +46,21 @@ class DashboardTest {
   }
 
   @Test
-  @Order(1)
-  void followsARolloutWithoutReloading() throws IOException {
+  void followsAClusterFromEmptyToAnOutage() throws IOException {
+    followsARolloutWithoutReloading();
+    findsTheRemedyForAPodDisruptionBudgetInTwoClicks();
+    showsMarkupInALogAsTextAndHidesValues();
+    opensEveryTab();
+    filtersGroupsAndLinksViews();
+    worksWithTheKeyboardAndRemembersTheTheme();
+    requiresTheTokenALoopbackHostAndGet();
+    watchesInsteadOfRelistingAndNeverWrites();
+    reportsMissingPermissionsAndAStoppedPlugin();
+    showsTheNodeFinishOnceTheRemedyIsApplied();
+    keepsTheLastStateDuringAnOutageAndReconnects();
+  }
+
+  private void followsARolloutWithoutReloading() throws IOException {
     browser.open(dashboard.url());
     browser.awaitText("main", "No NodeWrights yet");
 
@@ -81,9 +88,7 @@ class DashboardTest {
     assertEquals("Live", browser.text("#connection"));
   }
 
-  @Test
-  @Order(2)
-  void findsTheRemedyForAPodDisruptionBudgetInTwoClicks() throws IOException {
+  private void findsTheRemedyForAPodDisruptionBudgetInTwoClicks() throws IOException {
     browser.open(dashboard.url() + "?group=zone");
     browser.awaitText("#attention", "DrainBlocked");
     browser.awaitText("#attention", "The download failed");
@@ -103,9 +108,7 @@ class DashboardTest {
     browser.awaitText("#events .event", "cordoned");
   }
 
-  @Test
-  @Order(3)
-  void showsMarkupInALogAsTextAndHidesValues() throws IOException {
+  private void showsMarkupInALogAsTextAndHidesValues() throws IOException {
     browser.open(dashboard.url() + "?group=zone&node=node-0");
     browser.awaitText(
         ".log", "</pre><h1>502 Bad Gateway</h1><script>document.title='ran'</script>");
@@ -116,9 +119,7 @@ class DashboardTest {
     browser.screenshot("6-nodes-log");
   }
 
-  @Test
-  @Order(4)
-  void opensEveryTab() throws IOException {
+  private void opensEveryTab() throws IOException {
     browser.open(dashboard.url() + "?view=timeline&nodewright=kernel-tune");
     browser.awaitText(".lanes tbody tr:first-child", "DrainBlocked");
     browser.screenshot("6-nodes-timeline");
@@ -130,9 +131,7 @@ class DashboardTest {
     browser.awaitText("#coverage", "kernel-tune / sysctl");
   }
 
-  @Test
-  @Order(5)
-  void filtersGroupsAndLinksViews() {
+  private void filtersGroupsAndLinksViews() {
     browser.open(dashboard.url());
     browser.awaitText("#map h3", "canary");
     browser.click(".switch a[href*=zone]");
@@ -154,9 +153,7 @@ class DashboardTest {
     assertEquals(0, browser.count("em"));
   }
 
-  @Test
-  @Order(6)
-  void worksWithTheKeyboardAndRemembersTheTheme() {
+  private void worksWithTheKeyboardAndRemembersTheTheme() {
     browser.open(dashboard.url() + "?group=zone");
     browser.awaitCount(TILES, 6);
     browser.press("/", Keys.ENTER, Keys.ARROW_RIGHT, Keys.ENTER);
@@ -169,9 +166,7 @@ class DashboardTest {
     assertEquals("dark", browser.evaluate("getComputedStyle(document.body).colorScheme"));
   }
 
-  @Test
-  @Order(7)
-  void requiresTheTokenALoopbackHostAndGet() throws IOException {
+  private void requiresTheTokenALoopbackHostAndGet() throws IOException {
     URI url = URI.create(dashboard.url());
     String path = url.getPath();
     assertTrue(dashboard.url().matches("http://127\\.0\\.0\\.1:\\d+/[0-9a-f]{32}/"));
@@ -189,9 +184,7 @@ class DashboardTest {
     assertTrue(cluster.run("dashboard", "--port=70000").err().contains("expected 0 to 65535"));
   }
 
-  @Test
-  @Order(8)
-  void watchesInsteadOfRelistingAndNeverWrites() throws IOException {
+  private void watchesInsteadOfRelistingAndNeverWrites() throws IOException {
     List<String> requests =
         Files.readAllLines(cluster.sandbox().folder().resolve("logs/audit.log")).stream()
             .filter(line -> line.contains("kubectl-nodewright/"))
@@ -206,9 +199,7 @@ class DashboardTest {
         2, requests.stream().filter(line -> line.contains("/api/v1/nodes?limit=")).count());
   }
 
-  @Test
-  @Order(9)
-  void reportsMissingPermissionsAndAStoppedPlugin() throws IOException {
+  private void reportsMissingPermissionsAndAStoppedPlugin() throws IOException {
     try (RunningDashboard restricted = RunningDashboard.start(cluster.sandbox(), "--as=viewer")) {
       browser.open(restricted.url());
       browser.awaitText("#banners", "cannot list resource \"nodewrights\"");
@@ -228,9 +219,7 @@ class DashboardTest {
     browser.awaitText("#offline", "Disconnected from the plugin");
   }
 
-  @Test
-  @Order(10)
-  void showsTheNodeFinishOnceTheRemedyIsApplied() {
+  private void showsTheNodeFinishOnceTheRemedyIsApplied() {
     browser.open(dashboard.url() + "?nodewright=kernel-tune");
     browser.awaitText("#attention", "DrainBlocked");
     cluster.client().apps().replicaSets().inNamespace("default").delete();
@@ -239,9 +228,7 @@ class DashboardTest {
     browser.awaitText("#attention", "Nothing needs attention");
   }
 
-  @Test
-  @Order(11)
-  void keepsTheLastStateDuringAnOutageAndReconnects() throws IOException {
+  private void keepsTheLastStateDuringAnOutageAndReconnects() throws IOException {
     browser.open(dashboard.url());
     browser.awaitCount(TILES, 6);
     cluster.sandbox().stopApiServer();

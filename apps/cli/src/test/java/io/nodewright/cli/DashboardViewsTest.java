@@ -13,18 +13,12 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /// Follows a canary, a maintenance window and a drifting host through the dashboard's views.
-@Tag("slow")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("sandbox")
 class DashboardViewsTest {
   private static final Path FIXTURES = Path.of("src/test/resources/dashboard");
   private static final String POLICY =
@@ -47,7 +41,7 @@ class DashboardViewsTest {
   @AutoClose private RunningDashboard dashboard;
   @AutoClose private OperatorSandbox cluster;
 
-  @BeforeAll
+  @BeforeEach
   void start() throws IOException {
     browser = new Browser();
     cluster = new OperatorSandbox(options -> options.withNodes(1).withHollowNodes(5));
@@ -57,8 +51,21 @@ class DashboardViewsTest {
   }
 
   @Test
-  @Order(1)
-  void followsTheLogOfARunningStep() throws IOException {
+  void everyViewFollowsTheClusterAndMasksValues() throws IOException {
+    followsTheLogOfARunningStep();
+    aMissingPermissionAffectsOnlyItsView();
+    collapsesFinishedRolloutsAndKeepsThemOpenAcrossUpdates();
+    showsDriftAndUnfoldsItsRollout();
+    listsRevisionsWithoutTheirValues();
+    drawsEachRevisionsStagesAndFallsBackToTotalsWithoutJobs();
+    aClosedWindowNeedsNoAttention();
+    aFullBudgetNeedsAttentionOnlyIfNoRolloutWillFreeIt();
+    theRollbackCommandWorksAsShown();
+    anAutomaticRollbackQuotesTheFailedStep();
+    eventsHideTheValuesOfARevertedRevision();
+  }
+
+  private void followsTheLogOfARunningStep() throws IOException {
     browser.open(dashboard.url() + "?node=node-0");
     browser.awaitText(".log", "Flashing <em>bank 1</em> with •••••");
     browser.awaitText("#activity", "Log of the running step: firmware, apply");
@@ -67,9 +74,7 @@ class DashboardViewsTest {
     browser.screenshot("running-log");
   }
 
-  @Test
-  @Order(2)
-  void aMissingPermissionAffectsOnlyItsView() throws IOException {
+  private void aMissingPermissionAffectsOnlyItsView() throws IOException {
     try (RunningDashboard restricted = RunningDashboard.start(cluster.sandbox(), "--as=viewer")) {
       browser.open(restricted.url() + "?node=node-0");
       browser.awaitText("#activity", "cannot get resource \"pods/log\"");
@@ -86,9 +91,7 @@ class DashboardViewsTest {
     }
   }
 
-  @Test
-  @Order(3)
-  void collapsesFinishedRolloutsAndKeepsThemOpenAcrossUpdates() throws IOException {
+  private void collapsesFinishedRolloutsAndKeepsThemOpenAcrossUpdates() throws IOException {
     browser.open(dashboard.url());
     browser.awaitText("#finished", "1 finished");
     assertEquals("nic", browser.text(".card h2"));
@@ -98,9 +101,7 @@ class DashboardViewsTest {
     assertEquals("kernel-tune\nnic", browser.text(".card h2"));
   }
 
-  @Test
-  @Order(4)
-  void showsDriftAndUnfoldsItsRollout() throws IOException {
+  private void showsDriftAndUnfoldsItsRollout() throws IOException {
     openTab("drift");
     browser.awaitText("#findings", "Nothing in this view has been checked");
     Files.delete(bank(2));
@@ -115,9 +116,7 @@ class DashboardViewsTest {
     assertEquals("nic", browser.text(".card h2"));
   }
 
-  @Test
-  @Order(5)
-  void listsRevisionsWithoutTheirValues() throws IOException {
+  private void listsRevisionsWithoutTheirValues() throws IOException {
     edit("kernel-tune", CANARY);
     browser.awaitText("#attention", "rollout approve kernel-tune --revision 2");
     browser.screenshot("approval");
@@ -130,9 +129,7 @@ class DashboardViewsTest {
     browser.screenshot("revisions");
   }
 
-  @Test
-  @Order(6)
-  void drawsEachRevisionsStagesAndFallsBackToTotalsWithoutJobs() throws IOException {
+  private void drawsEachRevisionsStagesAndFallsBackToTotalsWithoutJobs() throws IOException {
     browser.click("[data-key=kernel-tune] a[href*='revision=2']");
     browser.awaitCount(".lanes tbody tr", 2);
     for (String stage : List.of("upgrade", "config", "interrupt", "post-interrupt")) {
@@ -154,9 +151,7 @@ class DashboardViewsTest {
     browser.awaitText("#timeline", "Revision <em>");
   }
 
-  @Test
-  @Order(7)
-  void aClosedWindowNeedsNoAttention() throws IOException {
+  private void aClosedWindowNeedsNoAttention() throws IOException {
     int hour = ZonedDateTime.now(ZoneOffset.UTC).plusHours(6).getHour();
     cluster.apply(POLICY.formatted(hour));
     browser.open(dashboard.url() + "?view=maintenance&nodewright=kernel-tune");
@@ -173,9 +168,7 @@ class DashboardViewsTest {
     browser.screenshot("window");
   }
 
-  @Test
-  @Order(8)
-  void aFullBudgetNeedsAttentionOnlyIfNoRolloutWillFreeIt() throws IOException {
+  private void aFullBudgetNeedsAttentionOnlyIfNoRolloutWillFreeIt() throws IOException {
     cluster.node("node-0", node -> node.editSpec().withUnschedulable(true).endSpec());
     cluster.apply(POLICY.formatted(ZonedDateTime.now(ZoneOffset.UTC).getHour()));
     browser.awaitText("#attention", "MaintenanceBudget");
@@ -189,9 +182,7 @@ class DashboardViewsTest {
     browser.screenshot("maintenance");
   }
 
-  @Test
-  @Order(9)
-  void theRollbackCommandWorksAsShown() {
+  private void theRollbackCommandWorksAsShown() {
     openTab("revisions");
     run(command("undo"));
     browser.awaitText("#revisions", "1 current");
@@ -199,9 +190,7 @@ class DashboardViewsTest {
     browser.awaitCount(".suggestion", 0);
   }
 
-  @Test
-  @Order(10)
-  void anAutomaticRollbackQuotesTheFailedStep() throws IOException {
+  private void anAutomaticRollbackQuotesTheFailedStep() throws IOException {
     cluster.sandbox().images().addPackage("example/driver:1.0.0", FIXTURES.resolve("driver"));
     edit(
         "nic",
@@ -221,9 +210,7 @@ class DashboardViewsTest {
     browser.screenshot("rolled-back");
   }
 
-  @Test
-  @Order(11)
-  void eventsHideTheValuesOfARevertedRevision() {
+  private void eventsHideTheValuesOfARevertedRevision() {
     edit("nic", "{\"spec\": {\"packages\": {\"driver\": null}}}");
     browser.awaitCount("#attention .suggestion", 0);
     browser.open(dashboard.url() + "?node=node-0");

@@ -23,23 +23,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
 
 /// One migration from start to end, with the chart's RBAC and webhooks. The steps build on each
 /// other.
 @Tag("sandbox")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MigrationTest {
 
   private static final String STATUS = "/status/status";
@@ -55,20 +48,36 @@ class MigrationTest {
     cluster = new SkyhookCluster();
   }
 
-  @BeforeAll
+  @BeforeEach
   void seed() throws IOException {
     cluster.seed();
   }
 
-  @AfterAll
+  @AfterEach
   void close() throws IOException {
     cluster.close();
   }
 
   @Test
-  @Order(1)
-  @DisplayName("before the upgrade, --check lists the blockers")
-  void precheck() {
+  void migratesFromThePrecheckToTheRemovalOfTheLegacyCrds() throws IOException {
+    precheck();
+    hold();
+    adoption();
+    waitsForLegacyPod();
+    invalidSkyhook();
+    admission();
+    rename();
+    ownNodeWright();
+    aSkyhookThatIsCreatedAgainUpdatesItsMirror();
+    rollbackWindow();
+    deletion();
+    ordering();
+    withoutLegacyCrds();
+    rolloutState();
+  }
+
+  /// Before the upgrade, --check lists the blockers.
+  private void precheck() {
     CommandResult check = cluster.plugin("migrate", "--check");
     assertContains(
         check.out() + check.err(),
@@ -84,10 +93,8 @@ class MigrationTest {
     assertEquals(1, check.code());
   }
 
-  @Test
-  @Order(2)
-  @DisplayName("an unfinished Skyhook rollout blocks every NodeWright and is reported")
-  void hold() throws IOException {
+  /// An unfinished Skyhook rollout blocks every NodeWright and is reported.
+  private void hold() throws IOException {
     cluster.upgrade();
     cluster.await("tuning", CONDITIONS, "SkyhookRolloutUnfinished");
     cluster.await("rolling", CONDITIONS, "SkyhookRolloutUnfinished");
@@ -103,10 +110,8 @@ class MigrationTest {
     assertContains(cluster.kubectl("get configmap halted-boot-1.2.3 -o yaml"), "kind: NodeWright");
   }
 
-  @Test
-  @Order(3)
-  @DisplayName("completed state is adopted with no Job and no cordon, across a crash")
-  void adoption() throws IOException {
+  /// Completed state is adopted with no Job and no cordon, across a crash.
+  private void adoption() throws IOException {
     var disruption =
         cluster
             .sandbox()
@@ -146,10 +151,8 @@ class MigrationTest {
     }
   }
 
-  @Test
-  @Order(4)
-  @DisplayName("no Job starts on a node with an unfinished Skyhook package pod")
-  void waitsForLegacyPod() throws IOException {
+  /// No Job starts on a node with an unfinished Skyhook package pod.
+  private void waitsForLegacyPod() throws IOException {
     cluster.await("neighbor", "/status/packageList", "motd");
     assertEquals(0, cluster.jobs(Keys.NODE, "occupied"));
     assertContains(cluster.events("reason=Migration"), "No stage starts on occupied");
@@ -159,11 +162,8 @@ class MigrationTest {
     cluster.until("a Job starts", () -> cluster.jobs(Keys.NODE, "occupied") == 1);
   }
 
-  @Test
-  @Order(5)
-  @DisplayName(
-      "an invalid Skyhook gets an event and can be fixed, and a deleted mirror is recreated")
-  void invalidSkyhook() throws IOException {
+  /// An invalid Skyhook gets an event and can be fixed, and a deleted mirror is recreated.
+  private void invalidSkyhook() throws IOException {
     assertContains(
         cluster.events("reason=MirrorFailed,involvedObject.name=broken"), "spec.priority");
 
@@ -177,10 +177,8 @@ class MigrationTest {
         () -> !cluster.nodeWright("broken").at("/metadata/uid").stringValue(uid).equals(uid));
   }
 
-  @Test
-  @Order(6)
-  @DisplayName("migrated objects are read-only")
-  void admission() throws IOException {
+  /// Migrated objects are read-only.
+  private void admission() throws IOException {
     assertContains(
         cluster.kubectl("label skyhook tuning team=gpu"), "deprecated", Keys.GROUP_VERSION);
     assertDenied(
@@ -202,10 +200,8 @@ class MigrationTest {
         "version 1.2.3 is pulled");
   }
 
-  @Test
-  @Order(7)
-  @DisplayName("applying the converted manifest does not change the NodeWright's spec")
-  void rename() throws IOException {
+  /// Applying the converted manifest does not change the NodeWright's spec.
+  private void rename() throws IOException {
     String exported = cluster.file(cluster.kubectl("get skyhook tuning -o yaml"));
     cluster.apply(cluster.plugin("migrate", "-f", exported).out());
 
@@ -220,10 +216,8 @@ class MigrationTest {
         cluster.events("type=Warning,involvedObject.kind=NodeWright,involvedObject.name=tuning"));
   }
 
-  @Test
-  @Order(8)
-  @DisplayName("a NodeWright that the user applied adopts legacy state too")
-  void ownNodeWright() throws IOException {
+  /// A NodeWright that the user applied adopts legacy state too.
+  private void ownNodeWright() throws IOException {
     cluster.kubectl("label node hollow-3 skyhook.nvidia.com/status_own=complete");
     cluster.kubectl(
         "annotate node hollow-3", "skyhook.nvidia.com/nodeState_own=" + SkyhookCluster.STATE);
@@ -249,9 +243,7 @@ class MigrationTest {
                 .contains("The spec differs"));
   }
 
-  @Test
-  @Order(8)
-  void aSkyhookThatIsCreatedAgainUpdatesItsMirror() throws IOException {
+  private void aSkyhookThatIsCreatedAgainUpdatesItsMirror() throws IOException {
     cluster.kubectl("delete skyhook idle --timeout=2m");
     cluster.apply(
         """
@@ -290,11 +282,8 @@ class MigrationTest {
     cluster.await("idle", "/status/completeNodes", "1/1");
   }
 
-  @Test
-  @Order(9)
-  @DisplayName(
-      "a reset survives an operator restart, and legacy state is pruned after the rollback window")
-  void rollbackWindow() throws IOException {
+  /// A reset survives an operator restart, and legacy state is pruned after the rollback window.
+  private void rollbackWindow() throws IOException {
     assertEquals(
         SkyhookCluster.STATE,
         Conversion.annotation(cluster.node("hollow-0"), LegacyKeys.of(Keys.nodeState("tuning"))));
@@ -336,10 +325,8 @@ class MigrationTest {
     assertEquals("kept", Conversion.annotation(cluster.get(POLICY), "own"));
   }
 
-  @Test
-  @Order(10)
-  @DisplayName("deleting a Skyhook removes only its own finalizer and ends mirroring")
-  void deletion() throws IOException {
+  /// Deleting a Skyhook removes only its own finalizer and ends mirroring.
+  private void deletion() throws IOException {
     cluster.kubectl("delete skyhook tuning --wait=false");
     cluster.until(
         "only the foreign finalizer is left",
@@ -362,10 +349,8 @@ class MigrationTest {
     assertFalse(cluster.get(POLICY).isMissingNode());
   }
 
-  @Test
-  @Order(11)
-  @DisplayName("Skyhooks sequenced node, all, node run in that order, and honor pause and disable")
-  void ordering() throws IOException {
+  /// Skyhooks sequenced node, all, node run in that order, and honor pause and disable.
+  private void ordering() throws IOException {
     cluster.addTracePackage();
     Path hold = Files.createFile(cluster.sandbox().node("node-1").file("/etc/hold"));
     cluster.apply(
@@ -391,10 +376,8 @@ class MigrationTest {
     assertFalse(cluster.log().contains("\"level\":\"error\""), cluster.log());
   }
 
-  @Test
-  @Order(12)
-  @DisplayName("the operator keeps working when the legacy CRDs are removed")
-  void withoutLegacyCrds() throws IOException {
+  /// The operator keeps working when the legacy CRDs are removed.
+  private void withoutLegacyCrds() throws IOException {
     cluster.kubectl(
         "delete crd skyhooks.skyhook.nvidia.com deploymentpolicies.skyhook.nvidia.com --timeout=2m");
     cluster.until(
@@ -407,11 +390,8 @@ class MigrationTest {
         cluster.plugin("migrate", "--check").out(), "pruned when the rollback window ends");
   }
 
-  @Test
-  @Order(13)
-  @DisplayName(
-      "a stopped rollout and an unfinished config change are carried over from the Skyhook")
-  void rolloutState() {
+  /// A stopped rollout and an unfinished config change are carried over from the Skyhook.
+  private void rolloutState() {
     for (String name : List.of("halted", "suspended")) {
       assertContains(
           cluster.nodeWright(name).path("status").toString(),

@@ -33,20 +33,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks that the condition, the event, the metric and `explain` report the same wait reason. One
-/// case takes two minutes, the time before the operator reports a Job that has no pod. The other
-/// cases run meanwhile, each on its own nodes.
+/// Checks that the condition, the event, the metric and `explain` report the same wait reason. Each
+/// case has its own nodes.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WaitReasonsOnServerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final String NAMESPACE = OperatorProcess.NAMESPACE;
@@ -87,12 +82,6 @@ class WaitReasonsOnServerTest {
 
     var quota = sandbox.client().resourceQuotas().inNamespace(NAMESPACE).withName("cpu");
     awaitLine(() -> Stream.of(String.valueOf(quota.get().getStatus())), "used={requests.cpu");
-    create(
-        "quota",
-        "hollow-0",
-        "",
-        "resources: {cpuRequest: '200', cpuLimit: '200', memoryRequest: 1Gi, memoryLimit: 1Gi}");
-    create("stopped", "hollow-1, hollow-2", "deploymentPolicy: canary", "");
   }
 
   private HollowStep step(Pod pod, Container container, int attempt) {
@@ -103,15 +92,21 @@ class WaitReasonsOnServerTest {
         endless ? Duration.ofHours(1) : Duration.ZERO, name.startsWith("stopped") ? 4 : 0);
   }
 
+  /// Takes two minutes, the time before the operator reports a Job that has no pod.
   @Test
-  @Order(Integer.MAX_VALUE)
+  @Tag("slow")
   void aResourceQuotaRejectsThePod() {
+    create(
+        "quota",
+        "hollow-0",
+        "",
+        "resources: {cpuRequest: '200', cpuLimit: '200', memoryRequest: 1Gi, memoryLimit: 1Gi}");
     assertReported("quota", "PodRejected", "exceeded quota: cpu");
   }
 
   @Test
-  @Order(Integer.MAX_VALUE - 1)
   void theRolloutHasStopped() {
+    create("stopped", "hollow-1, hollow-2", "deploymentPolicy: canary", "");
     assertReported("stopped", "RolloutStopped", "stopped after 1 consecutive failed batches");
     awaitLine(() -> condition("stopped", "Stalled"), "StageFailed", "exit code 4");
     awaitLine(() -> condition("stopped", "Stalled"), "deployment-policy reset stopped");

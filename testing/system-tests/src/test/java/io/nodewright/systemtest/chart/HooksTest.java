@@ -24,22 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import tools.jackson.databind.JsonNode;
 
-/// Installs, upgrades, rolls back and uninstalls a release with Helm, running its hooks. The tests
-/// share one cluster and run in order.
+/// Installs, upgrades, rolls back and uninstalls a release with Helm, running its hooks.
 @Tag("sandbox")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HooksTest {
 
   private static final String NAMESPACE = "nodewright";
@@ -79,14 +71,14 @@ class HooksTest {
     operator = startOperator();
   }
 
-  @BeforeAll
+  @BeforeEach
   void rollOut() {
     until("the operator is ready", operator::ready);
     sandbox.apply(RESOURCES);
     until("the rollout is complete", () -> status().equals("complete"));
   }
 
-  @AfterAll
+  @AfterEach
   void close() {
     operator.close();
     hooks.close();
@@ -95,18 +87,25 @@ class HooksTest {
   }
 
   @Test
-  @Order(1)
-  @DisplayName("an upgrade keeps a Deployment whose selector is unchanged")
-  void sameSelector() throws IOException {
+  void upgradesRollsBackAndUninstalls() throws IOException {
+    sameSelector();
+    otherSelector();
+    olderThanTheServiceName();
+    rollback();
+    turningTheLegacyApiOffFailsWhileASkyhookExists();
+    deadline();
+    uninstall();
+  }
+
+  /// An upgrade keeps a Deployment whose selector is unchanged.
+  private void sameSelector() throws IOException {
     String before = deployment().getMetadata().getUid();
     helm("upgrade", Helm.CHART.toString());
     assertEquals(before, deployment().getMetadata().getUid(), this::selectorHook);
   }
 
-  @Test
-  @Order(2)
-  @DisplayName("an upgrade replaces a Deployment that has a different selector")
-  void otherSelector() throws IOException {
+  /// An upgrade replaces a Deployment that has a different selector.
+  private void otherSelector() throws IOException {
     String before =
         replaced(
             deployment().toBuilder()
@@ -126,10 +125,8 @@ class HooksTest {
     assertEquals(3, deployment().getSpec().getSelector().getMatchLabels().size());
   }
 
-  @Test
-  @Order(3)
-  @DisplayName("an upgrade replaces a Deployment that lacks WEBHOOK_SERVICE_NAME")
-  void olderThanTheServiceName() throws IOException {
+  /// An upgrade replaces a Deployment that lacks WEBHOOK_SERVICE_NAME.
+  private void olderThanTheServiceName() throws IOException {
     Deployment older = deployment();
     older
         .getSpec()
@@ -144,10 +141,8 @@ class HooksTest {
     assertNotEquals(before, deployment().getMetadata().getUid(), this::selectorHook);
   }
 
-  @Test
-  @Order(4)
-  @DisplayName("a rollback across a rename of the Service ends ready, with all resources intact")
-  void rollback() throws IOException {
+  /// A rollback across a rename of the Service ends ready, with all resources intact.
+  private void rollback() throws IOException {
     String uid = nodeWright().getMetadata().getUid();
     String revision = revision();
     helm("upgrade", Helm.CHART.toString(), "--set=webhook.serviceName=renamed");
@@ -166,9 +161,7 @@ class HooksTest {
     sandbox.apply(RESOURCES.replace("name: base}", "name: base, labels: {rolled: back}}"));
   }
 
-  @Test
-  @Order(5)
-  void turningTheLegacyApiOffFailsWhileASkyhookExists() throws IOException {
+  private void turningTheLegacyApiOffFailsWhileASkyhookExists() throws IOException {
     sandbox.apply(
         """
         apiVersion: skyhook.nvidia.com/v1alpha1
@@ -184,10 +177,8 @@ class HooksTest {
     assertTrue(log.contains("skyhook.skyhook.nvidia.com/leftover"), log);
   }
 
-  @Test
-  @Order(6)
-  @DisplayName("a cleanup timeout fails the uninstall and names the resource and its finalizer")
-  void deadline() throws IOException {
+  /// A cleanup timeout fails the uninstall and names the resource and its finalizer.
+  private void deadline() throws IOException {
     helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=20");
     hooks.makeAvailable(NAMESPACE, NAME);
     sandbox
@@ -207,10 +198,8 @@ class HooksTest {
     assertTrue(output.contains("base") && output.contains("example.com/held"), output);
   }
 
-  @Test
-  @Order(7)
-  @DisplayName("an uninstall deletes NodeWrights, then policies, using the hooks' ServiceAccounts")
-  void uninstall() throws IOException {
+  /// An uninstall deletes NodeWrights, then policies, using the hooks' ServiceAccounts.
+  private void uninstall() throws IOException {
     sandbox
         .client()
         .resources(NodeWright.class)
