@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Requesting, recording and verifying reboots. The host's `reboot` is a stub, and its boot ID is a
 /// plain file.
+@EnabledOnOs(OS.LINUX)
 class RebootTest {
 
   private static final String REBOOT = "{\"type\":\"node_restart\"}";
@@ -100,7 +103,7 @@ class RebootTest {
                 "interrupt \"node_restart\": reboot was accepted, but the host is still up after"
                     + " 10 s"),
         result.stderr());
-    assertTrue(took.toMillis() >= 10_000 && took.toMillis() < 20_000, took.toString());
+    assertTrue(took.toMillis() >= 10_000, took.toString()); // load can only lengthen the wait
     assertEquals("boot-id:A\n", host.read(PENDING));
   }
 

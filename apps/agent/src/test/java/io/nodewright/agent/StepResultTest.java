@@ -14,17 +14,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@EnabledOnOs(OS.LINUX)
 class StepResultTest {
   @TempDir Path directory;
   private TestHost host;
@@ -82,15 +84,13 @@ class StepResultTest {
   @ValueSource(strings = {"true", "false"})
   void heldOutput(String writeLogs) throws IOException {
     host.set("SKYHOOK_AGENT_WRITE_LOGS", writeLogs);
-    long before = System.nanoTime();
 
-    RunResult result = apply(aStep("a.sh"), "sleep 60 & echo $!");
+    RunResult result = apply(aStep("a.sh"), "sleep 3600 & echo $!");
 
-    Duration took = Duration.ofNanos(System.nanoTime() - before);
     String pid = result.output().lines().toList().getLast();
+    // The process still exists, so the agent did not wait for it.
     ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
     assertEquals(0, result.exit(), result.stderr());
-    assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, took.toString());
     assertTrue(result.warnings().getLast().contains("holds its output"), result.stderr());
   }
 

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class CompletionTest {
@@ -77,17 +79,17 @@ class CompletionTest {
           Duration.ofMillis(700), NODES, TWO.formatted(named("gpu1"), named("gpu2")));
       assertEquals("gpu1\n:4\n", complete(cluster.environment(), "node", "ignore", "gpu1"));
 
-      cluster.answersAfter(Duration.ofMinutes(5), NODES, "{}");
-      cluster.answersAfter(Duration.ofMinutes(5), NODEWRIGHTS, "{}");
-      long began = System.nanoTime();
+      // A completion that waited for these answers would offer their names.
+      String late = TWO.formatted(named("late1"), named("late2"));
+      cluster.answersAfter(Duration.ofMinutes(1), NODES, late);
+      cluster.answersAfter(Duration.ofMinutes(1), NODEWRIGHTS, late);
       assertEquals(":4\n", complete(cluster.environment(), "explain", ""));
-      Duration took = Duration.ofNanos(System.nanoTime() - began);
-      assertTrue(took.toSeconds() < 10, () -> "both look-ups together took " + took);
     }
   }
 
   @Test
   @DisplayName("the bash script loads and offers the plugin's candidates")
+  @EnabledOnOs(OS.LINUX)
   void bash(@TempDir Path folder) throws IOException, InterruptedException {
     Path program = folder.resolve("kubectl-nodewright");
     Files.writeString(

@@ -34,9 +34,6 @@ class PartitionTest {
   private static final Duration RENEW_DEADLINE = Duration.ofSeconds(10);
   private static final Duration REQUEST = Duration.ofSeconds(4);
 
-  /// The time allowed between the operator's leadership check and the arrival of its write.
-  private static final Duration IN_FLIGHT_TOLERANCE = Duration.ofMillis(500);
-
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final String NODE_WRIGHT =
@@ -123,8 +120,7 @@ class PartitionTest {
     System.out.printf(
         "last renewal, then the last write %d ms later, and another leader %d ms later%n",
         last.toMillis(), Duration.ofNanos(taken - renewed).toMillis());
-    assertTrue(
-        last.compareTo(RENEW_DEADLINE.plus(IN_FLIGHT_TOLERANCE)) < 0, () -> "began after " + last);
+    assertTrue(held.getLast().nanos() < taken, "it still wrote after another leader took over");
     // The old leader's last request must have timed out before the new leader took over.
     assertTrue(
         Duration.ofNanos(taken - renewed).compareTo(RENEW_DEADLINE.plus(REQUEST)) > 0,

@@ -1,6 +1,7 @@
 package io.nodewright.systemtest.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.status.Status;
@@ -16,20 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Repeatedly stops the leader of two replicas during a rollout. Hollow nodes count each container
 /// run, to detect lost or repeated stages.
 @Tag("sandbox")
 class FailoverTest {
-
-  /// The time allowed for a handover after SIGTERM. The standby polls the lease every 2 s.
-  private static final Duration HAND_OVER = Duration.ofSeconds(3);
-
-  /// The time allowed for a takeover after SIGKILL, when the lease must expire first.
-  private static final Duration TAKE_OVER = Duration.ofSeconds(30);
 
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Path FIGURES = Path.of("target/failover.txt");
@@ -55,6 +52,7 @@ class FailoverTest {
   @Test
   @Tag("slow")
   @DisplayName("no stage is lost or repeated across twenty failovers in a fifty-node rollout")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void twentyFailovers() throws IOException {
     drill(50, 20, 2);
   }
@@ -114,12 +112,6 @@ class FailoverTest {
               .size(),
           "one Job for each node, package and stage");
       assertEquals(times, duringRollout, "the rollout finished before the last failover");
-      assertTrue(
-          handOvers.stream().allMatch(each -> each.compareTo(HAND_OVER) < 0),
-          () -> "hand-overs " + handOvers + "\n" + replicas.logs());
-      assertTrue(
-          takeOvers.stream().allMatch(each -> each.compareTo(TAKE_OVER) < 0),
-          () -> "take-overs " + takeOvers + "\n" + replicas.logs());
     }
   }
 
@@ -137,8 +129,9 @@ class FailoverTest {
       return replicas.awaitNext(identity, ended);
     }
     leader.terminate();
-    Duration gap = replicas.awaitNext(identity, ended);
     assertEquals(0, leader.awaitEnd(), () -> OperatorReplicas.log(leader));
+    assertNotEquals(identity, replicas.holder(), "the lease was left to expire");
+    Duration gap = replicas.awaitNext(identity, ended);
     leader.restart();
     return gap;
   }

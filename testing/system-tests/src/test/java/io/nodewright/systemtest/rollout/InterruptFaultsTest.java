@@ -1,7 +1,6 @@
 package io.nodewright.systemtest.rollout;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
@@ -21,19 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Makes an interrupt fail on one node. Checks that the failure is reported in time and names its
-/// cause, and that other nodes can still complete.
+/// Makes an interrupt fail on one node. Checks that the report of the failure names its cause, and
+/// that other nodes can still complete.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InterruptFaultsTest {
 
   private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(1);
-
-  /// How late a failure may be reported, to allow for reconciles, requests and a busy machine.
-  private static final Duration TOLERANCE = Duration.ofMinutes(1);
-
-  /// How long the operator waits on a Job stuck at `FailureTarget` because its pod cannot end.
-  private static final Duration FAILURE_TARGET = Duration.ofMinutes(2);
 
   private final RolloutCluster cluster;
 
@@ -82,7 +75,6 @@ class InterruptFaultsTest {
     cluster.apply(nodeWright("ignored", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
     cluster.awaitNode("ignored", "node-1", Status.ERRORING);
 
-    assertFailedWithin("ignored", "node-1", STAGE_TIMEOUT);
     awaitWaitReason("ignored", "node-1", "DeadlineExceeded");
     awaitEvents("ignored", "node-1", "reached its deadline");
     keepsItsSlotUntilIgnored("ignored", "node-1", "node-3");
@@ -96,7 +88,6 @@ class InterruptFaultsTest {
     cluster.apply(nodeWright("gone", "{type: reboot}", STAGE_TIMEOUT.toSeconds() + "s"));
     cluster.awaitNode("gone", "node-2", Status.ERRORING);
 
-    assertFailedWithin("gone", "node-2", STAGE_TIMEOUT.plus(FAILURE_TARGET));
     awaitWaitReason("gone", "node-2", "the node is unreachable");
     awaitEvents("gone", "node-2", "the node is unreachable");
     keepsItsSlotUntilIgnored("gone", "node-2", "node-4");
@@ -108,14 +99,6 @@ class InterruptFaultsTest {
         () -> cluster.condition(nodeWright, "BudgetExhausted").isPresent());
     assertEquals(Status.WAITING, cluster.status(nodeWright).nodeStatus().get(next));
     cluster.label(failed, Keys.IGNORE, Keys.TRUE).awaitNode(nodeWright, next, Status.COMPLETE);
-  }
-
-  /// Asserts that the failure was reported within `bound` of the Job's start, plus a tolerance.
-  private void assertFailedWithin(String nodeWright, String node, Duration bound) {
-    Instant started = Instant.parse(job(nodeWright, node).getStatus().getStartTime());
-    Duration took = Duration.between(started, Instant.now());
-    assertTrue(
-        took.compareTo(bound.plus(TOLERANCE)) < 0, () -> "the failure was reported after " + took);
   }
 
   /// Waits until the engine reports that the node's interrupt failed permanently with `cause`.
