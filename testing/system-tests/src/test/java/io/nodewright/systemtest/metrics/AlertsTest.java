@@ -23,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Uses promtool to check that each of the chart's alerts fires when it should and not otherwise.
-/// Tests that need promtool are tagged slow, because it takes minutes to build.
 class AlertsTest {
 
   private static final Path PROJECT = Path.of(System.getProperty("project.root", "../.."));
@@ -95,7 +94,7 @@ class AlertsTest {
         row("NodeWrightOperatorDown", lead.formatted(ours, "a"), "1x3 0x2 1x600", "30m", false));
   }
 
-  @Tag("slow")
+  @Tag("extended")
   @ParameterizedTest(name = "{0} with {1} {2} after {3}: fires {4}")
   @MethodSource("moments")
   void fires(String alert, String series, String values, String after, boolean fires)
@@ -103,7 +102,7 @@ class AlertsTest {
     assertFires(alert, List.of(series + "|" + values), after, fires);
   }
 
-  @Tag("slow")
+  @Tag("extended")
   @ParameterizedTest(
       name = "NodeWrightNotProgressing with stages {0}, status {1}, after {2}: fires {3}")
   @CsvSource({
@@ -144,7 +143,7 @@ class AlertsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("extended")
   @DisplayName("promtool accepts the alerting rules")
   void rulesAreAccepted() throws IOException {
     Promtool.Result result = new Promtool().checkRules(ALERTS);

@@ -95,9 +95,7 @@ class OperatorMetricsTest {
     }
   }
 
-  /// Slow, because promtool takes minutes to build.
   @Test
-  @Tag("slow")
   @DisplayName("promtool accepts a scrape, except for the metric names inherited from upstream")
   void acceptable() throws Exception {
     sandbox.apply(IDLE);

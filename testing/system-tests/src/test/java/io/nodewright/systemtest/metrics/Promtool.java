@@ -2,6 +2,9 @@ package io.nodewright.systemtest.metrics;
 
 import io.nodewright.sandbox.binaries.KubeBinaries;
 import io.nodewright.sandbox.binaries.KubeProgram;
+import io.nodewright.sandbox.process.Commands;
+import io.nodewright.sandbox.process.HostPrograms;
+import io.nodewright.sandbox.process.SourceCheckout;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +17,22 @@ final class Promtool {
 
   private final Path program;
 
+  /// Takes Debian's build where there is apt, because a Go build takes minutes.
   Promtool() throws IOException {
-    program =
-        KubeBinaries.of(System.getenv())
-            .provide(List.of(KubeProgram.PROMTOOL))
-            .resolve(KubeProgram.PROMTOOL.name());
+    program = HostPrograms.find("apt-get").isPresent() ? fromDebian() : fromSource();
+  }
+
+  private static Path fromDebian() throws IOException {
+    Path unpack = SourceCheckout.root().resolve("tools/debian-package");
+    // Until Debian 12 it is part of the prometheus package.
+    String output = Commands.run(new ProcessBuilder(unpack.toString(), "promtool", "prometheus"));
+    return Path.of(output.lines().toList().getLast(), "usr/bin/promtool");
+  }
+
+  private static Path fromSource() throws IOException {
+    return KubeBinaries.of(System.getenv())
+        .provide(List.of(KubeProgram.PROMTOOL))
+        .resolve(KubeProgram.PROMTOOL.name());
   }
 
   /// The exit status and the combined stdout and stderr.
