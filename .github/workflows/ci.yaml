@@ -15,7 +15,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 60
     # The images are built from Debian's packages, and the real nodes need namespaces and cgroups.
     container:
       image: debian:12
@@ -34,6 +34,7 @@ jobs:
         with:
           fetch-depth: 0
       - uses: ./.github/actions/setup
+      # The first two tiers of tests, and the real nodes. slow.yaml has the third tier.
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

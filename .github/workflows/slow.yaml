@@ -12,7 +12,7 @@ jobs:
   suite:
     name: ${{ matrix.command }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:

@@ -11,11 +11,6 @@
   <name>NodeWright agent</name>
   <description>Runs the steps of one package on one host.</description>
 
-  <properties>
-    <!-- "host" needs root and a root made of Debian packages. -->
-    <excluded.test.groups>sandbox,host,slow</excluded.test.groups>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>

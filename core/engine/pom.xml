@@ -11,6 +11,11 @@
   <name>NodeWright engine</name>
   <description>Decides what to do from a cluster snapshot. Has no side effects.</description>
 
+  <properties>
+    <!-- Nearly every other module waits for these tests, so they get both cores. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <profiles>
     <profile>
       <!-- Mutation testing; see docs/development/testing.md. -->

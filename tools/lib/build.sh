@@ -31,7 +31,12 @@ start_build() {
 maven() (
   cd "$ROOT" || exit
   export MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
-  "$MVN" --batch-mode --no-transfer-progress --threads 2 \
+  local options=(--batch-mode --no-transfer-progress --threads 2)
+  # Downloads go to the cache, unless the user has chosen a place. Maven 3.9 still reads from ~/.m2.
+  if [[ "$MAVEN_OPTS ${MAVEN_ARGS:-} $*" != *-Dmaven.repo.local=* ]] && ! grep -qs '<localRepository>' ~/.m2/settings.xml; then
+    options+=("-Dmaven.repo.local=${XDG_CACHE_HOME:-$HOME/.cache}/nodewright/maven" "-Dmaven.repo.local.tail=$HOME/.m2/repository")
+  fi
+  "$MVN" "${options[@]}" \
     "-Dcli.commit=$(commit %h)" "-Dcli.date=$(commit %cs)" "$@"
 )
 
@@ -62,9 +67,8 @@ build() {
   mark_built "${stale[@]}"
 }
 
-# checked_build ARGUMENT...: formats, compiles with static analysis, and runs tests.
+# checked_build ARGUMENT...: formats, compiles with static analysis, and runs tests. Call start_build first.
 checked_build() {
-  start_build
   # Maven would consider those classes up to date and skip the analysis.
   if [ -f "$UNCHECKED" ]; then
     rm -rf "$ROOT"/*/*/target/{classes,generated-sources,maven-status} "$UNCHECKED"

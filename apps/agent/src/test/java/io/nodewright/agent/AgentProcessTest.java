@@ -21,9 +21,12 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Behavior that needs the agent to run as a separate process, such as signals, limits and locales.
+@EnabledOnOs(OS.LINUX)
 class AgentProcessTest {
 
   @TempDir Path directory;

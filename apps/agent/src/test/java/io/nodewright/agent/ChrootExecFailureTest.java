@@ -14,10 +14,13 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests an exec failure inside the chroot, where the JVM cannot load classes. Needs a fresh JVM,
 /// because the shared test JVM has already loaded the classes involved.
+@EnabledOnOs(OS.LINUX)
 class ChrootExecFailureTest {
 
   @Test

@@ -13,11 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Version changes on hosts whose state was written by agents that never removed old markers.
+@EnabledOnOs(OS.LINUX)
 class EarlierAgentsTest {
 
   private static final List<String> ALL = List.of("one", "two");

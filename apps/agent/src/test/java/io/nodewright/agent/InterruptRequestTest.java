@@ -13,12 +13,15 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Parsing of interrupt payloads. A rejected payload runs no command and writes no marker.
+@EnabledOnOs(OS.LINUX)
 class InterruptRequestTest {
 
   private static final String MALFORMED =

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Interrupts other than reboots. The host's `systemctl` and `service` are stubs that record their
 /// calls.
+@EnabledOnOs(OS.LINUX)
 class InterruptTest {
 
   static final String MARKERS = TestHost.STATE + "/interrupts/flags/demo-u-3_tuning_1.1.6";

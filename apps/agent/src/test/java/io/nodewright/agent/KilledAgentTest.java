@@ -19,15 +19,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills the agent and its steps with SIGKILL at random times while it applies a ten-step package.
 /// The host must end up as after an undisturbed run, and no file may ever be partially written.
+@EnabledOnOs(OS.LINUX)
 class KilledAgentTest {
 
   private static final int STEPS = 10;
@@ -45,6 +50,7 @@ class KilledAgentTest {
   @Tag("slow")
   @Test
   @DisplayName("200 random kills leave the same state as a clean run")
+  @Timeout(value = 4, unit = TimeUnit.HOURS)
   void killedTwoHundredTimes() throws IOException, InterruptedException {
     killed(200, new Random(2));
   }

@@ -10,9 +10,12 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The agent as PID 1 of its own PID namespace.
+@EnabledOnOs(OS.LINUX)
 class OrphansTest {
 
   private static final List<String> AS_PROCESS_1 =

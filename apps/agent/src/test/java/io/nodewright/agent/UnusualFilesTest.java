@@ -18,10 +18,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Special, oversized and oddly named input files. The agent must not block on them or read them
 /// entirely, and must give a clear error.
+@EnabledOnOs(OS.LINUX)
 class UnusualFilesTest {
 
   private static final long FOUR_GIB = 1L << 32;

@@ -13,10 +13,13 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// This agent and upstream's 6.x and 7.x agents take turns on one host. Upstream's file names and
 /// formats are hard-coded here.
+@EnabledOnOs(OS.LINUX)
 class UpstreamCompatibilityTest {
 
   private static final String LEGACY = TestHost.FLAGS + "apply.sh_W11fWzBd";

@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which steps run again after another version or an uninstall. Each test starts with 1.0.0
 /// installed.
+@EnabledOnOs(OS.LINUX)
 class VersionChangeTest {
 
   private static final List<String> ALL = List.of("one", "two");

@@ -6,13 +6,16 @@ import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.SandboxOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The dashboard on 5,000 Node objects that record a rollout in progress. No operator runs, and the
 /// NodeWrights have no per-node status, as on a very large cluster.
 @Tag("slow")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class LargeDashboardTest {
 
   private static final int NODES = LargeFleet.NODES;

@@ -21,7 +21,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Runs `plan`, the dashboard and the chart's `packagePolicy` on several Kubernetes versions.
 @Tag("sandbox")
+@Tag("slow")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class PluginMatrixTest {
   private static final String NODEWRIGHT =
       """

@@ -36,8 +36,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -80,9 +78,29 @@ class RolloutCommandsTest {
     assertEquals(List.of(), app.cordoned());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Stop", "Rollback"})
-  void aVersionFailsOnTheThirdNode(String onFailure) throws IOException {
+  @Test
+  void aVersionThatFailsOnTheThirdNodeIsRolledBack() throws IOException {
+    aVersionFailsOnTheThirdNode("Rollback");
+  }
+
+  @Test
+  @Tag("slow")
+  void aVersionThatFailsOnTheThirdNodeIsUndone() throws IOException {
+    aVersionFailsOnTheThirdNode("Stop");
+  }
+
+  @Test
+  @Tag("slow")
+  void aConfigEditThatFailsAHealthCheckIsRolledBack() throws IOException {
+    aConfigEditFailsAHealthCheck("Rollback");
+  }
+
+  @Test
+  void aConfigEditThatFailsAHealthCheckIsUndone() throws IOException {
+    aConfigEditFailsAHealthCheck("Stop");
+  }
+
+  private void aVersionFailsOnTheThirdNode(String onFailure) throws IOException {
     Set<String> untouched = app.traces("node-3");
     String bootId = app.bootId("node-2");
     apply(manifest("2.0.0", false, "onFailure: " + onFailure, REBOOT));
@@ -112,9 +130,7 @@ class RolloutCommandsTest {
             + failed.path("failedNodes"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Stop", "Rollback"})
-  void aConfigEditFailsAHealthCheck(String onFailure) throws IOException {
+  private void aConfigEditFailsAHealthCheck(String onFailure) throws IOException {
     Set<String> untouched = app.traces("node-1");
     apply(manifest("1.0.0", true, "onFailure: " + onFailure, REBOOT));
     assertContains(fails("wait app --timeout 5m"), "node node-0 fails a health check");

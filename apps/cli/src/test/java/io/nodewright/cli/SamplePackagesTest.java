@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs each sample package through `package run`: install, rerun, config change, upgrade and
 /// uninstall.
 @Tag("sandbox")
+@Tag("slow")
 class SamplePackagesTest {
 
   private static final Path SAMPLES =

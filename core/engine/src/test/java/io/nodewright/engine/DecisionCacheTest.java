@@ -14,10 +14,12 @@ import io.nodewright.engine.rollout.Taint;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The decision cache must never change a decision. [TestFleet] compares every reconcile with an
 /// uncached one; this test drives it through random changes.
+@Tag("extended")
 class DecisionCacheTest {
 
   @Test

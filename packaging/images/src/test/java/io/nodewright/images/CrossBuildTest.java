@@ -20,13 +20,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Cross-builds the agent's image for the other architecture.
+@Tag("slow")
 class CrossBuildTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
   private static final Platform OTHER =
@@ -41,7 +44,6 @@ class CrossBuildTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("sandbox")
   @DisplayName("every binary in the image is for the target architecture")
   void programs() throws IOException {
     BuiltImage image = build("one");
@@ -60,8 +62,8 @@ class CrossBuildTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a cross-build is reproducible, and its agent runs a step under emulation")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void runs() throws IOException {
     BuiltImage image = build("one");
     assertEquals(image.layout().manifest(), build("two").layout().manifest());
@@ -135,6 +137,7 @@ class CrossBuildTest {
 
   private BuiltImage build(String name) throws IOException {
     String version = ProjectVersion.of(PROJECT);
+    AptAssumptions.assumeDebianKeyring();
     assumeTrue(
         Files.exists(PROJECT.resolve("apps/agent/target/nodewright-agent-" + version + ".jar")),
         "the agent's jar is not built: run the phase package or verify");

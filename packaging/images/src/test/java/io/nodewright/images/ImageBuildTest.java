@@ -29,6 +29,7 @@ class ImageBuildTest {
   @Test
   @DisplayName("two builds without an AOT cache have the same digest and SBOM")
   void reproducible() throws IOException {
+    AptAssumptions.assumeApt();
     String version = ProjectVersion.of(PROJECT);
     assumeTrue(
         Files.exists(PROJECT.resolve("apps/agent/target/nodewright-agent-" + version + ".jar")),

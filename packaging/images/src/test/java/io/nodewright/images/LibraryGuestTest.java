@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /// Runs the standard library from the agent image, in a guest that boots through GRUB. The checks
 /// are in `src/test/grub`.
 @Tag("slow")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class LibraryGuestTest {
   static final List<String> CHECKS =
       List.of(

@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the `os-updates` package with real apt and dnf against local repositories. The tests are
@@ -38,6 +40,7 @@ class OsUpdatesTest {
   }
 
   @TestFactory
+  @Tag("slow")
   List<DynamicTest> dnf(@TempDir Path folder) throws IOException {
     unpack(folder, "dnf", DNF);
     return tests(folder, "dnf", "basic");
@@ -52,6 +55,7 @@ class OsUpdatesTest {
 
   @Tag("slow")
   @Test
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void aTransactionOutlivesItsPodUnderSystemd(@TempDir Path folder) throws IOException {
     SystemdMachine machine = new SystemdMachine(folder);
     machine.installDebian(List.of());
@@ -68,6 +72,7 @@ class OsUpdatesTest {
   }
 
   private static void unpack(Path folder, String manager, String packages) throws IOException {
+    AptAssumptions.assumeApt();
     DebianPackages debian =
         new DebianPackages(
             CacheDirectory.folder().resolve("nodewright-images/os-updates-" + manager));

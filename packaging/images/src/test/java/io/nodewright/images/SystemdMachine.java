@@ -40,6 +40,7 @@ record SystemdMachine(Path folder) {
 
   /// Like [#install], without the agent image.
   void installDebian(List<String> packages) throws IOException {
+    AptAssumptions.assumeApt();
     DebianPackages debian =
         new DebianPackages(CacheDirectory.folder().resolve("nodewright-images/systemd"));
     DebianRoot.unpack(

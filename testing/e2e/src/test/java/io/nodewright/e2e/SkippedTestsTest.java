@@ -1,5 +1,7 @@
 package io.nodewright.e2e;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests `tools/skipped-tests`, which keeps CI from passing on tests that did not run.
+@EnabledOnOs(OS.LINUX)
 class SkippedTestsTest {
   @TempDir private Path root = Path.of("");
 

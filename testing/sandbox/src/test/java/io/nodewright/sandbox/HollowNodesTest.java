@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Runs Jobs on hollow nodes with the real Job controller.
 @Tag("sandbox")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HollowNodesTest {
   private static final int NODES = 200;

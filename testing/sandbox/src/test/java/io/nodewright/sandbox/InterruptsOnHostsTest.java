@@ -39,6 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Runs interrupt Jobs with the real agent on a node's host, without the operator.
 @Tag("sandbox")
+@Tag("slow")
 @ExtendWith(TestCluster.SharedClusterResolver.class)
 class InterruptsOnHostsTest {
   private static final String AGENT = "nodewright.local/agent:0.21.0";

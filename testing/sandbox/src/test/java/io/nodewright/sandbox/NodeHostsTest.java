@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests what pods see of a node's host, and that their changes stay on that node.
 @Tag("sandbox")
+@Tag("slow")
 @ExtendWith(TestCluster.SharedClusterResolver.class)
 class NodeHostsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

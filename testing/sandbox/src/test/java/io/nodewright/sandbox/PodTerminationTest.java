@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests how pods terminate, and what the kubelet reports to the real Job controller.
 @Tag("sandbox")
+@Tag("slow")
 @ExtendWith(TestCluster.SharedClusterResolver.class)
 class PodTerminationTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("sandbox")
+@Tag("slow")
 class TestSandboxesTest {
 
   private static final String OBJECTS =

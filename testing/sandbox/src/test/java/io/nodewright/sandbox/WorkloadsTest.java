@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Tests simulated workloads with the real scheduler, controllers and PodDisruptionBudgets.
 @Tag("sandbox")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkloadsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

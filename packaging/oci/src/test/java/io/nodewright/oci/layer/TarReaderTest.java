@@ -14,6 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +30,7 @@ class TarReaderTest {
   @ParameterizedTest
   @ValueSource(strings = {"gnu", "pax", "posix"})
   @DisplayName("files, symlinks and long names are read in every tar format")
+  @EnabledOnOs(OS.LINUX)
   void formats(String format) throws IOException, InterruptedException {
     Path root = Files.createDirectory(folder.resolve("root"));
     Path deep = root.resolve(LONG);

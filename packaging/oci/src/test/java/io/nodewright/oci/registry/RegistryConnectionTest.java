@@ -24,12 +24,14 @@ import java.util.function.ToIntFunction;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Proxies, private CAs and unreliable uploads, against servers on this machine.
+@Tag("extended")
 class RegistryConnectionTest {
   private static final String DIGEST = "sha256:" + "0".repeat(64);
   private static final char[] PASSWORD = "password".toCharArray();

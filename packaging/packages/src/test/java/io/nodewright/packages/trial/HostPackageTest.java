@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The library's `host` package. `LibraryGuestTest` covers what needs a real kernel, GRUB or
@@ -188,6 +190,7 @@ done
 
   @Test
   @Tag("slow")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void aKillAtAnyWriteLosesNeitherAnOriginalNorAReboot() throws IOException {
     stub(
         "sync",

@@ -8,14 +8,17 @@ import io.nodewright.simulation.run.EstimatedRollout.Sample;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// The estimated range contains the true end of at least four in five rollouts, and is narrow
 /// enough to be of use. Tune the estimator only on seeds below 1,000, so that these stay a fair
 /// test.
+@Tag("extended")
 class EstimateAccuracyTest {
   private static final List<Integer> PERCENTS = List.of(0, 25, 50, 75);
 
@@ -26,6 +29,7 @@ class EstimateAccuracyTest {
 
   @Test
   @Tag("slow")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void itDoesSoAtEachPointOfManyRollouts() {
     List<List<Sample>> rollouts = rollouts(20_000, 150);
     assertAll(

@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that each safeguard is needed: a scenario passes with it, and fails an invariant without.
+@Tag("extended")
 class MutantsTest {
   /// Many scenarios depend on a race, so each is run with up to this many different timings.
   private static final int TIMINGS = 40;

@@ -10,6 +10,7 @@ import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.server.Change;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,8 +18,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NamedScenarioTest {
   @ParameterizedTest
   @EnumSource
+  @Tag("extended")
   void holdsEveryInvariant(NamedScenario named) {
-    for (int seed = 0; seed < 3; seed++) {
+    run(named.withTiming(0), new RunObserver());
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource
+  void holdsEveryInvariantWithOtherTimings(NamedScenario named) {
+    for (int seed = 1; seed < 3; seed++) {
       run(named.withTiming(seed), new RunObserver());
     }
   }

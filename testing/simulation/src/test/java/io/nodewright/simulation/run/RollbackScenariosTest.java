@@ -7,14 +7,17 @@ import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.operator.WriteFaultPlan.WriteOutcome;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @ParameterizedClass
 @EnumSource(mode = EnumSource.Mode.MATCH_ANY, names = ".*_IS_(UNDONE|ROLLED_BACK)")
+@Tag("extended")
 record RollbackScenariosTest(NamedScenario named) {
   @Test
   void everyHostEndsWithTheFirstRevision() {
@@ -25,6 +28,7 @@ record RollbackScenariosTest(NamedScenario named) {
 
   @Test
   @Tag("slow")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void soDoesItAfterACrashAtAnyWrite() {
     LongStream.range(0, run(WriteFaultPlan.none()).writes())
         .parallel()

@@ -14,68 +14,55 @@ import io.nodewright.simulation.scenario.ScenarioKind;
 import io.nodewright.simulation.scenario.ScenarioSize;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs fixed ranges of seeds, and tests determinism, coverage reporting and shrinking.
 class SeedsTest {
-
-  /// Every build runs `SLICE` seeds, starting with this one.
-  private static final long FIRST = 0;
-
-  private static final int SLICE = 110;
-
-  /// How many [ScenarioKind#BOTH] seeds to run. Each costs as much as three ordinary seeds.
-  private static final int RICH = 15;
 
   /// A seed that has many disturbances, and fails without [Safeguard#ENTRY_BEFORE_JOB].
   private static final long FAILING_SEED = 4;
 
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
+  /// Each row has a kind of scenario, the seeds at which the second tier starts and ends, and the
+  /// seed at which the third ends. The other kinds cost several times as much as `ALL`.
+  private static final String TIERS =
+      """
+      ALL,         6, 30, 110
+      BOTH,        0,  4,  15
+      BUDGETS,     0,  4,  15
+      MAINTENANCE, 0,  4,  15
+      CHANGES,     0,  4,  15
+      ROLLBACKS,   0,  4,  15
+      SCHEDULING,  0,  2,   5
+      INSPECTIONS, 0,  2,   5
+      """;
+
   @Test
   @DisplayName("the first seeds violate no invariant")
-  void firstSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.ALL, FIRST, SLICE));
+  void firstSeeds() {
+    assertEquals(List.of(), failing(ScenarioKind.ALL, 0, 6));
   }
 
-  @Test
-  @DisplayName("seeds with interrupts, policies, priorities and taints violate no invariant")
-  void richSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.BOTH, FIRST, RICH));
+  @Tag("extended")
+  @ParameterizedTest(name = "the seeds of {0} from {1} to {2} violate no invariant")
+  @CsvSource(textBlock = TIERS)
+  void moreSeeds(ScenarioKind kind, int from, int end) {
+    assertEquals(List.of(), failing(kind, from, end - from));
   }
 
-  @Test
-  @DisplayName("seeds with tight budgets and foreign taints violate no invariant")
-  void budgetSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.BUDGETS, FIRST, 15));
-  }
-
-  @Test
-  void maintenanceSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.MAINTENANCE, FIRST, 15));
-  }
-
-  @Test
-  void changesSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.CHANGES, FIRST, 15));
-  }
-
-  @Test
-  void rollbacksSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.ROLLBACKS, FIRST, 15));
-  }
-
-  @Test
-  void schedulingSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.SCHEDULING, FIRST, 5));
-  }
-
-  @Test
-  void inspectionsSlice() {
-    assertEquals(List.of(), failing(ScenarioKind.INSPECTIONS, FIRST, 5));
+  @Tag("slow")
+  @ParameterizedTest(name = "the seeds of {0} from {2} to {3} violate no invariant")
+  @CsvSource(textBlock = TIERS)
+  void remainingSeeds(ScenarioKind kind, int secondTierStart, int from, int end) {
+    assertEquals(List.of(), failing(kind, from, end - from));
   }
 
   @Test
@@ -91,14 +78,16 @@ class SeedsTest {
   @Test
   @Tag("slow")
   @DisplayName("5,000 seeds violate no invariant")
+  @Timeout(value = 4, unit = TimeUnit.HOURS)
   void manySeeds() {
     assertEquals(List.of(), failing(ScenarioKind.ALL, 100_000, 5_000));
   }
 
   @Test
   @DisplayName("the report lists the faults and invariants that were never exercised")
+  @Tag("extended")
   void reportListsCoverageGaps() {
-    ScenarioRun.Outcome outcome = run(ScenarioGenerator.of(FIRST), Safeguards.ALL);
+    ScenarioRun.Outcome outcome = run(ScenarioGenerator.of(0), Safeguards.ALL);
     CoverageReport report = new CoverageReport();
     int before = report.gaps().size();
     report.add(outcome.findings());
@@ -122,6 +111,7 @@ class SeedsTest {
 
   @Test
   @DisplayName("a shrunk scenario still violates the same invariant when replayed")
+  @Tag("extended")
   void shrunkScenarioReplays() {
     Safeguards weak = Safeguards.without(Safeguard.ENTRY_BEFORE_JOB);
     Scenario whole = ScenarioGenerator.of(FAILING_SEED, ScenarioSize.MEDIUM);

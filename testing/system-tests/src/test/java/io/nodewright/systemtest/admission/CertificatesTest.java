@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 
 /// Tests the creation and rotation of webhook certificates against a real API server.
 @Tag("sandbox")
@@ -65,6 +67,7 @@ class CertificatesTest {
   @Test
   @Tag("slow")
   @DisplayName("no write fails during ten rotations of one-minute certificates")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void tenRotations() throws Exception {
     rotate(10, scaled(60));
   }

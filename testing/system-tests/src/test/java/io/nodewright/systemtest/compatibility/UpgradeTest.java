@@ -15,9 +15,11 @@ import io.nodewright.systemtest.rollout.RolloutDisruptionRecorder;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -49,6 +51,7 @@ class UpgradeTest {
 
   @Test
   @Tag("slow")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void fromTheRunningRelease() throws Exception {
     ReleaseBuild previous = ReleaseBuild.provide(release);
     ChartRelease installed =

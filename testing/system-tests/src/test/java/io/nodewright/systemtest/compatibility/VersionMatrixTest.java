@@ -17,21 +17,43 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Installs the chart with Helm and runs a rollout on the oldest and newest supported Kubernetes,
-/// or on each of `-Dkubernetes.versions=1.31,1.32`.
+/// or on each of `-Dkubernetes.versions=1.31,1.32`. The newest is slow, because it must be built.
 @Tag("sandbox")
 class VersionMatrixTest {
   static List<KubernetesVersion> versions() {
     return KubernetesVersion.matrix(System.getProperty("kubernetes.versions", ""));
   }
 
-  @ParameterizedTest(name = "Kubernetes {0}")
-  @MethodSource("versions")
-  void installsAndRollsOut(KubernetesVersion version) throws IOException {
+  static List<KubernetesVersion> laterVersions() {
+    return versions().stream().filter(version -> version != KubernetesVersion.OLDEST).toList();
+  }
+
+  static List<KubernetesVersion> oldestVersion() {
+    return versions().stream().filter(version -> version == KubernetesVersion.OLDEST).toList();
+  }
+
+  @ParameterizedTest(name = "Kubernetes {0}", allowZeroInvocations = true)
+  @MethodSource("oldestVersion")
+  void onTheOldestVersion(KubernetesVersion version) throws IOException {
+    installsAndRollsOut(version);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest(name = "Kubernetes {0}", allowZeroInvocations = true)
+  @MethodSource("laterVersions")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
+  void onLaterVersions(KubernetesVersion version) throws IOException {
+    installsAndRollsOut(version);
+  }
+
+  private static void installsAndRollsOut(KubernetesVersion version) throws IOException {
     try (TestFolder folder = new TestFolder();
         Sandbox sandbox =
             Sandbox.start(
@@ -66,6 +88,7 @@ class VersionMatrixTest {
   @Tag("slow")
   @ParameterizedTest(name = "demo on Kubernetes {0}")
   @MethodSource("versions")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   void demoChangesEveryHost(KubernetesVersion version) throws IOException {
     String output =
         Commands.run(

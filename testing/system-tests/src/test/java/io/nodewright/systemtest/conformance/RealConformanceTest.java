@@ -18,6 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 /// Runs the simulator's conformance suite against a real API server and controllers, to confirm
 /// that it describes Kubernetes correctly. The cases run concurrently, because they mostly wait.
 @Tag("sandbox")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealConformanceTest {
 

@@ -6,11 +6,14 @@ import io.nodewright.systemtest.rollout.OptionalRebootRollout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class InspectionKillTest {
   @Test
   void inspectionsEndTheSameAlthoughTheOperatorIsKilledAtEachWrite(@TempDir Path folder)

@@ -9,11 +9,13 @@ import io.nodewright.systemtest.kill.Scenario.UserAction.Delete;
 import io.nodewright.systemtest.kill.Scenario.UserAction.Rerun;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// response. Uses sandbox hosts, the real agent and the real Job controller.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class KillDrillTest {
 
   /// The maximum number of runs with kills. After a kill, the operator may skip the remaining

@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Checks that a failed change leaves every host with the earlier revision, although the operator
 /// is killed before and after each of its writes.
 @Tag("slow")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class RollbackKillTest {
   @ParameterizedTest(name = "version {0}, bad config {1}, onFailure {2}")
   @CsvSource({

@@ -15,13 +15,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Measures a large rollout on hollow nodes. Takes half an hour on two cores.
 @Tag("sandbox")
 @Tag("slow")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
 class LoadTest {
 
   private static final int NODES = 1_000;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /// Puts the chart-installed operator under concurrent load during a rollout: metrics scrapes,
 /// health probes, admission requests, edits and node churn.
 @Tag("sandbox")
+@Tag("slow")
 class StressTest {
 
   private static final int NODES = 10;

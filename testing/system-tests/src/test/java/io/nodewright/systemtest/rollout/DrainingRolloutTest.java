@@ -18,14 +18,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Reboots every node under a running workload. Checks that its PodDisruptionBudget is respected,
 /// each pod gets its grace period, cordons set by others remain, and the durations are exported.
 @Tag("sandbox")
 @Tag("slow")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class DrainingRolloutTest {
   private static final int NODES = 20;
   private static final int REPLICAS = 40;

@@ -13,15 +13,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the health that kstatus and Argo CD's health check report during a real rollout. Slow,
 /// because it compiles `tools/gitops-health`.
 @Tag("sandbox")
 @Tag("slow")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class GitOpsHealthTest {
 
   private final KubernetesSerialization serialization = new KubernetesSerialization();

@@ -10,14 +10,16 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.nodewright.engine.status.Status;
 import io.nodewright.sandbox.ConflictRetryingEdits;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs an interrupt against a real API server: cordon, a blocking PodDisruptionBudget, eviction,
-/// the interrupt Job and uncordon.
+/// the reboot and uncordon.
 @Tag("sandbox")
+@Tag("smoke")
 class InterruptTest {
 
   private static final String NODE_WRIGHT =
@@ -32,7 +34,7 @@ class InterruptTest {
           motd:
             version: 1.0.0
             image: nodewright.local/motd
-            interrupt: {type: noop}
+            interrupt: {type: reboot}
             configMap: {message: Hello}
       """;
 
@@ -61,10 +63,12 @@ class InterruptTest {
       assertEquals(
           "PodDisruptionBudget", cluster.condition("quiet", "DrainBlocked").orElseThrow().reason());
       assertTrue(ready(cluster, "web"));
+      assertEquals(List.of(), cluster.sandbox().node(node).systemctlCalls());
       cluster.client().policy().v1().podDisruptionBudget().inNamespace("default").delete();
 
       cluster.await("quiet", Status.COMPLETE);
       assertEquals(null, cluster.client().pods().inNamespace("default").withName("web").get());
+      assertEquals(List.of("reboot"), cluster.sandbox().node(node).systemctlCalls());
       cluster.until("the node is uncordoned", () -> !unschedulable(cluster, node));
       assertTrue(unschedulable(cluster, foreign), "the foreign cordon was lifted");
     }

@@ -24,6 +24,7 @@ class StandardLibraryTest {
   private static final String GRUB = "grub.conf: iommu=pt, ";
 
   @Test
+  @Tag("smoke")
   void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
     try (RolloutCluster cluster =
         new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_BACKOFF_LIMIT", "0"))) {

@@ -12,14 +12,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Kills the operator, or stops the API server, during the demo's rollout. [FailoverTest] and
 /// `PartitionTest` cover similar faults in less time.
 @Tag("sandbox")
 @Tag("slow")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class SurvivalTest {
 
   private static final int KILLS = 10;
