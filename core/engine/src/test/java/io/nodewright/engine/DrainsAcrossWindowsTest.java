@@ -11,10 +11,12 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class DrainsAcrossWindowsTest extends MaintenancePolicyFixture {
   private static final Duration UNTIL_NEXT_WINDOW = Duration.ofHours(23);
 

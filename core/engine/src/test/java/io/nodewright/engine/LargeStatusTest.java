@@ -9,9 +9,11 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.status.PublishedStatus;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Status truncation. Long node names make the status as large as that of 10,000 nodes.
+@Tag("extended")
 class LargeStatusTest {
 
   private static TestFleet fleet(int nodes) {

@@ -33,10 +33,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes in the same state share one plan. That plan must equal the one that each node would get on
 /// its own, apart from the node name.
+@Tag("extended")
 class NodeClassTest {
 
   @Test

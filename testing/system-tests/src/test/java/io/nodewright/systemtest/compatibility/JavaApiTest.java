@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks with japicmp that programs written against an earlier release still compile and link.
+@Tag("extended")
 class JavaApiTest {
   /// Matches the public API: `api`, `engine` except `engine.internal`, the sandbox launcher, and
   /// the types that the launcher exposes.
