@@ -20,6 +20,9 @@
     <profile>
       <!-- Mutation testing; see docs/development/testing.md. -->
       <id>mutation</id>
+      <properties>
+        <excluded.test.groups>slow</excluded.test.groups>
+      </properties>
       <build>
         <plugins>
           <plugin>
