@@ -115,9 +115,7 @@ class ModulesTest {
   @ArchTest
   static final ArchRule OPERATOR = independent("operator", "cli", "sandbox", "agent", "simulation");
 
-  @ArchTest
-  static final ArchRule CLI =
-      independent("cli", "operator", "sandbox", "agent");
+  @ArchTest static final ArchRule CLI = independent("cli", "operator", "sandbox", "agent");
 
   @ArchTest
   static final ArchRule OCI =
@@ -136,12 +134,7 @@ class ModulesTest {
   @ArchTest
   static final ArchRule SIMULATION =
       independent(
-          "simulation",
-          "operator",
-          "sandbox",
-          "cli",
-          "java.net",
-          "io.nodewright.agent.process");
+          "simulation", "operator", "sandbox", "cli", "java.net", "io.nodewright.agent.process");
 
   @ArchTest
   static final ArchRule SANDBOX =
