@@ -73,6 +73,7 @@ public final class ConfigMapPatches {
         uid,
         Map.of(
             "ownerReferences", wanted.getMetadata().getOwnerReferences(),
+            "labels", wanted.getMetadata().getLabels(),
             "annotations", wanted.getMetadata().getAnnotations()),
         Map.of("data", wanted.getData()));
   }

@@ -126,9 +126,13 @@ final class ConfigMapWrites {
       KubernetesClientException exists) {
     // If the conflicting ConfigMap is gone by now, rethrow the 409 to retry the create.
     ConfigMap found =
-        caches
-            .configMaps()
-            .read(api, Ref.configMap(namespace, wanted.getMetadata().getName()))
+        new LostLabels(api, owner)
+            .readAndRestore(
+                caches.configMaps(),
+                Ref.configMap(namespace, wanted.getMetadata().getName()),
+                wanted,
+                Keys.PACKAGE_NAME,
+                Keys.PACKAGE_VERSION)
             .orElseThrow(() -> exists);
     if (found.getMetadata().getDeletionTimestamp() != null) {
       return awaitDeletion(claim, object);

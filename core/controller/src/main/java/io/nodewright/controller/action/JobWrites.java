@@ -163,14 +163,15 @@ final class JobWrites {
   /// reconcile decides whether to keep it.
   private Outcome existing(
       JobKey key, String nodeWrightUid, Job wanted, KubernetesClientException exists) {
+    Owner owner = new Owner(key.nodeWright(), nodeWrightUid);
     // If the conflicting Job is gone by now, rethrow the 409 to retry the create.
     Job found =
-        caches
-            .jobs()
-            .read(api, Ref.job(namespace, wanted.getMetadata().getName()))
+        new LostLabels(api, owner)
+            .readAndRestore(
+                caches.jobs(), Ref.job(namespace, wanted.getMetadata().getName()), wanted)
             .orElseThrow(() -> exists);
     boolean recognised = JobViews.of(found).isPresent();
-    Owner.Claim claim = new Owner(key.nodeWright(), nodeWrightUid).claimOn(found);
+    Owner.Claim claim = owner.claimOn(found);
     if (claim == Owner.Claim.OURS && recognised) {
       refusals.clear(key);
       return Outcome.DONE;

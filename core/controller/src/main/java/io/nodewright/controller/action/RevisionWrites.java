@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Names;
+import io.nodewright.api.job.Owner;
 import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -58,7 +59,11 @@ final class RevisionWrites {
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {
         case EXISTS ->
-            existing(action, caches.revisions().read(api, ref(name)).orElseThrow(() -> e));
+            existing(
+                action,
+                new LostLabels(api, new Owner(owner.name(), owner.uid()))
+                    .readAndRestore(caches.revisions(), ref(name), wanted)
+                    .orElseThrow(() -> e));
         case REFUSED -> refused(owner.name(), name, RequestFailure.of(e).message());
         case OTHER -> throw e;
       };

@@ -206,6 +206,9 @@ public sealed interface UserAction {
 
   record DeleteConfigMap(String nodeWright, String name) implements UserAction {}
 
+  /// Removes the operator's labels from its ConfigMaps, revisions and finished Jobs.
+  record RemoveLabels() implements UserAction {}
+
   record EditConfigMap(String nodeWright, String name) implements UserAction {}
 
   /// Creates an unrelated Job with the name that one of the operator's Jobs needs.

@@ -1,6 +1,7 @@
 package io.nodewright.simulation.user;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -121,6 +122,27 @@ final class OwnedObjectUserActions {
                       stored.setData(data);
                       return stored;
                     }));
+  }
+
+  void removeLabels() {
+    client.list(Kind.CONFIG_MAP).forEach(each -> removeLabels(Kind.CONFIG_MAP, each));
+    client
+        .list(Kind.CONTROLLER_REVISION)
+        .forEach(each -> removeLabels(Kind.CONTROLLER_REVISION, each));
+    client.list(Kind.JOB).stream()
+        .filter(job -> job.getStatus().getCompletionTime() != null)
+        .forEach(job -> removeLabels(Kind.JOB, job));
+  }
+
+  private <T extends HasMetadata> void removeLabels(Kind<T> kind, T object) {
+    client.edit(
+        kind,
+        object.getMetadata().getName(),
+        ObjectPart.OBJECT,
+        stored -> {
+          stored.getMetadata().setLabels(Map.of());
+          return stored;
+        });
   }
 
   void takeJobName(UserAction.CreateNameClashingJob take) {

@@ -174,6 +174,7 @@ public final class UserActionExecutor {
       case UserAction.DeletePod(String node, String name) -> objects.deletePod(node, name);
       case UserAction.EvictPod(String node, String name) -> objects.evictPod(node, name);
       case UserAction.DeleteConfigMap(String name, String of) -> objects.deleteConfigMap(name, of);
+      case UserAction.RemoveLabels() -> objects.removeLabels();
       case UserAction.EditConfigMap(String name, String of) -> objects.editConfigMap(name, of);
       case UserAction.CreateNameClashingJob take -> objects.takeJobName(take);
       case UserAction.DeleteNameClashingJobs() -> objects.deleteConflictingJobs();

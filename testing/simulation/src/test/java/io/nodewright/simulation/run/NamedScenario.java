@@ -51,6 +51,10 @@ enum NamedScenario {
           .at(3, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))),
   NODE_PATCHES_KEEP_FAILING(
       nodes(2).faultsEndAt(900).from(2, new Fault.Conflicts("Node", "n0", 1))),
+  LABELS_REMOVED_BEFORE_AN_EDIT(
+      nodes(2)
+          .at(40, new UserAction.RemoveLabels())
+          .at(45, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
   LATE_NODE_WATCH(
       nodes(2).interrupt("service").from(0, new Fault.LateWatches("Node", ofSeconds(6)))),
   WRITES_STORED_BUT_UNANSWERED(
