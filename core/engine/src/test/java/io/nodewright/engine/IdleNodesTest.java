@@ -8,6 +8,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.drain.PodBuilder;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -15,6 +16,7 @@ import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
@@ -100,7 +102,11 @@ class IdleNodesTest {
     Fixtures.PackageBuilder app = aPackage("a", "1.0.0");
     fleet.nodeWright(aNodeWright("nw").with(app.config("k", "1"))).runToCompletion();
     fleet.edit("nw", aNodeWright("nw").with(app.config("k", "2")));
-    fleet.killAfter(0).reconcile("nw");
+    long revisionWrites =
+        fleet.killAfter(0).reconcile("nw").own().stream()
+            .takeWhile(action -> !(action instanceof Action.WriteStatus))
+            .count();
+    fleet.killAfter((int) revisionWrites).reconcile("nw");
 
     Decision later = fleet.wait(ofMinutes(10)).killAfter(0).reconcile("nw");
 
@@ -127,6 +133,33 @@ class IdleNodesTest {
     fleet.nodeWright(version("1.0.0")).settle().complete("n1", "a").busy("n1", "nw").settle();
 
     assertEquals(Reason.OVERDUE, published(fleet.wait(ofMinutes(10)).settle()).reason());
+  }
+
+  @Test
+  void aFinalizerThatCannotBeAddedIsReportedAndStillRetried() {
+    fleet.nodeWright(version("1.0.0")).killAfter(0).reconcile("nw");
+
+    fleet.wait(ofMinutes(10)).killAfter(1).reconcile("nw");
+
+    assertEquals(
+        PREFIX + "the operator cannot add its finalizer to the NodeWright",
+        published(fleet).message());
+    assertEquals(Optional.of("Overdue"), stalled());
+    assertEquals(Status.COMPLETE, fleet.killAfter(-1).runToCompletion().published("nw").status());
+    assertEquals(Optional.empty(), stalled());
+  }
+
+  @Test
+  void aLostStatusGetsItsOverdueWaitBack() {
+    fleet.nodeWright(version("1.0.0").pauseAt("1")).settle().complete("n1", "a").busy("n1", "nw");
+    Verdict before = published(fleet.settle().wait(ofMinutes(10)).settle());
+
+    fleet.loseStatus("nw").reconcile("nw");
+    fleet.idle().killAfter(0).reconcile("nw");
+
+    assertEquals(
+        List.of(before.since()),
+        HeldNodes.of(fleet.last().status()).waits().stream().map(Verdict::since).toList());
   }
 
   @Test

@@ -37,8 +37,10 @@ public final class KubectlSuggestion {
       case LEFTOVER_POD -> "kubectl get pods -A --field-selector spec.nodeName=" + node;
       case POD_PENDING -> "kubectl describe jobs,pods -A -l " + Keys.NAME + "=" + nodeWright;
       case PREFLIGHT, INSPECTING, OVERDUE ->
-          "kubectl get jobs,pods -A -L %s -l %s=%s"
-              .formatted(Keys.STAGE, Keys.NODE, Names.labelValue(node));
+          node.isEmpty()
+              ? resource
+              : "kubectl get jobs,pods -A -L %s -l %s=%s"
+                  .formatted(Keys.STAGE, Keys.NODE, Names.labelValue(node));
       case DRAIN_BLOCKED -> "kubectl get poddisruptionbudgets -A";
       case RECORD_TOO_LARGE, STATE_UNREADABLE, REBOOTED ->
           node.isEmpty() ? resource : "kubectl get node " + node + " -o yaml";

@@ -2,6 +2,7 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.Verdict.Severity;
@@ -34,6 +35,15 @@ final class WaitReview {
   WaitReview(ClusterModel cluster) {
     this.cluster = cluster;
     this.windows = new ClosedWindowWaitLog(cluster);
+    // The forecast assumes that every request succeeds, so only the stored status has this wait.
+    cluster
+        .nodeWrights()
+        .all()
+        .forEach(
+            (name, view) ->
+                HeldNodes.of(view.status())
+                    .find(Reason.OVERDUE)
+                    .ifPresent(wait -> blockers.add(name, wait)));
   }
 
   WaitReasonLog blockers() {

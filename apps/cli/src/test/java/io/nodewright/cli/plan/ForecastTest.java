@@ -123,6 +123,25 @@ class ForecastTest {
             .toList());
   }
 
+  @Test
+  void anOverdueWaitIsABlocker() {
+    ClusterModel cluster = cluster("");
+    String stored =
+        """
+        metadata: {name: first}
+        spec: {packages: {base: {version: 1.0.0, image: base}}}
+        status:
+          waits: [{reason: Overdue, node: n0, since: "2029-12-31T00:00:00Z", message: a Job stays}]
+        """;
+    cluster.nodeWrights().add(NodeWrightViews.of(parse(stored, NodeWright.class)));
+
+    Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
+
+    assertEquals(
+        List.of("a Job stays"),
+        result.blockers().of("first").stream().map(Plan.WaitCause::message).toList());
+  }
+
   private static List<Object> outcome(Forecast.Result result) {
     List<Object> outcome = new ArrayList<>(List.of(result.maxNodesDown()));
     for (RolloutLog log : result.rollouts()) {

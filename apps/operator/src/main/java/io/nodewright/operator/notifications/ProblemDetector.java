@@ -134,12 +134,12 @@ final class ProblemDetector {
   private Content stall(WaitSummary summary) {
     Verdict wait = summary.first();
     String cause =
-        "%s on %s%s%s: %s"
+        "%s%s%s%s: %s"
             .formatted(
                 wait.reason().word(),
-                wait.node(),
+                wait.node().isEmpty() ? "" : " on " + wait.node(),
                 wait.packageName().isEmpty() ? "" : " (package " + wait.packageName() + ")",
-                summary.nodeCount() > 1
+                summary.nodeCount() > 1 && !wait.node().isEmpty()
                     ? " and " + (summary.nodeCount() - 1) + " other node(s)"
                     : "",
                 wait.message());

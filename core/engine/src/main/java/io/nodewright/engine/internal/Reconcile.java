@@ -40,10 +40,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// One reconcile of one NodeWright. It derives each node's state from the snapshot, assigns nodes
 /// to batches, plans each node's actions, and builds the status.
@@ -101,6 +103,7 @@ public final class Reconcile {
     }
 
     if (cordonMayBeInFlight()) {
+      idle.keepTimers();
       return result(view.status(), NodePlans.NONE, true);
     }
     Checks checks = factory.of(scope);
@@ -166,7 +169,10 @@ public final class Reconcile {
     return new StatusActions(scope, own).publishDeletion(verdicts.build());
   }
 
-  private Result result(PublishedStatus status, NodePlans plans, boolean poll) {
+  private Result result(PublishedStatus derived, NodePlans plans, boolean poll) {
+    Optional<Verdict> overdue = idle.observeOwn(own);
+    PublishedStatus status =
+        overdue.map(new StatusActions(scope, own)::publishOverdue).orElse(derived);
     nodeActions.sort(
         Comparator.comparing((NodeActions each) -> !each.inProgress())
             .thenComparing(NodeActions::node));
@@ -191,7 +197,7 @@ public final class Reconcile {
     return new Result(
         nodeActions,
         confirmMissingNodes(own),
-        verdicts.build(),
+        overdue.map(this::withVerdict).orElseGet(verdicts::build),
         status,
         validity.requeueAt(now),
         podsWanted,
@@ -203,6 +209,10 @@ public final class Reconcile {
         poll || startLimit.reached()
             ? new DecisionValidity(context.snapshot(), now, now)
             : validity);
+  }
+
+  private List<Verdict> withVerdict(Verdict added) {
+    return Stream.concat(verdicts.build().stream(), Stream.of(added)).toList();
   }
 
   /// If the status lists nodes that the cache lacks, prepends an action that confirms their

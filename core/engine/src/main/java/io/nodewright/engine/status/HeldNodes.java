@@ -84,7 +84,11 @@ public record HeldNodes(List<Verdict> waits) {
     List<String> lines = new ArrayList<>();
     for (WaitSummary wait : waits) {
       int others = wait.nodeCount() - 1;
-      lines.add(line(wait.first()) + (others > 0 ? " Also on " + others + " other node(s)." : ""));
+      lines.add(
+          line(wait.first())
+              + (others > 0 && !wait.first().node().isEmpty()
+                  ? " Also on " + others + " other node(s)."
+                  : ""));
     }
     String message = String.join("\n", lines);
     if (!waits.isEmpty()) {

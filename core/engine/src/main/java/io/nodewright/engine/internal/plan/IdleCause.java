@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.plan;
 
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.lifecycle.Attempt;
@@ -38,6 +39,23 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
 
   private static final String CHECK_LOG = "check the operator's log for failed API requests";
   private static final String CHECK_JOB = "check the finalizers of the Job and of its pods";
+
+  /// The wait for a write that precedes the status write, so that its failure hides the status too.
+  static Optional<Verdict> ofWriteBeforeStatus(Action action) {
+    String what =
+        switch (action) {
+          case Action.AddFinalizer _ -> "add its finalizer to the NodeWright";
+          case Action.RemoveFinalizer _ -> "remove its finalizer from the NodeWright";
+          case Action.StampVersion _, Action.RecordStops _, Action.RecordRollback _ ->
+              "annotate the NodeWright";
+          case Action.CreateRevision _, Action.UpdateRevision _, Action.DeleteRevision _ ->
+              "write a ControllerRevision";
+          default -> "";
+        };
+    return what.isEmpty()
+        ? Optional.empty()
+        : Optional.of(overdue("", "", "the operator cannot " + what, CHECK_LOG));
+  }
 
   /// Whether there is something to explain.
   boolean applies() {
@@ -130,8 +148,12 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
   }
 
   private Verdict overdue(String packageName, String cause, String remedy) {
+    return overdue(node.name(), packageName, cause, remedy);
+  }
+
+  private static Verdict overdue(String node, String packageName, String cause, String remedy) {
     return new Verdict(
-        node.name(),
+        node,
         packageName,
         Reason.OVERDUE,
         "no progress for over ten minutes: " + cause,

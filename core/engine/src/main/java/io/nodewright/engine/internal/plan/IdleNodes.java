@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.plan;
 
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -72,6 +73,20 @@ public final class IdleNodes {
     return observe(new IdleCause(node, waits, true));
   }
 
+  /// Times the write that the NodeWright's status has to follow, if `own` begins with one. Returns
+  /// a wait for all nodes if it is overdue.
+  public Optional<Verdict> observeOwn(List<Action> own) {
+    return own.stream()
+        .findFirst()
+        .flatMap(IdleCause::ofWriteBeforeStatus)
+        .flatMap(cause -> time(cause, context.view().resourceVersion(), false));
+  }
+
+  /// Keeps the earlier timers, for a reconcile that plans no node.
+  public void keepTimers() {
+    timers.putAll(context.emittedBefore().subMap(KEY, KEY + Character.MAX_VALUE));
+  }
+
   /// The waits that have lasted ten minutes, overdue or routine, by node name.
   public List<Verdict> lasting() {
     return lasting;
@@ -102,11 +117,14 @@ public final class IdleNodes {
   }
 
   private Optional<Verdict> observe(IdleCause idle) {
-    if (!idle.applies()) {
-      return Optional.empty();
-    }
-    Verdict cause = idle.cause();
-    Timer timer = timer(idle, cause);
+    // A busy node's wait reasons may be unknown, which is no sign of progress.
+    return idle.applies()
+        ? time(idle.cause(), idle.progress(), idle.node().busy() && idle.waits().isEmpty())
+        : Optional.empty();
+  }
+
+  private Optional<Verdict> time(Verdict cause, String state, boolean reasonUnknown) {
+    Timer timer = timer(cause, state, reasonUnknown);
     timers.put(KEY + cause.node(), timer.text());
     Instant due = timer.since().plus(LIMIT);
     if (context.now().isBefore(due)) {
@@ -125,17 +143,14 @@ public final class IdleNodes {
     return wait.reason() == Reason.OVERDUE ? Optional.of(wait) : Optional.empty();
   }
 
-  private Timer timer(IdleCause idle, Verdict cause) {
-    NodeContext node = idle.node();
-    String state = idle.progress();
+  private Timer timer(Verdict cause, String state, boolean reasonUnknown) {
     String reason = cause.reason().word();
-    String carried = context.emittedBefore().get(KEY + node.name());
+    String carried = context.emittedBefore().get(KEY + cause.node());
     if (carried == null) {
       return new Timer(publishedSince(cause), state, reason);
     }
     Timer before = Timer.parse(carried);
-    // A busy node's wait reasons may be unknown, which is no sign of progress.
-    boolean sameWait = before.reason().equals(reason) || (node.busy() && idle.waits().isEmpty());
+    boolean sameWait = reasonUnknown || before.reason().equals(reason);
     return sameWait && before.state().equals(state)
         ? before
         : new Timer(context.now(), state, reason);

@@ -113,11 +113,7 @@ public final class StatusActions {
     PublishedStatus before = context.view().status();
     Conditions conditions =
         new Conditions(before.conditions(), context.view().generation(), context.now());
-    before.conditions().stream()
-        .map(Condition::type)
-        .distinct()
-        .filter(type -> !type.equals("DeletionBlocked") && !type.equals(HeldNodes.CONDITION))
-        .forEach(conditions::keep);
+    keepAllBut(conditions, "DeletionBlocked");
     verdicts.stream()
         .filter(wait -> wait.reason().severity() == Severity.BLOCKED)
         .findFirst()
@@ -137,6 +133,40 @@ public final class StatusActions {
       warn(change);
     }
     return status;
+  }
+
+  /// Reports a write that keeps the status from being written, in place of all other actions. The
+  /// rest of the status stays as it is. Does nothing once that is stored, so the write is retried.
+  public PublishedStatus publishOverdue(Verdict overdue) {
+    PublishedStatus before = context.view().status();
+    List<WaitSummary> waits = List.of(new WaitSummary(overdue, Math.max(1, scope.nodes().size())));
+    Conditions conditions =
+        new Conditions(before.conditions(), context.view().generation(), context.now());
+    keepAllBut(conditions, "Stalled");
+    conditions.set(
+        "Stalled", true, overdue.reason().word(), HeldNodes.setCondition(conditions, waits));
+    PublishedStatus status =
+        before.toBuilder().present(true).conditions(conditions.all()).waits(waits).build();
+    boolean stored =
+        HeldNodes.of(before).waits().stream()
+            .anyMatch(wait -> wait.message().equals(overdue.message()));
+    // A lost status must be rebuilt from the nodes in full, or their batch would be forgotten.
+    if (stored || (!before.present() && context.view().finalizer())) {
+      return before;
+    }
+    own.clear();
+    own.add(new Action.WriteStatus(context.view(), status, true));
+    warn(new StatusChange(before, status));
+    return status;
+  }
+
+  /// Keeps the stored conditions, except this one and `NodesHeld`.
+  private void keepAllBut(Conditions conditions, String replaced) {
+    context.view().status().conditions().stream()
+        .map(Condition::type)
+        .distinct()
+        .filter(type -> !type.equals(replaced) && !type.equals(HeldNodes.CONDITION))
+        .forEach(conditions::keep);
   }
 
   private void warn(StatusChange change) {
