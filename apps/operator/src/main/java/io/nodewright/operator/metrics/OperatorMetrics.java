@@ -84,7 +84,7 @@ public final class OperatorMetrics {
   public void watchCacheCorrections(Supplier<? extends Map<String, Long>> corrections) {
     registry.register(
         CounterWithCallback.builder()
-            .name("nodewright_cache_corrections_total")
+            .name("operator_cache_corrections_total")
             .help("Cache entries that a live read corrected because their watch did not.")
             .labelNames("kind")
             .callback(

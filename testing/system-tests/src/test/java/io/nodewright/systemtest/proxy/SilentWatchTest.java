@@ -61,7 +61,7 @@ class SilentWatchTest {
   }
 
   private static boolean counted(String line) {
-    String series = "nodewright_cache_corrections_total{kind=\"Job\"} ";
+    String series = "operator_cache_corrections_total{kind=\"Job\"} ";
     return line.startsWith(series) && Double.parseDouble(line.substring(series.length())) > 0;
   }
 }

@@ -135,7 +135,7 @@ class ResilienceTest {
       try (OperatorProcess standby = start("standby", "")) {
         VirtualMachine debugger = attach(debugAddress);
         debugger.allThreads().stream()
-            .filter(thread -> thread.name().equals("pass"))
+            .filter(thread -> thread.name().equals("reconcile"))
             .findFirst()
             .orElseThrow()
             .suspend();
