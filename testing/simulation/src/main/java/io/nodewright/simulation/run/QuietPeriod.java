@@ -42,7 +42,6 @@ final class QuietPeriod {
   private final ClusterState state;
   private final WriteFaultPlan plan;
   private final long writesBefore;
-  private final long eventsBefore;
   private final List<Duration> intervals = new ArrayList<>();
   private final Map<String, Integer> rechecks = new TreeMap<>();
 
@@ -50,6 +49,7 @@ final class QuietPeriod {
   private final Set<String> jobs = new HashSet<>();
 
   private String unexpected = "";
+  private long eventsBefore;
 
   /// Starts the period now.
   QuietPeriod(ApiServer server, ClusterState state, WriteFaultPlan plan) {
@@ -57,7 +57,6 @@ final class QuietPeriod {
     this.plan = plan;
     this.state = state;
     this.writesBefore = plan.writes();
-    this.eventsBefore = events();
     state.nodeWrights().values().stream()
         .flatMap(view -> view.spec().packages().values().stream())
         .map(spec -> spec.inspection().recheckEvery())
@@ -88,6 +87,10 @@ final class QuietPeriod {
   /// Allows for one recheck that has made its first write, but has no Job yet when the period ends.
   private int starting() {
     return intervals.isEmpty() ? 0 : 1;
+  }
+
+  void countEventsFromNow() {
+    eventsBefore = events();
   }
 
   long newEvents() {

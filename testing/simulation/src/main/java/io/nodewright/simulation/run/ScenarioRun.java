@@ -49,6 +49,9 @@ public final class ScenarioRun {
   /// The time allowed for final writes after the cluster has converged.
   private static final Duration STRAGGLERS = Duration.ofSeconds(15);
 
+  /// The further time for events: a flood of them is summarized 30 s after it began.
+  private static final Duration EVENT_SUMMARIES = Duration.ofSeconds(16);
+
   private final Scenario scenario;
   private final SimulatedSystem system;
   private final WriteFaultPlan plan;
@@ -228,6 +231,7 @@ public final class ScenarioRun {
     findings.checked("V-quiet");
     var quiet = new QuietPeriod(system.cluster().server(), invariants.state(), plan);
     Instant nextPoll = system.queue().now();
+    system.queue().after(EVENT_SUMMARIES, "events must have ended", quiet::countEventsFromNow);
     Instant end = nextPoll.plus(quiet.length());
     while (nextPoll.isBefore(end) && quiet.violation().isEmpty()) {
       nextPoll = nextPoll.plus(POLL_INTERVAL);
