@@ -65,11 +65,17 @@ final class IdleWatchListener implements WebSocket.Listener {
   }
 
   private void closeWhenIdle(WebSocket socket) {
+    long interval = Math.min(PROBE_AFTER.toNanos(), timeout.toNanos());
+    long probedSilence = lastMessageNanos - 1; // none yet
     try {
-      probe(socket);
-      while (!closed.await(remainingNanos(), TimeUnit.NANOSECONDS)) {
-        if (remainingNanos() <= 0) {
+      while (!closed.await(interval, TimeUnit.NANOSECONDS)) {
+        long silentSince = lastMessageNanos;
+        long silence = System.nanoTime() - silentSince;
+        if (silence >= timeout.toNanos()) {
           onClose(socket, NORMAL_CLOSURE, "idle");
+        } else if (silence >= interval && silentSince != probedSilence) {
+          probedSilence = silentSince;
+          probe(socket);
         }
       }
     } catch (InterruptedException e) {
@@ -77,16 +83,11 @@ final class IdleWatchListener implements WebSocket.Listener {
     }
   }
 
-  /// The JDK does not report a connection that is cut just after its handshake, until something is
-  /// written to it. The API server ignores the message.
-  private void probe(WebSocket socket) throws InterruptedException {
-    long delay = Math.min(PROBE_AFTER.toNanos(), timeout.toNanos());
-    if (!closed.await(delay, TimeUnit.NANOSECONDS) && !socket.send(ByteBuffer.allocate(0))) {
+  /// The JDK can lose an end of stream that closely follows the handshake or a message, and then
+  /// reports nothing until the next write. The API server ignores the empty message.
+  private void probe(WebSocket socket) {
+    if (!socket.send(ByteBuffer.allocate(0))) {
       onClose(socket, NORMAL_CLOSURE, "cut");
     }
-  }
-
-  private long remainingNanos() {
-    return lastMessageNanos + timeout.toNanos() - System.nanoTime();
   }
 }

@@ -7,21 +7,23 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class IdleWatchListenerTest {
 
   /// Delivers nothing, not even the end of its connection.
-  private record SilentSocket(boolean writable) implements WebSocket {
+  private record SilentSocket(BooleanSupplier write) implements WebSocket {
     @Override
     public boolean send(ByteBuffer buffer) {
-      return writable;
+      return write.getAsBoolean();
     }
 
     @Override
     public boolean sendClose(int code, String reason) {
-      return writable;
+      return true;
     }
 
     @Override
@@ -33,21 +35,34 @@ class IdleWatchListenerTest {
     public void request() {}
   }
 
+  private final CompletableFuture<String> closed = new CompletableFuture<>();
+  private final WebSocket.Listener watch =
+      new WebSocket.Listener() {
+        @Override
+        public void onClose(WebSocket socket, int code, String reason) {
+          closed.complete(reason);
+        }
+      };
+
   @ParameterizedTest
   @CsvSource({"false, PT1H, cut", "true, PT0.05S, idle"})
   void aSilentWatchIsReportedAsClosed(boolean writable, Duration timeout, String expected)
       throws Exception {
-    CompletableFuture<String> closed = new CompletableFuture<>();
-    WebSocket.Listener watch =
-        new WebSocket.Listener() {
-          @Override
-          public void onClose(WebSocket socket, int code, String reason) {
-            closed.complete(reason);
-          }
-        };
-
-    new IdleWatchListener(watch, timeout).onOpen(new SilentSocket(writable));
+    new IdleWatchListener(watch, timeout).onOpen(new SilentSocket(() -> writable));
 
     assertEquals(expected, closed.get(1, TimeUnit.MINUTES));
+  }
+
+  @Test
+  void aWatchThatIsCutAfterAMessageIsReportedAsClosed() throws Exception {
+    CompletableFuture<Boolean> firstWrite = new CompletableFuture<>();
+    WebSocket socket = new SilentSocket(() -> firstWrite.complete(true));
+    IdleWatchListener listener = new IdleWatchListener(watch, Duration.ofHours(1));
+    listener.onOpen(socket);
+    firstWrite.get(1, TimeUnit.MINUTES);
+
+    listener.onMessage(socket, "{}");
+
+    assertEquals("cut", closed.get(1, TimeUnit.MINUTES));
   }
 }
