@@ -2,6 +2,8 @@ package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.operator.leadership.FencedClient;
@@ -35,6 +37,13 @@ public record MigrationContext(
   /// Reads an API path; empty if it is not found.
   Optional<JsonNode> read(String path) {
     return Optional.ofNullable(client.raw(path)).map(JsonMapper.shared()::readTree);
+  }
+
+  /// Merge-patches a NodeWright or its status, and caches the response.
+  NodeWright patchNodeWright(String path, String patch) {
+    return caches
+        .nodeWrights()
+        .write(() -> writes.patch(path, PatchType.JSON_MERGE, patch, NodeWright.class));
   }
 
   /// The API server's message, without the client library's description of the request.

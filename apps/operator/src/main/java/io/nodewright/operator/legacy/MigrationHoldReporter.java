@@ -1,6 +1,5 @@
 package io.nodewright.operator.legacy;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.api.v1alpha1.NodeWright;
@@ -39,18 +38,7 @@ final class MigrationHoldReporter {
     try {
       NodeWright stored = context.client().resources(NodeWright.class).withName(name).require();
       String path = "%s/%s/status".formatted(LegacyKind.SKYHOOK.targetPath(), name);
-      context
-          .caches()
-          .nodeWrights()
-          .write(
-              () ->
-                  context
-                      .writes()
-                      .patch(
-                          path,
-                          PatchType.JSON_MERGE,
-                          hold.statusPatch(stored, Instant.now()),
-                          NodeWright.class));
+      context.patchNodeWright(path, hold.statusPatch(stored, Instant.now()));
       context.reconcileAll().run(); // in case the hold ended during the write
     } catch (RuntimeException e) {
       LOG.atDebug()

@@ -18,7 +18,6 @@ import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyNodeState;
 import io.nodewright.api.node.CordonClaims;
-import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -81,20 +80,7 @@ final class SkyhookStateMigrator {
         .flatMap(
             skyhook ->
                 context.read(path).flatMap(target -> Conversion.configUpdates(skyhook, target)))
-        .ifPresent(
-            patch ->
-                context
-                    .caches()
-                    .nodeWrights()
-                    .write(
-                        () ->
-                            context
-                                .writes()
-                                .patch(
-                                    path + "/status",
-                                    PatchType.JSON_MERGE,
-                                    patch,
-                                    NodeWright.class)));
+        .ifPresent(patch -> context.patchNodeWright(path + "/status", patch));
   }
 
   synchronized void prune(String name) {

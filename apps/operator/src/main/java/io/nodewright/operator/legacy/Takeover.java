@@ -1,7 +1,6 @@
 package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.nodewright.api.Keys;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
@@ -230,18 +229,7 @@ final class Takeover implements Runnable {
     String patch =
         Patches.merge(
             uid, Map.of("annotations", Map.of(annotation, Times.text(Instant.now()))), Map.of());
-    return context
-        .caches()
-        .nodeWrights()
-        .write(
-            () ->
-                context
-                    .writes()
-                    .patch(
-                        LegacyKind.SKYHOOK.targetPath() + "/" + name,
-                        PatchType.JSON_MERGE,
-                        patch,
-                        NodeWright.class));
+    return context.patchNodeWright(LegacyKind.SKYHOOK.targetPath() + "/" + name, patch);
   }
 
   private Optional<NodeWrightView> cached() {

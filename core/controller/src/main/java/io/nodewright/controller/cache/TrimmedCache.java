@@ -215,8 +215,8 @@ public final class TrimmedCache<T extends HasMetadata, V> implements ItemStore<T
   }
 
   @Override
-  public int size() {
-    return watchedEntries().size();
+  public synchronized int size() {
+    return (int) contents.entries().values().stream().filter(CacheEntry::watched).count();
   }
 
   @Override
