@@ -48,12 +48,12 @@ public final class OperatorMain {
     try {
       process.start();
       log.atInfo().addKeyValue("ms", millisSinceStart()).log("ready");
+      process.awaitEtcdRestore();
     } catch (IOException e) {
       log.atError().setCause(e).log("failed to start the operator");
-      exitCode.set(FAILED);
-      System.exit(FAILED);
     }
-    Thread.currentThread().join(); // blocks until the process is terminated
+    exitCode.set(FAILED);
+    System.exit(FAILED);
   }
 
   private static long millisSinceStart() {

@@ -69,6 +69,7 @@ final class OperatorProcess {
   private final Controller controller;
   private final Migration migration;
   private final LeaderElection election;
+  private final EtcdRestoreDetector restore = new EtcdRestoreDetector();
   private volatile @Nullable Webhooks webhooks;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean stopping = new AtomicBoolean();
@@ -133,6 +134,9 @@ final class OperatorProcess {
     CompletableFuture<Void> listed = controller.startWatches();
     serveMetrics(); // before the election, so a replica whose port is taken never leads
     election.start();
+    if (!settings.leaderElection()) {
+      scheduler.spawn(() -> restore.poll(probeClient, settings.namespace(), scheduler));
+    }
     migration.start();
     listed.join();
     started.set(true);
@@ -141,6 +145,12 @@ final class OperatorProcess {
     HeapTrimmer.start(scheduler);
     RuntimeVersionLogger.log();
     Thread.ofVirtual().start(() -> ClusterVersion.check(client));
+  }
+
+  /// Blocks until etcd has been restored to an earlier revision. The process must then exit.
+  void awaitEtcdRestore() throws InterruptedException {
+    restore.await();
+    fence.close();
   }
 
   /// Shuts down in order: stops reconciling, waits for requests in flight, and releases the lease.
@@ -215,8 +225,9 @@ final class OperatorProcess {
             settings.namespace(),
             instance + "_" + UUID.randomUUID(),
             fence,
-            controller::healthy,
-            this::startedLeading)
+            () -> !restore.detected() && controller.healthy(),
+            this::startedLeading,
+            restore::observe)
         : LeaderElection.disabled(this::startedLeading);
   }
 

@@ -89,7 +89,7 @@ final class FencedLease implements Lock {
 
   private void requireHealthy() {
     if (!healthy.getAsBoolean()) {
-      throw new KubernetesClientException("not claiming the lease: the reconcile loop is stalled");
+      throw new KubernetesClientException("not claiming the lease: this replica is unhealthy");
     }
   }
 

@@ -1,11 +1,13 @@
 package io.nodewright.operator.leadership;
 
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElector;
+import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.nodewright.controller.port.WriteFence;
 import io.nodewright.operator.connection.Connection;
@@ -16,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,18 +56,26 @@ public final class Leadership implements LeaderElection {
   /// @param fence opened by each renewal; must be created with [#RENEW_DEADLINE]
   /// @param healthy the lease is neither acquired nor renewed while this is false
   /// @param onLeading called each time the fence goes from closed to open
+  /// @param onRead receives the lease's resourceVersion after each read, before any write
   public Leadership(
       KubernetesClient client,
       String namespace,
       String identity,
       WriteFence fence,
       BooleanSupplier healthy,
-      Runnable onLeading) {
+      Runnable onLeading,
+      Consumer<String> onRead) {
     this.client = Connection.withTimeout(client, REQUEST_TIMEOUT);
     this.fence = fence;
     this.lease =
         new FencedLease(
-            new LeaseLock(namespace, LEASE, identity),
+            new LeaseLock(namespace, LEASE, identity) {
+              @Override
+              protected LeaderElectionRecord toRecord(Lease read) {
+                onRead.accept(read.getMetadata().getResourceVersion());
+                return super.toRecord(read);
+              }
+            },
             fence,
             System::nanoTime,
             healthy,

@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /// The etcd, API server, controller manager and optional scheduler of one sandbox.
@@ -109,6 +110,15 @@ public final class ControlPlane implements AutoCloseable {
   /// Restarts a stopped API server and waits until it is ready.
   public void startApiServer() throws IOException {
     startAndAwait(API_SERVER);
+  }
+
+  /// Stops all components, passes etcd's data directory to `maintenance`, and starts them again.
+  public void whileStopped(Consumer<Path> maintenance) throws IOException {
+    close();
+    maintenance.accept(folder.resolve(ETCD));
+    for (String name : components.keySet()) {
+      startAndAwait(name);
+    }
   }
 
   /// The PID of each component, in start order; 0 for one that is not running.
