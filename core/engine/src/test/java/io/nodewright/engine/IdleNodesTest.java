@@ -23,6 +23,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that has work, runs no pod and makes no progress for ten minutes has a published wait.
 class IdleNodesTest {
@@ -205,5 +207,24 @@ class IdleNodesTest {
 
   private Optional<String> stalled() {
     return fleet.condition("nw", "Stalled").map(Condition::reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteThatNeverSticksIsReportedAlthoughTheNodeWrightChanges(boolean statusLost) {
+    fleet.nodeWright(version("1.0.0")).runToCompletion();
+    if (statusLost) {
+      fleet.loseStatus("nw");
+    }
+    for (int minute = 0; minute <= 10; minute++) {
+      fleet.revisions().clear();
+      fleet.annotate("nw", same -> same).killAfter(1).reconcile("nw");
+      fleet.wait(ofMinutes(1));
+    }
+
+    assertEquals(
+        PREFIX + "the operator cannot write a ControllerRevision", published(fleet).message());
+    assertEquals(Status.COMPLETE, fleet.killAfter(-1).settle().published("nw").status());
+    assertEquals(Optional.empty(), stalled());
   }
 }

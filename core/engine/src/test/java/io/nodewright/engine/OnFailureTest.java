@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OnFailureTest extends RevisionFixture {
   private static Fixtures.NodeWrightBuilder rollingBack(Fixtures.PackageBuilder app) {
@@ -232,16 +233,19 @@ class OnFailureTest extends RevisionFixture {
   }
 
   /// Installs 1.0.0 under a DeploymentPolicy, and edits it to 2.0.0.
-  private void upgradeUnderPolicy(int failureThreshold, int safetyLimit) {
+  private static PolicyView policy(int failureThreshold, int safetyLimit) {
     Strategy strategy =
         new Strategy.Fixed(1, new Strategy.Thresholds(100, failureThreshold, safetyLimit));
-    fleet.policy(
-        new PolicyView(
-            "policy",
-            new CompartmentSpec(
-                CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), strategy),
-            List.of(),
-            false));
+    return new PolicyView(
+        "policy",
+        new CompartmentSpec(
+            CompartmentSpec.DEFAULT, LabelSelector.EVERYTHING, new Budget.Count(1), strategy),
+        List.of(),
+        false);
+  }
+
+  private void upgradeUnderPolicy(int failureThreshold, int safetyLimit) {
+    fleet.policy(policy(failureThreshold, safetyLimit));
     Function<String, Fixtures.NodeWrightBuilder> governed =
         version -> rollingBack(app(version)).budget(new Budget.Unset()).policy("policy");
     install(governed.apply("1.0.0"));
@@ -283,5 +287,42 @@ class OnFailureTest extends RevisionFixture {
     assertEquals("", message("RolledBack"));
     edit(rollingBack(app("2.0.0")));
     assertFalse(message("RolledBack").isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStoppedRollbackStaysStoppedWhenTheStatusIsLost(boolean failedNodeIsDeleted) {
+    upgradeUnderPolicy(1, 100);
+    fleet.runNodeToCompletion("n1").runNodeToCompletion("n2");
+    String failsAgain = fail("n3").nodesWithRunningJobs().getFirst();
+    fail(failsAgain);
+    assertEquals(
+        "FailureThreshold", fleet.condition("nw", "RolloutStopped").orElseThrow().reason());
+    if (failedNodeIsDeleted) {
+      fleet.deleteNode(failsAgain).settle();
+    }
+
+    fleet.loseStatus("nw").settle();
+
+    assertEquals(
+        "FailureThreshold", fleet.condition("nw", "RolloutStopped").orElseThrow().reason());
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6})
+  void anUndoLiftsTheStopAlthoughTheStatusIsLost(int writesBefore) {
+    fleet.policy(policy(1, 100));
+    Function<String, Fixtures.NodeWrightBuilder> governed =
+        version -> Fixtures.aNodeWright("nw").with(app(version)).policy("policy");
+    install(governed.apply("1.0.0"));
+    edit(governed.apply("2.0.0")).runNodeToCompletion("n1");
+    fail("n2");
+    requestUndo(governed.apply("1.0.0")).killAfter(writesBefore).reconcile("nw");
+
+    fleet.killAfter(-1).loseStatus("nw").runToCompletion();
+
+    assertEquals("", message("RolloutStopped"));
+    assertEquals("4/4", fleet.published("nw").completeNodes());
   }
 }

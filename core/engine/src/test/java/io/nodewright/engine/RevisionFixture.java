@@ -42,12 +42,16 @@ abstract class RevisionFixture {
   /// Rolls back to `spec` as `kubectl nodewright rollout undo` does, and clears the actions
   /// recorded so far.
   TestFleet undo(Fixtures.NodeWrightBuilder spec) {
+    return requestUndo(spec).settle();
+  }
+
+  /// Like [#undo], before the operator has seen it.
+  TestFleet requestUndo(Fixtures.NodeWrightBuilder spec) {
     String id = RevisionId.of(spec.build().spec().packages());
     fleet.allActions().clear();
     return fleet
         .edit("nw", spec)
-        .annotate("nw", old -> new RevisionAnnotations(id, old.approved(), old.automatic()))
-        .settle();
+        .annotate("nw", old -> new RevisionAnnotations(id, old.approved(), old.automatic()));
   }
 
   TestFleet approve() {

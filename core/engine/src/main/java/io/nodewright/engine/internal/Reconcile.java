@@ -137,7 +137,7 @@ public final class Reconcile {
   /// would not count against the budget. With `pauseAt`, any write in flight counts, because it may
   /// start work on a node that the step must count.
   private boolean cordonMayBeInFlight() {
-    return !context.view().status().present()
+    return !context.view().status().namesRevision()
         && scope.nodes().values().stream()
             .anyMatch(
                 node ->

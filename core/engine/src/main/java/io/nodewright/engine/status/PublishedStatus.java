@@ -188,4 +188,9 @@ public record PublishedStatus(
   public PublishedStatusBuilder toBuilder() {
     return PublishedStatusBuilder.builder(this);
   }
+
+  /// False if the status was lost, even if it has since been used to report a hold or a stall.
+  public boolean namesRevision() {
+    return !rollout.revisionId().isEmpty();
+  }
 }

@@ -21,6 +21,19 @@ record PackageVersions(SortedMap<String, String> byPackage) {
     return new PackageVersions(versions);
   }
 
+  /// The versions in effect, which differ from the spec's after an automatic rollback.
+  static PackageVersions inEffect(CheckContext context, NodeWright nodeWright) {
+    SortedMap<String, String> versions = new TreeMap<>();
+    context
+        .state()
+        .views()
+        .nodeWright(nodeWright)
+        .spec()
+        .packages()
+        .forEach((name, spec) -> versions.put(name, spec.ref().version()));
+    return new PackageVersions(versions);
+  }
+
   /// Whether any of these packages has a different version in the later snapshot.
   boolean changedIn(PackageVersions later) {
     return byPackage.entrySet().stream()

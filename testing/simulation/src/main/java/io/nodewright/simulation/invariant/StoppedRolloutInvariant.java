@@ -57,7 +57,8 @@ final class StoppedRolloutInvariant implements Invariant {
       stops.putIfAbsent(
           uid + " " + compartment,
           new SpecAtStop(
-              PackageVersions.of(after), NullDefaults.text(after.getSpec().deploymentPolicy())));
+              PackageVersions.inEffect(context, after),
+              NullDefaults.text(after.getSpec().deploymentPolicy())));
     }
   }
 
@@ -169,7 +170,8 @@ final class StoppedRolloutInvariant implements Invariant {
       return true;
     }
     boolean over = "complete".equals(Objects.requireNonNull(after.getStatus()).status());
-    return resets(context, after) && (over || stop.versions.changedIn(PackageVersions.of(after)));
+    return resets(context, after)
+        && (over || stop.versions.changedIn(PackageVersions.inEffect(context, after)));
   }
 
   private static boolean resets(CheckContext context, NodeWright of) {

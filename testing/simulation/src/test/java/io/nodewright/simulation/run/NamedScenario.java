@@ -233,6 +233,7 @@ enum NamedScenario {
   UNHEALTHY_CONFIG_IS_UNDONE(RollbackScenarios.configFailsAHealthCheck("Stop")),
   UNHEALTHY_CONFIG_IS_ROLLED_BACK(RollbackScenarios.configFailsAHealthCheck("Rollback")),
   INTERMEDIATE_VERSION_IS_UNDONE(RollbackScenarios.canaryBootedAnIntermediateVersion()),
+  STATUS_LOST_DURING_A_STOPPED_ROLLBACK(RollbackScenarios.statusLostDuringAStoppedRollback()),
   STATUS_LOST_AROUND_AN_APPROVAL(RollbackScenarios.statusLostAroundAnApproval());
 
   @SuppressWarnings("ImmutableEnumChecker") // only read after construction

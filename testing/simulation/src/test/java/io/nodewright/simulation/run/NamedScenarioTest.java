@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.job.JobViews;
+import io.nodewright.api.resource.NodeWrightViews;
+import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.scenario.Scenario;
@@ -49,6 +51,25 @@ class NamedScenarioTest {
           }
         });
     assertEquals(List.of("n0", "n1", "n2"), interrupted);
+  }
+
+  @Test
+  void aStoppedRollbackGetsItsStatusBackWithoutLiftingTheStop() {
+    List<Boolean> stoppedWhileLost = new ArrayList<>();
+    run(
+        NamedScenario.STATUS_LOST_DURING_A_STOPPED_ROLLBACK.withTiming(0),
+        new RunObserver() {
+          @Override
+          void changed(Change<?> change) {
+            if (change.before() instanceof NodeWright before
+                && change.after() instanceof NodeWright after
+                && before.getMetadata().getGeneration() > 1
+                && !NodeWrightViews.of(before).status().present()) {
+              stoppedWhileLost.add(!NodeWrightViews.of(after).stoppedCompartments().isEmpty());
+            }
+          }
+        });
+    assertEquals(List.of(true), stoppedWhileLost, "one write restores the status");
   }
 
   private static void run(Scenario scenario, RunObserver observer) {

@@ -65,4 +65,17 @@ final class RollbackScenarios {
         ? new UserAction.WipeStatus("alpha")
         : new UserAction.Undo("alpha");
   }
+
+  /// The upgrade fails on the third node, and so does its rollback. Then the status is lost.
+  static ScenarioBuilder statusLostDuringAStoppedRollback() {
+    return nodes(4)
+        .canaryPolicy()
+        .rollout("Rollback")
+        .faultsEndAt(1300)
+        .from(
+            100,
+            new Fault.FailingSteps("alpha", "aide", "", "n2", 1_000, Fault.StepFailure.CHECK_FAILS))
+        .at(100, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
+        .at(400, new UserAction.WipeStatus("alpha"));
+  }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.admission;
 
+import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.names.ByName;
@@ -35,7 +36,8 @@ final class BatchStateRecovery {
   /// Returns `stored` plus the rebuilt state of each compartment with a failed or unfinished node.
   static Membership restore(
       Membership stored, Scope scope, Compartments compartments, ByName<RolloutNode> nodes) {
-    if (!scope.context().view().status().compartments().isEmpty()) {
+    if (!scope.context().view().status().compartments().isEmpty()
+        || failuresPredateRollback(scope)) {
       return stored;
     }
     BatchStateRecovery failed = new BatchStateRecovery(scope, nodes);
@@ -58,6 +60,18 @@ final class BatchStateRecovery {
       }
     }
     return new Membership(members, stored.orderOffset(), stored.order(), states);
+  }
+
+  /// Whether a rollback is under way, but no node is running it or has failed it. Every failure on
+  /// the nodes then belongs to the revision that is being undone.
+  static boolean failuresPredateRollback(Scope scope) {
+    if (!scope.context().view().rollback().active()) {
+      return false;
+    }
+    CurrentRevision revision = scope.context().revision();
+    return scope.nodes().values().stream()
+        .map(node -> node.rollout().history().last())
+        .noneMatch(run -> run.revisionId().equals(revision.id()) && run.running());
   }
 
   /// Rebuilds the count of consecutive failed batches. The latest batch is not counted: it becomes

@@ -65,11 +65,12 @@ public final class Batches {
     // While the DeploymentPolicy is missing, the compartments are unknown: keep their state.
     this.step =
         context.heldByPolicy()
-            ? RolloutStep.unchanged(storedMembership())
+            ? RolloutStep.unchanged(storedMembership(scope))
             : Rollout.step(
                 new DisplacedMembers(scope, nodes, checked, compartments, queue)
                     .removeFrom(
-                        BatchStateRecovery.restore(storedMembership(), scope, compartments, nodes)),
+                        BatchStateRecovery.restore(
+                            storedMembership(scope), scope, compartments, nodes)),
                 compartments,
                 nodes,
                 scope.selection(),
@@ -205,7 +206,7 @@ public final class Batches {
 
   /// The batch membership in the stored status. A new package version restarts the node numbering,
   /// and with `resetBatchStateOnCompletion` also resets the batch state.
-  private Membership storedMembership() {
+  private Membership storedMembership(Scope scope) {
     PublishedStatus status = context.view().status();
     SortedMap<String, BatchState> batches = StoppedCompartmentsBackup.restored(context.view());
     status.compartments().forEach((name, compartment) -> batches.put(name, compartment.batch()));
@@ -214,7 +215,7 @@ public final class Batches {
         new Membership(
             status.nodePriority(), status.nodeOrderOffset(), status.nodeOrder(), batches);
     Membership ordered = context.anyVersionChanged() ? memory.withOrderRestarted() : memory;
-    return (context.anyVersionChanged() && resets(context)) || rollbackBegins(context)
+    return (context.anyVersionChanged() && resets(context)) || rollbackBegins(scope)
         ? ordered.withBatchesReset()
         : ordered;
   }
@@ -229,9 +230,15 @@ public final class Batches {
 
   /// Whether a rollback has just begun. The stored batch state then belongs to the failed revision,
   /// and must be reset so that it does not stop the rollback.
-  private static boolean rollbackBegins(ReconcileContext context) {
-    return context.view().rollback().active()
-        && !context.view().status().rollout().revisionId().equals(context.revision().id());
+  private boolean rollbackBegins(Scope scope) {
+    if (!context.view().rollback().active()) {
+      return false;
+    }
+    PublishedStatus status = context.view().status();
+    // The backup of the failed revision's stop is removed before the rollback is stored.
+    return status.namesRevision()
+        ? !status.rollout().revisionId().equals(context.revision().id())
+        : !context.revision().rolloutStored() && BatchStateRecovery.failuresPredateRollback(scope);
   }
 
   /// The batch membership to store. With `resetBatchStateOnCompletion`, batch state is reset once

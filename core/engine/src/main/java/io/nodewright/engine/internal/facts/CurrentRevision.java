@@ -33,6 +33,11 @@ public record CurrentRevision(
     return stored.number(id);
   }
 
+  /// Whether the revision's ControllerRevision records the current rollout.
+  public boolean rolloutStored() {
+    return stored.find(id).filter(each -> each.state().sequence() == state.sequence()).isPresent();
+  }
+
   public boolean delivered() {
     return deliveredId.equals(id);
   }

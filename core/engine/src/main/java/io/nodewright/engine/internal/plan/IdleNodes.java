@@ -74,12 +74,13 @@ public final class IdleNodes {
   }
 
   /// Times the write that the NodeWright's status has to follow, if `own` begins with one. Returns
-  /// a wait for all nodes if it is overdue.
+  /// a wait for all nodes if it is overdue. A write that succeeds is no progress if it is needed
+  /// again at once, as when a mutating webhook undoes it.
   public Optional<Verdict> observeOwn(List<Action> own) {
     return own.stream()
         .findFirst()
         .flatMap(IdleCause::ofWriteBeforeStatus)
-        .flatMap(cause -> time(cause, context.view().resourceVersion(), false));
+        .flatMap(cause -> time(cause, context.view().uid(), false));
   }
 
   /// Keeps the earlier timers, for a reconcile that plans no node.

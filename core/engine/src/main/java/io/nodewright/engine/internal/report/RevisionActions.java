@@ -120,8 +120,7 @@ public final class RevisionActions {
               "Revision %d was approved at the pauseAt step %s"
                   .formatted(current.number(), approved)));
     }
-    if (context.view().rollback().active()
-        && stored.filter(each -> each.state().sequence() == next.sequence()).isEmpty()) {
+    if (context.view().rollback().active() && !current.rolloutStored()) {
       announceRollback();
     }
   }

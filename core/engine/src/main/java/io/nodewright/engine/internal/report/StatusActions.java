@@ -150,8 +150,7 @@ public final class StatusActions {
     boolean stored =
         HeldNodes.of(before).waits().stream()
             .anyMatch(wait -> wait.message().equals(overdue.message()));
-    // A lost status must be rebuilt from the nodes in full, or their batch would be forgotten.
-    if (stored || (!before.present() && context.view().finalizer())) {
+    if (stored) {
       return before;
     }
     own.clear();

@@ -94,7 +94,9 @@ public final class StatusReport {
     } else {
       actions.addAll(0, rollback); // this changes the resourceVersion, so the status must wait
     }
-    actions.addAll(0, RevisionActions.of(scope, planned));
+    // Once a rollback is stored, a stop in the backup must be the rollback's own.
+    boolean stopsFirst = !actions.isEmpty() && actions.getFirst() instanceof Action.RecordStops;
+    actions.addAll(stopsFirst ? 1 : 0, RevisionActions.of(scope, planned));
     return status.withConditions(stored.conditions());
   }
 
