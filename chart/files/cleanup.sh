@@ -8,7 +8,7 @@ end=$(($(date +%s) + left))
 timed_out() {
   echo "Timed out waiting for $1 to be deleted:"
   kubectl get "$1" -o 'custom-columns=NAME:.metadata.name,FINALIZERS:.metadata.finalizers,STATUS:.status.status' 2>&1
-  echo "Uninstall stages may need more time, or be held by a MaintenancePolicy. Raise cleanup.jobTimeoutSeconds and uninstall again, or delete the resources yourself and run helm uninstall --no-hooks."
+  echo "Uninstall stages may need more time, or be held by a MaintenancePolicy. The operator keeps running: run helm uninstall again once they have finished."
   exit 1
 }
 

@@ -87,13 +87,27 @@ class HooksTest {
   }
 
   @Test
-  void upgradesRollsBackAndUninstalls() throws IOException {
+  void upgradesAndUninstalls() throws IOException {
+    turningTheLegacyApiOffFailsWhileASkyhookExists();
     sameSelector();
+    hooks.makeAvailable(NAMESPACE, NAME);
+    uninstall();
+  }
+
+  @Test
+  @Tag("slow")
+  void replacesOlderDeploymentsAndRollsBack() throws IOException {
     otherSelector();
     olderThanTheServiceName();
     rollback();
-    turningTheLegacyApiOffFailsWhileASkyhookExists();
+  }
+
+  /// Both uninstalls have the short deadline, because Helm cannot upgrade a release between them.
+  @Test
+  @Tag("slow")
+  void anUninstallThatTimedOutCanBeRepeated() throws IOException {
     deadline();
+    assertNotEquals(0, run("upgrade", Helm.CHART.toString()).status());
     uninstall();
   }
 
@@ -179,7 +193,7 @@ class HooksTest {
 
   /// A cleanup timeout fails the uninstall and names the resource and its finalizer.
   private void deadline() throws IOException {
-    helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=20");
+    helm("upgrade", Helm.CHART.toString(), "--set=cleanup.jobTimeoutSeconds=60");
     hooks.makeAvailable(NAMESPACE, NAME);
     sandbox
         .client()
