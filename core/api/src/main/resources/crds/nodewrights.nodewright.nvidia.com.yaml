@@ -86,14 +86,15 @@ spec:
                       nullable: true
                     timeout:
                       description: "Time after which an unfinished drain marks the node erroring, such as 10m. Unset or 0s waits indefinitely."
-                      type: string
                       nullable: true
+                      x-kubernetes-int-or-string: true
                       maxLength: 64
                       x-kubernetes-validations:
-                        - rule: "self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')"
-                          messageExpression: "'\"' + self + '\" is not a duration; use e.g. 90s, 10m or 1h30m'"
+                        - rule: type(self) == string || self == 0
+                          message: "needs a unit unless it is 0; use e.g. 90s, 10m or 1h30m"
+                        - rule: "type(self) == int || self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')"
                           message: "is not a duration; use e.g. 90s, 10m or 1h30m"
-                        - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
+                        - rule: type(self) == int || !self.startsWith('-') || duration(self) == duration('0s')
                           message: drainConfig.timeout must be greater than or equal to 0
                     volumeDetachTimeout:
                       description: How long a reboot waits for the volumes of evicted pods to detach. Unset means 2m; 0s does not wait.
@@ -411,13 +412,15 @@ spec:
                         type: object
                       stageTimeout:
                         description: "Timeout for one attempt at a stage, or for a whole interrupt, such as 30m. 0s disables it. Defaults to the operator's JOB_STAGE_TIMEOUT."
-                        type: string
+                        x-kubernetes-int-or-string: true
                         maxLength: 64
+                        pattern: "^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$"
                         x-kubernetes-validations:
-                          - rule: "self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')"
-                            messageExpression: "'\"' + self + '\" is not a duration; use e.g. 90s, 10m or 1h30m'"
+                          - rule: type(self) == string || self == 0
+                            message: "needs a unit unless it is 0; use e.g. 90s, 10m or 1h30m"
+                          - rule: type(self) == int || self == '0' || self == '+0' || self == '-0' || self.endsWith('h') || self.endsWith('m') || self.endsWith('ms') || self.endsWith('us') || self.endsWith('µs') || self.endsWith('μs') || self.endsWith('ns') || self.endsWith('.s') || self.endsWith('0s') || self.endsWith('1s') || self.endsWith('2s') || self.endsWith('3s') || self.endsWith('4s') || self.endsWith('5s') || self.endsWith('6s') || self.endsWith('7s') || self.endsWith('8s') || self.endsWith('9s')
                             message: "is not a duration; use e.g. 90s, 10m or 1h30m"
-                          - rule: "!self.startsWith('-') || !self.matches('[1-9]')"
+                          - rule: type(self) == int || !self.startsWith('-') || duration(self) == duration('0s')
                             message: stageTimeout must be greater than or equal to 0
                       uninstall:
                         description: Controls removal of the package from hosts.

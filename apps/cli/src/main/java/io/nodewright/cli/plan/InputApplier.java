@@ -1,6 +1,7 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.admission.NodeWrightRules;
+import io.nodewright.api.admission.NumericTimeouts;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.PolicyRules;
 import io.nodewright.api.admission.RecordedPackages;
@@ -60,7 +61,9 @@ final class InputApplier {
       if (kind == PlanInputKind.DEPLOYMENT_POLICY) {
         inputPolicies.add(object.name());
       }
-      Optional<String> unquoted = StrictJson.unquotedString(object.json(), kind.type());
+      Optional<String> unquoted =
+          NumericTimeouts.problem(object.json())
+              .or(() -> StrictJson.unquotedString(object.json(), kind.type()));
       if (unquoted.isPresent()) {
         errors.add(object.source() + ": " + unquoted.get());
         continue;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -81,7 +82,7 @@ final class CrdReference {
     }
     if (!field.has("properties")) {
       return field.has("x-kubernetes-int-or-string")
-          ? (path.contains(".resources.") ? "Quantity" : "integer or percentage")
+          ? intOrString(path)
           : field.required("type").asString();
     }
     JsonNode properties = field.required("properties");
@@ -114,5 +115,12 @@ final class CrdReference {
         .filter(max -> max.asLong() < Integer.MAX_VALUE)
         .ifPresent(max -> sentences.add("Maximum " + max.asLong() + "."));
     return String.join(" ", sentences);
+  }
+
+  private static String intOrString(String path) {
+    if (path.toLowerCase(Locale.ROOT).endsWith("timeout")) {
+      return "duration or 0";
+    }
+    return path.contains(".resources.") ? "Quantity" : "integer or percentage";
   }
 }

@@ -1,6 +1,7 @@
 package io.nodewright.operator.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.nodewright.api.admission.NumericTimeouts;
 import io.nodewright.api.admission.PolicyDefaults;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateReconciler;
@@ -44,7 +45,11 @@ public final class Webhooks implements AutoCloseable {
     routes.putAll(
         Map.<String, AdmissionWebhook>of(
             PATH.formatted("mutate", "nodewright"),
-            _ -> AdmissionResponse.adding(List.of()),
+            // Only this webhook precedes the schema, which rejects 1.5 without asking for a unit.
+            request ->
+                NumericTimeouts.problem(request.object())
+                    .map(AdmissionResponse::refused)
+                    .orElseGet(() -> AdmissionResponse.adding(List.of())),
             PATH.formatted("validate", "nodewright"),
             new NodeWrightValidation(
                 new RecordedPackagesLookup(context.nodes()),

@@ -161,6 +161,7 @@ final class PackageAdmissionCases {
         "stageTimeout must be greater than or equal to 0",
         FOO + ".stageTimeout");
     rows.accepted(foo("stageTimeout: '0'"));
+    rows.accepted(foo("stageTimeout: 0"));
     rows.refused(
         "V26", foo("stageTimeout: 10 minutes"), "is not a duration", FOO + ".stageTimeout");
     rows.accepted(foo("stageTimeout: 10m"));

@@ -70,7 +70,7 @@ final class SpecAdmissionCases {
         "drainConfig: {gracePeriod: '5'}",
         "is not a duration",
         "spec.drainConfig.gracePeriod");
-    for (String good : new String[] {"1h30m", "90s", "'0'", "1.5h", "+1ms", "5µs"}) {
+    for (String good : new String[] {"1h30m", "90s", "'0'", "0", "1.5h", "+1ms", "5µs"}) {
       rows.accepted("drainConfig: {timeout: %s}".formatted(good));
     }
   }

@@ -76,6 +76,8 @@ public final class SchemaRules {
     refused(with("name: " + "a".repeat(44)), "spec.packages.pp.name");
     accepted(with("name: " + "a".repeat(43)));
     accepted(with("stageTimeout: 10m"));
+    accepted(with("stageTimeout: 0"));
+    refused(with("stageTimeout: 1 h"), "spec.packages.pp.stageTimeout");
     refused(with("resources: {cpuLimit: 1 core}"), "spec.packages.pp.resources.cpuLimit");
     refused(with("resources: {memoryLimit: 1MB}"), "spec.packages.pp.resources.memoryLimit");
     accepted(resources("1", "1"));

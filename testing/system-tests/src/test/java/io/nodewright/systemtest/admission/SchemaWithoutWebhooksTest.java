@@ -22,6 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
@@ -125,6 +126,18 @@ class SchemaWithoutWebhooksTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"drainConfig\": {\"timeout\": 600}}",
+        "{\"packages\": {\"good\": {\"stageTimeout\": -1}}}"
+      })
+  void aNumberOtherThanZeroNeedsAUnit(String spec) {
+    RawRequests.Response answer =
+        requests.patch("nodewrights", "older", "{\"spec\": " + spec + "}");
+    assertTrue(answer.message().contains("needs a unit"), answer.toString());
+  }
+
   @Test
   void anInvalidStoredObjectCanStillBeEdited() {
     for (String change :
@@ -152,10 +165,10 @@ class SchemaWithoutWebhooksTest {
     assertEquals(422, worse.code(), worse.toString());
   }
 
-  /// Removes all CEL rules, to imitate an older CRD that had none.
+  /// Removes all CEL rules and patterns, to imitate an older CRD that had none.
   private static void withoutRules(JsonNode node) {
     if (node instanceof ObjectNode object) {
-      object.remove("x-kubernetes-validations");
+      object.remove(List.of("x-kubernetes-validations", "pattern"));
     }
     node.forEach(SchemaWithoutWebhooksTest::withoutRules);
   }

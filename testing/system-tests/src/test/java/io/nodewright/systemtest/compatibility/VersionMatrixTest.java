@@ -79,6 +79,7 @@ class VersionMatrixTest {
           policies.contains("node-0 (reboot, ") && policies.contains("node-1 (reboot, "), policies);
 
       assertWebhookDenies(sandbox);
+      assertOnlyZeroNeedsNoUnit(sandbox);
       assertRunsWithChartRbac(sandbox);
       assertServesLogs(sandbox);
       operator.kill();
@@ -117,6 +118,40 @@ class VersionMatrixTest {
                         "one-by-one"))
             .toString();
     assertTrue(error.contains("denied the request"), error);
+  }
+
+  private static void assertOnlyZeroNeedsNoUnit(Sandbox sandbox) throws IOException {
+    assertEquals("0 0", createWithTimeouts(sandbox, "0", "0").lines().toList().getLast());
+    for (List<String> numbers : List.of(List.of("600", "0"), List.of("0", "1.5"))) {
+      String error =
+          assertThrows(
+                  IOException.class,
+                  () -> createWithTimeouts(sandbox, numbers.getFirst(), numbers.getLast()))
+              .toString();
+      assertTrue(error.contains("needs a unit"), error);
+    }
+  }
+
+  private static String createWithTimeouts(Sandbox sandbox, String drain, String stage)
+      throws IOException {
+    Path manifest =
+        Files.writeString(
+            sandbox.folder().resolveSibling("timeouts.yaml"),
+            """
+        apiVersion: nodewright.nvidia.com/v1alpha1
+        kind: NodeWright
+        metadata: {name: timeouts}
+        spec:
+          drainConfig: {timeout: %s}
+          packages: {app: {version: 1.0.0, image: example/app, stageTimeout: %s}}
+        """
+                .formatted(drain, stage));
+    return kubectl(
+        sandbox,
+        "create",
+        "--dry-run=server",
+        "--filename=" + manifest,
+        "--output=jsonpath={.spec.drainConfig.timeout} {.spec.packages.app.stageTimeout}");
   }
 
   private static void assertRunsWithChartRbac(Sandbox sandbox) throws IOException {
