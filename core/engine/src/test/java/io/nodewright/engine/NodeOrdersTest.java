@@ -16,6 +16,7 @@ import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -145,5 +146,52 @@ class NodeOrdersTest {
     fleet.nodeWright(oneByOne("1.0.0")).runNodeToCompletion("n1");
     fleet.withoutConfigDigests("nw").loseConfigMaps().runToCompletion();
     assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
+  }
+
+  @Test
+  void eachDeliveredEditStartsFromZero() {
+    fleet.ignore("n1", true).nodeWright(configured("one")).runToCompletion();
+    fleet.ignore("n1", false).runToCompletion();
+    assertEquals(List.of(2, 0, 1), orders("p", Stage.CONFIG));
+
+    fleet.edit("nw", configured("two")).runToCompletion();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.CONFIG));
+
+    fleet.deleteNode("n1").edit("nw", configured("one")).runToCompletion();
+    assertEquals(List.of(0, 1), orders("p", Stage.CONFIG).subList(1, 3));
+  }
+
+  @Test
+  void aHeldEditKeepsTheNumbering() {
+    fleet.nodeWright(configured("one")).runNodeToCompletion("n1");
+    fleet.edit("nw", configured("two")).runToCompletion();
+    assertEquals(List.of(0, 1, 2), orders("p", Stage.APPLY));
+  }
+
+  @Test
+  void theEditAfterALostFirstNodeStartsFromZero() {
+    fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two")).settle();
+    fleet.deleteNode("n1").edit("nw", configured("three")).runToCompletion();
+    assertEquals(List.of(0, 1), orders("p", Stage.CONFIG).subList(1, 3));
+  }
+
+  @Test
+  void anEditThatAnEarlierReleaseBeganKeepsItsNumbers() {
+    fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two")).settle();
+    Map.of("n1", 2, "n2", 0, "n3", 1)
+        .forEach(
+            (node, number) ->
+                fleet.patch(
+                    node,
+                    "nw",
+                    new NodeEdit.PutRolloutRecord(
+                        RolloutRecord.NONE.withOrder("p", new NodeOrder("1.0.0", 2, number)))));
+
+    fleet.restartOperator().runToCompletion();
+    assertEquals(List.of(0, 1), orders("p", Stage.CONFIG).subList(1, 3));
+  }
+
+  private static Fixtures.NodeWrightBuilder configured(String value) {
+    return oneByOne("1.0.0").with(aPackage("p", "1.0.0").config("k", value));
   }
 }

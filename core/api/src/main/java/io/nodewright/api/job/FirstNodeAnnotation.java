@@ -28,7 +28,8 @@ final class FirstNodeAnnotation {
               node,
               json.path("uid").stringValue(""),
               Times.parse(json.path("claimed").stringValue("")).orElse(Instant.EPOCH),
-              json.path("started").booleanValue(false));
+              json.path("started").booleanValue(false),
+              json.path("config").stringValue(""));
     } catch (JacksonException _) {
       return FirstNodeClaim.NONE;
     }
@@ -41,6 +42,7 @@ final class FirstNodeAnnotation {
             .put("node", claim.node())
             .put("uid", claim.nodeUid())
             .put("claimed", Times.text(claim.claimed()))
-            .put("started", claim.started()));
+            .put("started", claim.started())
+            .put("config", claim.configHash()));
   }
 }

@@ -7,8 +7,15 @@ import java.time.Instant;
 ///
 /// @param rollout which of the package's rollouts the claim is for ([NodeOrder#rollout])
 /// @param started whether the node has stored the number 0 in its own annotation
+/// @param configHash the hash of the config that this rollout delivers; empty if unknown
 public record FirstNodeClaim(
-    int rollout, String node, String nodeUid, Instant claimed, boolean started) {
+    int rollout, String node, String nodeUid, Instant claimed, boolean started, String configHash) {
+
+  /// A claim whose config is unknown.
+  public FirstNodeClaim(
+      int rollout, String node, String nodeUid, Instant claimed, boolean started) {
+    this(rollout, node, nodeUid, claimed, started, "");
+  }
 
   /// No node has made a claim.
   public static final FirstNodeClaim NONE = new FirstNodeClaim(0, "", "", Instant.EPOCH, false);

@@ -291,7 +291,7 @@ public final class ClusterState {
                 });
   }
 
-  private boolean awaitsConfig(NodeWrightView nodeWright, Node node) {
+  boolean awaitsConfig(NodeWrightView nodeWright, Node node) {
     SortedMap<PackageRef, PackageRecord> entries = entries(node, nodeWright.name());
     return nodeWright.spec().packages().values().stream()
         .anyMatch(

@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Invariant `V-first`: in each rollout of a package version, exactly one node runs with
-/// `SKYHOOK_NODE_ORDER` 0, and it is the first to start. The numbers are read from the Jobs;
+/// Invariant `V-first`: in each rollout of a package version or config edit, exactly one node runs
+/// with `SKYHOOK_NODE_ORDER` 0, and it is the first to start. The numbers are read from the Jobs;
 /// [PackageRollouts] decides which rollout a Job belongs to.
 ///
 /// When several nodes start together, the Job with order 0 may be created a little later than the
@@ -31,6 +31,7 @@ final class NodeOrderZeroInvariant implements Invariant {
 
   private final JobCreationDelays delays;
   private final SortedMap<PackageInstallKey, PackageRollouts> packages = new TreeMap<>();
+  private final DeliveredConfigs delivered = new DeliveredConfigs();
   private Instant lastUserChange = Instant.MIN;
 
   NodeOrderZeroInvariant(JobCreationDelays delays) {
@@ -45,6 +46,13 @@ final class NodeOrderZeroInvariant implements Invariant {
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
     packages.forEach((of, rollouts) -> checkDeadline(context, of, rollouts, findings));
+    delivered
+        .changed(change)
+        .ifPresent(
+            map ->
+                Optional.ofNullable(
+                        packages.get(new PackageInstallKey(map.nodeWright(), map.ref().name())))
+                    .ifPresent(rollouts -> rollouts.delivered(context.at())));
     if (change.after() instanceof Job created && CheckContext.byOperator(change)) {
       context.createdJob(change).ifPresent(job -> created(context, job.key(), created, findings));
     } else if (change.kind() == Kind.NODEWRIGHT && !CheckContext.byOperator(change)) {
@@ -131,7 +139,9 @@ final class NodeOrderZeroInvariant implements Invariant {
     PackageSpec spec = view == null ? null : view.spec().packages().get(key.ref().name());
     boolean installs = key.stage() == Stage.APPLY || key.stage() == Stage.UPGRADE;
     Optional<String> rival =
-        installs && spec != null && spec.ref().equals(key.ref())
+        spec != null
+                && spec.ref().equals(key.ref())
+                && (installs || (key.stage() == Stage.CONFIG && rollouts.ofEdit()))
             ? rollouts.installs(start)
             : rollouts.continues(start);
     rival.ifPresent(

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// Divides the Jobs of one package into rollouts, and remembers which node had order 0
 /// (`SKYHOOK_NODE_ORDER`) in the current one.
 ///
-/// A new rollout always begins after a reset, or when a node starts a different version from the
-/// one last started. If the spec's version changed or all records were removed, the Jobs may not
-/// show whether a new rollout began. A second node with order 0 is then taken as the start of a new
-/// rollout, not as a violation.
+/// A new rollout always begins after a reset or a delivered config edit, or when a node starts a
+/// different version from the one last started. If the spec's version changed or all records were
+/// removed, the Jobs may not show whether a new rollout began. A second node with order 0 is then
+/// taken as the start of a new rollout, not as a violation.
 final class PackageRollouts {
 
   /// The creation of a Job.
@@ -34,6 +34,7 @@ final class PackageRollouts {
   private @Nullable JobStart first;
   private @Nullable String zero;
   private boolean zeroExcused;
+  private boolean ofEdit;
 
   /// The nodes that have started in the current rollout.
   Set<String> members() {
@@ -49,7 +50,18 @@ final class PackageRollouts {
     zeroExcused = true;
   }
 
+  void delivered(Instant at) {
+    reset(at);
+    ofEdit = true;
+  }
+
+  /// Whether a config edit began the rollout, so that nodes can join it with a `config` Job.
+  boolean ofEdit() {
+    return ofEdit;
+  }
+
   void reset(Instant at) {
+    ofEdit = false;
     reset = at;
     first = null;
     members.clear();

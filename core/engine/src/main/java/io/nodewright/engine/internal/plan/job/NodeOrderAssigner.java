@@ -23,7 +23,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Assigns `SKYHOOK_NODE_ORDER`, a node's position in a package's rollout, when the node's first
-/// Job for that version is created. Nodes that start together are numbered in name order.
+/// Job for that version and config is created. Nodes that start together are numbered in name
+/// order.
 public final class NodeOrderAssigner {
 
   /// The key prefix under which [Decision#emittedEvents][io.nodewright.engine.Decision] carries the
@@ -128,7 +129,8 @@ public final class NodeOrderAssigner {
                             claim.node(),
                             claim.nodeUid(),
                             claim.claimed(),
-                            true)));
+                            true,
+                            claim.configHash())));
               });
     }
     return actions;

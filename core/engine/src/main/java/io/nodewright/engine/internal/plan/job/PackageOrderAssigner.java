@@ -54,8 +54,8 @@ final class PackageOrderAssigner {
   /// The highest [NodeOrder#rollout] on any node.
   private int latest;
 
-  /// Whether more nodes can join the rollout numbered `latest`: it is for the spec's version and
-  /// was not reset.
+  /// Whether more nodes can join the rollout numbered `latest`: it is for the spec's version, one
+  /// of its nodes has begun the config that is delivered now, and it was not reset.
   private boolean open;
 
   /// Whether a reset has ended every rollout, and no node has started since.
@@ -63,6 +63,9 @@ final class PackageOrderAssigner {
 
   /// How many nodes an earlier operator version started in this rollout without storing a number.
   private int inherited;
+
+  /// Whether one of the `inherited` nodes has begun the config that is delivered now.
+  private boolean inheritedOpen;
 
   private int next;
 
@@ -78,10 +81,13 @@ final class PackageOrderAssigner {
     if (latest > INHERITED || (latest == INHERITED && claim.rollout() == INHERITED)) {
       inherited = 0; // the rollout begun by an earlier operator version has ended
     }
-    if (latest == 0 && inherited > 0) {
+    if (latest == 0 && inheritedOpen) {
       latest = INHERITED;
       open = true;
-    } else if (claim.started() && claim.rollout() > latest && claimant().isEmpty()) {
+    } else if (claim.started()
+        && claim.rollout() > latest
+        && claimant().isEmpty()
+        && !spec.checksum().differsFrom(claim.configHash())) {
       // The node with number 0 was deleted before any other node started, so keep 0 taken.
       latest = claim.rollout();
       open = true;
@@ -97,7 +103,10 @@ final class PackageOrderAssigner {
   private void read(NodeRecord record) {
     NodeOrder order = record.rollout().value().orders().get(spec.name());
     if (order == null) {
-      inherited += entry(record).filter(each -> !each.inUninstallCycle()).isPresent() ? 1 : 0;
+      if (entry(record).filter(each -> !each.inUninstallCycle()).isPresent()) {
+        inherited++;
+        inheritedOpen |= !hasOtherConfig(record);
+      }
       return;
     }
     if (order.rollout() > latest) {
@@ -109,12 +118,23 @@ final class PackageOrderAssigner {
     reset &= order.rollout() < latest || !order.assigned();
     if (current(order)) {
       taken.add(order.number());
-      open =
-          open
-              || entry(record).isPresent()
-              || record.rollout().value().orderKept()
-              || record.state() instanceof NodeState.Unreadable;
+      open = open || (keepsNumber(record) && !hasOtherConfig(record));
     }
+  }
+
+  private boolean keepsNumber(NodeRecord record) {
+    return entry(record).isPresent()
+        || record.rollout().value().orderKept()
+        || record.state() instanceof NodeState.Unreadable;
+  }
+
+  /// A node stores its config digest in the same patch as its number, so the digest tells which
+  /// edit the number is for. After a rerun, only the record's backup has it.
+  private boolean hasOtherConfig(NodeRecord record) {
+    return entry(record)
+        .or(() -> Optional.ofNullable(record.managedEntries().get(spec.ref())))
+        .filter(each -> spec.checksum().differsFrom(each.configDigest()))
+        .isPresent();
   }
 
   private Optional<PackageRecord> entry(NodeRecord record) {
@@ -193,7 +213,8 @@ final class PackageOrderAssigner {
             node.name(),
             node.node().uid(),
             now.truncatedTo(ChronoUnit.SECONDS),
-            false);
+            false,
+            spec.checksum().hash());
     claimedNow = true;
     before.add(new Action.ClaimFirstNode(configMap, claim));
     return first(before);
