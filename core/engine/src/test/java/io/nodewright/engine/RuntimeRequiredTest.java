@@ -23,6 +23,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Adding and removing the runtime-required taint, the optional cordon after it, and the effect of
 /// reboots.
@@ -37,6 +38,24 @@ class RuntimeRequiredTest {
   @MethodSource({"removal", "newNodes", "cordon", "reboots"})
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anIgnoredNodeIsTaintedOnlyWhenItsLabelGoes(boolean rebooted) {
+    TestFleet fleet = new TestFleet().settings(reapply(true)).nodes("n1");
+    fleet.nodeWright(nw().autoTainting()).nodeWright(plain());
+    if (rebooted) {
+      fleet.runToCompletion().reboot("n1");
+    }
+
+    fleet.ignore("n1", true).settle().reconcile("nw");
+    assertEquals(List.of(), fleet.view("n1").taints());
+    assertEquals("IGNORED", fleet.waitReason("n1", ""));
+    assertTrue(fleet.published("nw").trueCondition("NodesIgnored").isPresent());
+
+    assertEquals(List.of(TAINT), fleet.ignore("n1", false).settle().view("n1").taints());
+    assertEquals(List.of(), fleet.runToCompletion().view("n1").taints());
   }
 
   static Stream<Arguments> removal() {

@@ -8,17 +8,20 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Until a config edit is in effect on a host, its NodeWright counts as incomplete there. Later
 /// NodeWrights install nothing (invariant `V-order`), and the runtime-required taint stays
-/// (`V-taint`).
+/// (`V-taint`). The taint goes by the config that has been delivered, and so does the order while
+/// another node holds an edit back.
 final class PendingConfigInvariant implements Invariant {
 
   /// A user's last write to a NodeWright, with the package versions from before that write.
   private record Edit(long number, Instant at, PackageVersions replaced) {}
 
   private final HostAudit audit;
+  private final DeliveredConfigs delivered = new DeliveredConfigs();
   private final Map<String, Edit> edits = new HashMap<>();
 
   PendingConfigInvariant(HostAudit audit) {
@@ -32,6 +35,7 @@ final class PendingConfigInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
+    delivered.changed(change);
     if (!CheckContext.byOperator(change)) {
       if (change.kind() == Kind.NODEWRIGHT) {
         NodeWright before =
@@ -67,7 +71,11 @@ final class PendingConfigInvariant implements Invariant {
         findings.checked(id());
         PriorityOrderInvariant.waitsFor(context, other, subject, entry.node())
             .map(context.state().nodes()::get)
-            .flatMap(node -> audit.pendingConfig(other, node).stream())
+            .flatMap(
+                node ->
+                    delivered.mayBePassed(context, other, node)
+                        ? missingDelivered(context, other, node).stream()
+                        : audit.pendingConfig(other, node).stream())
             .findFirst()
             .ifPresent(
                 why -> findings.violated(id(), context.at(), entry + " starts, though " + why));
@@ -97,11 +105,18 @@ final class PendingConfigInvariant implements Invariant {
           && context.state().selects(each, node)
           && context.knewLatest("NodeWright", each.name())
           && context.knewLatest("Node", name)) {
-        for (String why : audit.pendingConfig(each, node)) {
+        for (String why : missingDelivered(context, each, node)) {
           findings.violated(
               "V-taint", context.at(), "%s loses its taint, though %s".formatted(name, why));
         }
       }
     }
+  }
+
+  /// A host that has the spec's config skips a delivered edit that has since been reverted.
+  private List<String> missingDelivered(CheckContext context, NodeWrightView view, Node node) {
+    return !delivered.known(context, view) || audit.pendingConfig(view, node).isEmpty()
+        ? List.of()
+        : audit.pendingConfig(delivered.of(view), node);
   }
 }

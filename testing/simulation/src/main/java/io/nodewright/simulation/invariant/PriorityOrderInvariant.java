@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /// nodes where it has something to uninstall.
 final class PriorityOrderInvariant implements Invariant {
 
+  private final DeliveredConfigs delivered = new DeliveredConfigs();
+
   @Override
   public String id() {
     return "V-order";
@@ -25,6 +27,7 @@ final class PriorityOrderInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
+    delivered.changed(change);
     for (PackageRecordChange entry : PackageRecordChange.of(context.state(), change)) {
       if (entry.starts() && !entry.sentBack()) {
         begins(context, entry.nodeWright(), entry.node(), entry, findings);
@@ -100,7 +103,7 @@ final class PriorityOrderInvariant implements Invariant {
     return byPriority != 0 ? byPriority < 0 : other.name().compareTo(subject.name()) < 0;
   }
 
-  private static Optional<String> holds(
+  private Optional<String> holds(
       CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
     ClusterState state = context.state();
     boolean selects = state.selects(other, node);
@@ -116,7 +119,10 @@ final class PriorityOrderInvariant implements Invariant {
     }
     // Work in progress may overtake a config edit of `other`, which could be waiting for other
     // nodes.
-    boolean passesEdits = passesBarriers(context, subject, node) && !other.deleting();
+    boolean passesEdits =
+        !other.deleting()
+            && (passesBarriers(context, subject, node)
+                || delivered.mayBePassed(context, other, node));
     return waitsFor(context, other, subject, node)
         .filter(name -> context.known(TrackedFlag.holdsBack(other.name(), name)))
         .filter(name -> !passesEdits || context.known(TrackedFlag.incomplete(other.name(), name)))

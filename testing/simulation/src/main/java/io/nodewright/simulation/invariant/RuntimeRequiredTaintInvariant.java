@@ -126,6 +126,9 @@ final class RuntimeRequiredTaintInvariant implements Invariant {
   }
 
   private Optional<String> whyAdditionIsWrong(CheckContext context, Node before, Node after) {
+    if (context.known(TrackedFlag.ignored(before.getMetadata().getName()))) {
+      return Optional.of("the node is ignored");
+    }
     if (!runtimeRequiredTaints(after).contains(RuntimeRequiredTaints.CONFIGURED)) {
       return Optional.of("the taint is not the one that is configured");
     }

@@ -89,7 +89,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission runtimeTaintInPlace(NodeContext node) {
-    return node.taintStep() instanceof TaintStep.Apply(List<String> owners)
+    return !node.ignored() && node.taintStep() instanceof TaintStep.Apply(List<String> owners)
         ? new Held(
             Effect.DELAY,
             Reason.WAITS_FOR_TAINT,
@@ -100,7 +100,7 @@ public final class AdmissionChecks {
   }
 
   private static Admission rebootHandled(NodeContext node) {
-    return node.reboot().due()
+    return node.reboot().due() && !node.taintPostponed()
         ? new Held(
             Effect.DELAY, Reason.REBOOTED, "the node was rebooted; its state is being reset", "")
         : Admission.OPEN;

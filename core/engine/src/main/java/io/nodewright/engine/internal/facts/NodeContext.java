@@ -200,9 +200,15 @@ public final class NodeContext {
     return facts().taintStep();
   }
 
+  /// Whether the node is due for the runtime-required taint, but is ignored. Nothing is written to
+  /// it, so that it is still due when the label goes.
+  public boolean taintPostponed() {
+    return ignored() && taintStep() instanceof TaintStep.Apply;
+  }
+
   /// Whether the host matches the spec and has passed its health checks.
   public boolean complete() {
-    return facts().packages().complete() && !health().pending();
+    return facts().packages().complete() && !health().pending() && !taintPostponed();
   }
 
   public NodeHealth health() {

@@ -49,8 +49,14 @@ public final class Predecessors {
 
   /// Finds the nodes on which `other` is incomplete. Its package records are evaluated only once
   /// per [NodeSignature].
+  ///
+  /// @param passesEdits whether the config that has been delivered is enough
   public static Progress progress(
-      NodeWrightView other, PackageTargets targets, NodeIndex index, RuntimeTaintRules taintRules) {
+      NodeWrightView other,
+      PackageTargets targets,
+      boolean passesEdits,
+      NodeIndex index,
+      RuntimeTaintRules taintRules) {
     // Unlike Scope.select, include new nodes that have yet to be tainted: they are incomplete.
     BitSet inScope = (BitSet) index.selected(other.spec().nodeSelector()).clone();
     inScope.and(index.linux());
@@ -64,7 +70,7 @@ public final class Predecessors {
       NodeSignature signature = signatures.at(position);
       if (!evaluated.get(signature.number())) {
         evaluated.set(signature.number());
-        holding.set(signature.number(), holdsBack(other, targets, signature.record()));
+        holding.set(signature.number(), holdsBack(other, targets, passesEdits, signature.record()));
       }
       if (holding.get(signature.number())
           || taintRules.reapplies(other, index.nodes().value(position))
@@ -108,11 +114,13 @@ public final class Predecessors {
   /// Whether later NodeWrights must wait for `other` on the node. If `other` is being deleted, they
   /// wait only while it may have something to uninstall.
   private static boolean holdsBack(
-      NodeWrightView other, PackageTargets targets, NodeRecord record) {
+      NodeWrightView other, PackageTargets targets, boolean passesEdits, NodeRecord record) {
     if (other.deleting()) {
       return mayUninstall(other, record);
     }
-    return !other.specProblems().isEmpty() || !NodePackages.of(targets, record, true).complete();
+    NodePackages packages = NodePackages.of(targets, record, true);
+    return !other.specProblems().isEmpty()
+        || !(passesEdits ? packages.settled() : packages.complete());
   }
 
   public static boolean mayUninstall(NodeWrightView other, NodeRecord record) {

@@ -83,7 +83,7 @@ public final class RuntimeTaintRules {
   /// Whether the node is new and has yet to get the runtime-required taint. Until then no
   /// NodeWright works on it, so nothing else is written to it.
   public boolean awaitsTaint(NodeView node) {
-    return node.untouched() && step(node) instanceof TaintStep.Apply;
+    return node.untouched() && !node.ignored() && step(node) instanceof TaintStep.Apply;
   }
 
   private GatingNodeWright facts(NodeWrightView each, NodeView node) {
@@ -99,7 +99,7 @@ public final class RuntimeTaintRules {
         each.paused(),
         each.disabled(),
         each.deleting(),
-        packages.complete() && each.specProblems().isEmpty() && !node.awaitsChecks(each.name()),
+        packages.settled() && each.specProblems().isEmpty() && !node.awaitsChecks(each.name()),
         reapplyOnReboot && RebootFacts.rebooted(each, node) && !packages.uninstalling());
   }
 

@@ -156,7 +156,8 @@ public final class NodePlanner {
         recordsUnchanged()
             ? node.facts().packages().complete()
             : settled && satisfies(node.context().packages());
-    boolean complete = delivered && !HealthCheckPlanner.pending(node, work);
+    boolean complete =
+        delivered && !HealthCheckPlanner.pending(node, work) && !node.taintPostponed();
     return new Progress(
         settled, delivered, complete, NodeStatuses.of(node, admission, work.entries(), complete));
   }
@@ -215,13 +216,15 @@ public final class NodePlanner {
           new Since.Unknown(),
           "");
     }
-    if (!progress.settled() || (work.holdsCordon() && !node.health().keepsCordon())) {
+    if (!progress.settled()
+        || node.taintPostponed()
+        || (work.holdsCordon() && !node.health().keepsCordon())) {
       hold().ifPresent(work::report);
     }
   }
 
   private NodePlan result(List<StageJob> started, Status status) {
-    boolean postponed = node.busy() || admission.throttled();
+    boolean postponed = node.busy() || admission.throttled() || node.taintPostponed();
     List<Action> actions = postponed ? List.of() : work.actions();
     Instant changesAt = RequeueAfter.changesAt(node, admission);
     return new NodePlan(

@@ -112,6 +112,15 @@ public final class ConfigDelivery {
     return context.packages().values().stream().anyMatch(this::aboutToChange);
   }
 
+  /// Whether there are edits, and all of them wait for nodes rather than for the user.
+  public boolean heldByNodes() {
+    return anyHeld()
+        && !delivering()
+        && context.packages().values().stream()
+            .filter(spec -> steps.containsKey(spec.name()))
+            .allMatch(spec -> hold(spec).isEmpty());
+  }
+
   public boolean anyHeld() {
     return steps.values().stream().anyMatch(ConfigStep.Held.class::isInstance);
   }

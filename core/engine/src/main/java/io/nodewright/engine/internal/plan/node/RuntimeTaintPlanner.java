@@ -30,6 +30,7 @@ public final class RuntimeTaintPlanner {
     }
     for (NodeView view : context.snapshot().nodes().values()) {
       if (view.untouched()
+          && !view.ignored()
           && context.taintRules().step(view) instanceof TaintStep.Apply(List<String> owners)
           && owners.contains(context.name())) {
         NodeContext node = new NodeContext(context, view);

@@ -1,0 +1,83 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.status.Status;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A config edit of `base` that the stuck node `n1` holds back, and its effect on the other nodes.
+@ParameterizedClass
+@EnumSource(HeldEditTest.Stuck.class)
+class HeldEditTest {
+
+  private final TestFleet fleet = new TestFleet().nodes("n1", "n2");
+
+  enum Stuck {
+    IGNORED,
+    FAILS_AT_APPLY
+  }
+
+  HeldEditTest(Stuck stuck) {
+    fleet.ignore("n1", stuck == Stuck.IGNORED).nodeWright(base("one")).settle();
+    if (stuck == Stuck.FAILS_AT_APPLY) {
+      fleet.failAttempt("n1", "a").failJob("n1", "a", "BackoffLimitExceeded");
+    }
+    fleet.runToCompletion().edit("base", base("two")).settle();
+  }
+
+  @Test
+  void aLaterNodeWrightRunsOnTheHealthyNodeWhileTheEditStaysHeld() {
+    fleet.nodeWright(later()).runToCompletion();
+
+    assertEquals(Status.COMPLETE, fleet.status("n2", "later"));
+    assertEquals("none", fleet.at("n1", "later", "b|1.0.0"));
+    assertEquals("one", fleet.delivered("base", "a|1.0.0").get("k"));
+    assertEquals(Optional.empty(), fleet.published("base").trueCondition("Ready"));
+  }
+
+  @Test
+  void aNewNodeLosesItsTaintOnceItHasRunTheDeliveredConfig() {
+    Taint required = fleet.snapshot().settings().runtimeRequiredTaint();
+    fleet.nodeWright(later().runtimeRequired()).nodes("n3").taint("n3", required).settle();
+    assertEquals(List.of(required), fleet.view("n3").taints());
+
+    assertEquals(List.of(), fleet.runToCompletion().view("n3").taints());
+  }
+
+  @Test
+  void anEditThatIsAboutToBeDeliveredComesFirst() {
+    fleet.nodeWright(later()).deleteNode("n1");
+    for (int i = 0; i < 8; i++) {
+      fleet.reconcile("later");
+    }
+    assertEquals("WAITS_FOR_ORDER", fleet.waitReason("n2", "b"));
+
+    assertEquals("config", fleet.settle().running("n2", "a"));
+    assertEquals("none", fleet.running("n2", "b"));
+  }
+
+  @Test
+  void aBarrierStillHoldsEveryNode() {
+    fleet.edit("base", base("two").sequencing(Sequencing.ALL)).nodeWright(later()).settle();
+    assertEquals(List.of(), fleet.nodesWithRunningJobs());
+  }
+
+  private static Fixtures.NodeWrightBuilder base(String value) {
+    return aNodeWright("base")
+        .priority(10)
+        .runtimeRequired()
+        .with(aPackage("a", "1.0.0").config("k", value));
+  }
+
+  private static Fixtures.NodeWrightBuilder later() {
+    return aNodeWright("later").priority(20).with(aPackage("b", "1.0.0"));
+  }
+}
