@@ -10,16 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.InterruptJob;
-import io.nodewright.engine.lifecycle.Attempt.ContainerState;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
-import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Status;
-import io.nodewright.engine.status.Verdict;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -29,27 +25,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Interrupt Jobs: the normal flow, merging the interrupts of several packages, failures, recovery
-/// and uninstalls. In a merged interrupt, one package (the leading package) owns the Job and the
-/// others are `skipped`.
+/// Interrupt Jobs: the normal flow, merging the interrupts of several packages, recovery and
+/// uninstalls. In a merged interrupt, the Job is named after the leading package, and the others
+/// are `skipped`. [FailingInterruptTest] covers failures.
 class InterruptFlowTest {
 
   private static final String A = "a|1.0.0";
   private static final String B = "b|1.0.0";
-  private static final ContainerState BACK_OFF =
-      new ContainerState.Waiting("CrashLoopBackOff", "back-off");
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({
-    "flow",
-    "merging",
-    "stragglers",
-    "failing",
-    "podsThatDoNotStart",
-    "repairs",
-    "config",
-    "uninstalling"
-  })
+  @MethodSource({"flow", "merging", "stragglers", "repairs", "config", "uninstalling"})
   void rule(String rule, Executable scenario) throws Throwable {
     scenario.execute();
   }
@@ -349,208 +334,6 @@ class InterruptFlowTest {
               assertEquals("none", fleet.running("n1", "b"));
               fleet.runToCompletion();
               assertEquals("post-interrupt/complete", fleet.at("n1", "nw", B));
-            }));
-  }
-
-  static Stream<Arguments> failing() {
-    return ScenarioRow.table(
-        row(
-            "the fourth failed run ends the Job and emits an event on the node and the NodeWright",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "gone.service"));
-              fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit gone.service not found");
-              fleet.reconcile("nw");
-              assertEquals(
-                  List.of(
-                      "Node: [nw] interrupt Job nw-interrupt-service-n1 on node n1 ended after 3"
-                          + " restarts (allowance 3); last error: Unit gone.service not found",
-                      "NodeWright: [nw] interrupt Job nw-interrupt-service-n1 on node n1 ended after 3"
-                          + " restarts (allowance 3); last error: Unit gone.service not found"),
-                  fleet.events("RestartLimitExceeded"));
-              fleet.settle();
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
-              assertEquals("cordoned by nw", fleet.cordon("n1"));
-              assertEquals("TIMED_OUT", fleet.waitReason("n1", "a"));
-              assertTrue(fleet.waitMessage("n1", "a").contains("Unit gone.service not found"));
-            }),
-        row(
-            "while restarts remain, the package is erroring but the node is not",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.interruptPod("n1", "a", 2, BACK_OFF, "no").settle();
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertEquals(2, fleet.restarts("n1", "nw", A));
-              assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-              assertTrue(fleet.job("n1", "a").isPresent());
-            }),
-        row(
-            "a failing reboot is limited only by its deadline",
-            () -> {
-              TestFleet fleet = atInterrupt(reboot("a"));
-              fleet.interruptPod("n1", "a", 40, BACK_OFF, "still up").settle();
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-            }),
-        row(
-            "an interrupt that reaches its deadline makes the node erroring",
-            () -> {
-              TestFleet fleet = atInterrupt(reboot("a").stageTimeout(Duration.ofMinutes(20)));
-              assertEquals(
-                  Duration.ofMinutes(20), fleet.interruptJob("n1", "a").orElseThrow().deadline());
-              fleet.failJob("n1", "a", "DeadlineExceeded");
-              fleet.reconcile("nw");
-              assertEquals(
-                  "Node: [nw] interrupt Job nw-interrupt-reboot-n1 on node n1 reached its deadline of 20m",
-                  fleet.events("DeadlineExceeded").getFirst());
-              fleet.settle();
-              assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
-              assertEquals("cordoned by nw", fleet.cordon("n1"));
-            }),
-        row(
-            "a Job that cannot terminate because its node is unreachable counts as failed after two minutes",
-            () -> {
-              TestFleet fleet = atInterrupt(reboot("a")).failing("n1", "a").settle();
-              assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-              fleet.wait(Duration.ofMinutes(2));
-              fleet.reconcile("nw");
-              String told =
-                  "[nw] interrupt Job nw-interrupt-reboot-n1 for packages a on node n1 counts as"
-                      + " failed: its deadline passed and its pod cannot terminate because the node is"
-                      + " unreachable";
-              assertEquals(
-                  List.of("Node: " + told, "NodeWright: " + told), fleet.events("NodeNeverBack"));
-              fleet.settle();
-              assertEquals(List.of(), fleet.events("NodeNeverBack"));
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertEquals(Status.ERRORING, fleet.status("n1", "nw"));
-              assertTrue(fleet.waitMessage("n1", "a").contains("the node is unreachable"));
-              assertEquals(
-                  "recover the node, or delete the Node if it will not return",
-                  fleet.findWait("n1", "a").orElseThrow().remedy());
-            }),
-        row(
-            "deleting the failed Job retries the interrupt",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
-              fleet.deleteJob("nw-interrupt-service-n1").settle();
-              assertEquals("interrupt", fleet.running("n1", "a"));
-              assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
-              assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-            }),
-        row(
-            "other packages stay skipped while the leading package has failed, and its retry covers them",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"), services("b", "y"));
-              fleet.interruptPod("n1", "a", 3, BACK_OFF, "no").settle();
-              assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
-              assertEquals(List.of(), fleet.nodesWithRunningJobs());
-              fleet.deleteJob("nw-interrupt-service-n1").settle();
-              assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
-              fleet.runToCompletion();
-              assertEquals("post-interrupt/complete", fleet.at("n1", "nw", B));
-            }),
-        row(
-            "a failed shared interrupt also holds a deletion, and the wait reason gives the remedy",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"), uninstallable("b"));
-              fleet.interruptPod("n1", "a", 3, BACK_OFF, "Unit x not found").settle();
-              fleet.delete("nw").settle();
-              assertEquals("interrupt/skipped", fleet.at("n1", "nw", B));
-              Verdict verdict = fleet.findWait("n1", "b").orElseThrow();
-              assertEquals(
-                  "shares the interrupt of a:1.0.0, Job nw-interrupt-service-n1, which failed"
-                      + " permanently; last error: Unit x not found",
-                  verdict.message());
-              assertEquals(
-                  "fix the cause, then delete Job nw-interrupt-service-n1", verdict.remedy());
-              fleet.deleteJob("nw-interrupt-service-n1").runToCompletion();
-              assertFalse(fleet.exists("nw"));
-            }),
-        row(
-            "the restart limit is not enforced while the node's state is unreadable",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              NodeState before = fleet.view("n1").record("nw").state();
-              fleet.interruptPod("n1", "a", 9, BACK_OFF, "no");
-              fleet.record("n1", "nw", new NodeState.Unreadable("no JSON")).settle();
-              assertTrue(fleet.job("n1", "a").isPresent());
-              fleet.record("n1", "nw", before).settle();
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertFalse(fleet.job("n1", "a").isPresent());
-            }),
-        row(
-            "a new version ends the interrupt Job and starts the upgrade without uncordoning",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
-              fleet
-                  .edit("nw", aNodeWright("nw").with(aPackage("a", "2.0.0").restarting("x")))
-                  .settle();
-              assertEquals("upgrade", fleet.running("n1", "a"));
-              assertEquals("cordoned by nw", fleet.cordon("n1"));
-            }));
-  }
-
-  static Stream<Arguments> podsThatDoNotStart() {
-    return ScenarioRow.table(
-        row(
-            "an image pull failure is reported once and shown as the wait reason",
-            () -> {
-              TestFleet fleet = atInterrupt(reboot("a"));
-              fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").reconcile("nw");
-              String cause =
-                  "container interrupt, image example/agent:7.0.0: ImagePullBackOff: not found";
-              assertEquals(
-                  List.of("NodeWright: Package [a:1.0.0] stage [interrupt] on node [n1]: " + cause),
-                  fleet.events("Apply"));
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertEquals(Status.IN_PROGRESS, fleet.status("n1", "nw"));
-              assertEquals("interrupt reboot cannot start: " + cause, fleet.waitMessage("n1", "a"));
-              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
-            }),
-        row(
-            "an image pull failure of an uninstall interrupt is reported once",
-            () -> {
-              TestFleet fleet = uninstalled();
-              fleet.interruptPod("n1", "a", 0, notStarted("ErrImageNeverPull"), "").reconcile("nw");
-              assertEquals(1, fleet.events("Apply").size());
-              assertEquals("uninstall-interrupt/erroring", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
-            }),
-        row(
-            "the wait reason for a pull failure includes earlier restarts",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.interruptPod("n1", "a", 1, BACK_OFF, "no").settle();
-              fleet.interruptPod("n1", "a", 0, notStarted("ImagePullBackOff"), "").reconcile("nw");
-              assertEquals(
-                  "interrupt service failed and was restarted 1 time(s); last error: container"
-                      + " interrupt, image example/agent:7.0.0: ImagePullBackOff: not found",
-                  fleet.waitMessage("n1", "a"));
-            }),
-        row(
-            "a container that is not created within a minute is reported once, on the node and the NodeWright",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.interruptPod("n1", "a", 0, notStarted("CreateContainerError"), "").settle();
-              assertEquals(List.of(), fleet.events("ContainerNotStarted"));
-              fleet.wait(Duration.ofSeconds(61)).reconcile("nw");
-              assertEquals(2, fleet.events("ContainerNotStarted").size());
-              assertEquals("interrupt/erroring", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
-            }),
-        row(
-            "a pod that the API server rejects is reported once, on the node and the NodeWright",
-            () -> {
-              TestFleet fleet = atInterrupt(services("a", "x"));
-              fleet.wait(Duration.ofSeconds(119)).reconcile("nw");
-              assertEquals(List.of(), fleet.events("PodRejected"));
-              fleet.wait(Duration.ofSeconds(2)).reconcile("nw");
-              assertEquals(2, fleet.events("PodRejected").size());
-              assertEquals("interrupt/in_progress", fleet.at("n1", "nw", A));
-              assertTrue(fleet.settle().reconcile("nw").quiet(), "reported only once");
             }));
   }
 
@@ -900,10 +683,6 @@ class InterruptFlowTest {
               assertFalse(fleet.exists("nw"));
               assertEquals("schedulable", fleet.cordon("n1"));
             }));
-  }
-
-  private static ContainerState notStarted(String reason) {
-    return new ContainerState.Waiting(reason, "not found");
   }
 
   private static Fixtures.PackageBuilder reboot(String name) {

@@ -53,7 +53,7 @@ record RunSpan(String kind, String label, Instant from, Instant to) {
     for (NodeRun.PackageStages ran : run.packages()) {
       List<Stage> found =
           jobs.stream()
-              .filter(job -> job.key().ref().equals(ran.ref()) || job.covers().contains(ran.ref()))
+              .filter(job -> job.packages().contains(ran.ref()))
               .map(job -> job.key().stage())
               .toList();
       if (!found.containsAll(ran.stages())) {

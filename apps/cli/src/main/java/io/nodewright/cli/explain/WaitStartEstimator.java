@@ -68,7 +68,7 @@ final class WaitStartEstimator {
     for (JobFacts job : seen.jobsOn(node.name())) {
       if (job.key().nodeWright().equals(view.name())
           && !job.key().inspects()
-          && job.key().ref().name().equals(wait.packageName())
+          && job.packages().stream().anyMatch(ref -> ref.name().equals(wait.packageName()))
           && job.phase() instanceof JobPhase.Complete(Instant at)) {
         times.add(at);
       }

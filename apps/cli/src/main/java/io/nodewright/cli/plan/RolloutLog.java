@@ -90,7 +90,7 @@ final class RolloutLog {
         work.computeIfAbsent(
             job.key().node(),
             _ -> new StagesAndInterrupts(new LinkedHashMap<>(), new ArrayList<>()));
-    for (PackageRef ref : job.covers().isEmpty() ? Set.of(job.key().ref()) : job.covers()) {
+    for (PackageRef ref : job.packages()) {
       done.stages()
           .computeIfAbsent(ref.shown(), _ -> new ArrayList<>())
           .add(job.key().stage().word());

@@ -36,17 +36,11 @@ public sealed interface InterruptGroup {
     }
   }
 
-  /// Groups the packages. If any are already at the interrupt stage, only those form the group;
-  /// packages that became ready since then get a later interrupt.
+  /// Groups the packages. Those whose Job has been deleted wait for the others again, because the
+  /// stage that another package reruns may be what lets the interrupt succeed.
   static InterruptGroup of(Collection<Member> members) {
-    if (members.isEmpty()) {
-      return new Nobody();
-    }
-    List<Member> begun = with(members, Member.Standing.BEGUN);
-    if (!begun.isEmpty()) {
-      return ready(begun);
-    }
-    List<Member> ready = with(members, Member.Standing.READY);
+    List<Member> ready =
+        members.stream().filter(member -> member.standing() != Member.Standing.BUSY).toList();
     if (ready.isEmpty()) {
       return new Nobody();
     }

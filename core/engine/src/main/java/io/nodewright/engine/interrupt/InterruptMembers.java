@@ -57,6 +57,12 @@ public final class InterruptMembers {
     for (PackageSpec spec : packages.values()) {
       member(spec, interruptStage).ifPresent(members::add);
     }
+    // An uninstall may be what lets a failed interrupt succeed, so the retry waits for it.
+    if (members.stream().anyMatch(member -> member.standing() == Standing.BEGUN)) {
+      of(Stage.UNINSTALL_INTERRUPT).stream()
+          .filter(member -> member.standing() == Standing.BUSY)
+          .forEach(members::add);
+    }
     return members;
   }
 
@@ -147,10 +153,7 @@ public final class InterruptMembers {
     if (job.unfinished() || job.awaitsProcessing()) {
       return true;
     }
-    PackageRecord host = entries.get(job.key().ref());
     return job.phase() instanceof JobPhase.Failed
-        && host != null
-        && host.stage() == job.key().stage()
-        && failedPermanently.test(host);
+        && job.recordsIn(entries).stream().anyMatch(failedPermanently);
   }
 }

@@ -6,10 +6,10 @@ import io.nodewright.engine.lifecycle.JobResult;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PendingWork;
-import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,7 +35,7 @@ public final class InterruptResult {
       case JobPhase.Failing(Instant since) ->
           since.plus(NEVER_BACK).isAfter(now)
               ? attempts(job, entries)
-              : erroring(job, entries, InterruptEvidence.of(job).restarts(), true);
+              : erroring(job.recordsIn(entries), InterruptEvidence.of(job).restarts(), true);
       case JobPhase.Unfinished _ -> attempts(job, entries);
       case JobPhase.Lost _ -> new JobResult(new TreeMap<>(), new TreeSet<>(), false);
     };
@@ -50,24 +50,31 @@ public final class InterruptResult {
 
   private static JobResult completed(JobFacts job, Map<PackageRef, PackageRecord> entries) {
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
-    for (PackageRef ref : job.covers()) {
-      PackageRecord entry = entries.get(ref);
-      if (entry != null && covered(job, entry)) {
-        put.put(ref, completed(entry, job.failedAttempts()));
-      }
-    }
+    job.recordsIn(entries)
+        .forEach(entry -> put.put(entry.ref(), completed(entry, job.failedAttempts())));
     return new JobResult(put, new TreeSet<>(), false);
   }
 
-  private static boolean covered(JobFacts job, PackageRecord entry) {
-    Stage stage = job.key().stage();
-    boolean host = entry.ref().equals(job.key().ref());
-    return switch (stage) {
-      case INTERRUPT -> host ? entry.openAt(stage) : entry.at(Stage.INTERRUPT, StageState.SKIPPED);
-      case UNINSTALL_INTERRUPT -> entry.openAt(stage);
-      case APPLY, UPGRADE, CONFIG, POST_INTERRUPT, UNINSTALL ->
-          throw new IllegalStateException("no interrupt Job: " + job.name());
-    };
+  /// Extends a recorded permanent failure to the packages that share the Job. Earlier versions of
+  /// the operator recorded it only for the package in the Job's key.
+  public static JobResult ofRecordedFailure(JobFacts job, Map<PackageRef, PackageRecord> entries) {
+    PackageRecord first = entries.get(job.key().ref());
+    if (!(job.phase() instanceof JobPhase.Failed)
+        || first == null
+        || !first.at(job.key().stage(), StageState.ERRORING)) {
+      return JobResult.NOTHING;
+    }
+    return erroring(
+        job.recordsIn(entries).stream()
+            .filter(entry -> entry.state() == job.key().initialState(entry.ref()))
+            .toList(),
+        first.restarts(),
+        false);
+  }
+
+  /// The changes for a Job whose pod cannot start.
+  public static JobResult ofStuckPod(JobFacts job, Map<PackageRef, PackageRecord> entries) {
+    return erroring(job.recordsIn(entries), 0, false);
   }
 
   /// The record with its stage complete and no interrupt pending.
@@ -85,31 +92,31 @@ public final class InterruptResult {
     InterruptEvidence evidence = InterruptEvidence.of(job);
     boolean certain =
         reason.equals("DeadlineExceeded") || job.restartLimitExceeded() || evidence.failing();
-    PackageRecord host = entries.get(job.key().ref());
-    boolean recorded = host != null && host.at(job.key().stage(), StageState.ERRORING);
+    boolean recorded =
+        job.recordsIn(entries).stream().anyMatch(entry -> entry.state() == StageState.ERRORING);
     return certain || recorded
-        ? erroring(job, entries, evidence.restarts(), true)
+        ? erroring(job.recordsIn(entries), evidence.restarts(), true)
         : JobResult.NOTHING;
   }
 
   private static JobResult attempts(JobFacts job, Map<PackageRef, PackageRecord> entries) {
     InterruptEvidence evidence = InterruptEvidence.of(job);
     return evidence.failing()
-        ? erroring(job, entries, evidence.restarts(), false)
+        ? erroring(job.recordsIn(entries), evidence.restarts(), false)
         : JobResult.NOTHING;
   }
 
   private static JobResult erroring(
-      JobFacts job, Map<PackageRef, PackageRecord> entries, int restarts, boolean permanently) {
-    PackageRecord host = entries.get(job.key().ref());
-    if (host == null || !host.openAt(job.key().stage())) {
-      return JobResult.NOTHING;
-    }
-    PackageRecord failed = host.with(StageState.ERRORING, Math.max(host.restarts(), restarts));
+      List<PackageRecord> records, int restarts, boolean permanently) {
+    // The pod, and its restart count, are gone once the Job has failed.
+    int highest = records.stream().mapToInt(PackageRecord::restarts).reduce(restarts, Math::max);
     SortedMap<PackageRef, PackageRecord> put = new TreeMap<>();
-    if (!failed.equals(host)) {
-      put.put(failed.ref(), failed);
+    for (PackageRecord entry : records) {
+      PackageRecord failed = entry.with(StageState.ERRORING, highest);
+      if (!failed.equals(entry)) {
+        put.put(failed.ref(), failed);
+      }
     }
-    return new JobResult(put, new TreeSet<>(), permanently);
+    return new JobResult(put, new TreeSet<>(), permanently && !records.isEmpty());
   }
 }

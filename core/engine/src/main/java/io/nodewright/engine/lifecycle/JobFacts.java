@@ -2,10 +2,13 @@ package io.nodewright.engine.lifecycle;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The observed state of one of the operator's Jobs.
 ///
@@ -88,6 +91,27 @@ public record JobFacts(
                 : Collections.emptySortedSet())
         .attempts(List.of(pod))
         .build();
+  }
+
+  /// The packages that the Job runs for. A shared interrupt belongs to all of them equally; the one
+  /// in [#key] only supplies the pod's settings.
+  public Collection<PackageRef> packages() {
+    return covers.isEmpty() ? List.of(key.ref()) : covers;
+  }
+
+  /// Whether the Job runs this record's stage for its package, and that stage is not complete.
+  public boolean runs(PackageRecord record) {
+    return record.stage() == key.stage()
+        && record.state() != StageState.COMPLETE
+        && (record.ref().equals(key.ref()) || covers.contains(record.ref()));
+  }
+
+  /// The records that the Job [#runs], and that its result therefore changes.
+  public List<PackageRecord> recordsIn(Map<PackageRef, PackageRecord> entries) {
+    return packages().stream()
+        .flatMap(ref -> Stream.ofNullable(entries.get(ref)))
+        .filter(this::runs)
+        .toList();
   }
 
   /// Whether the Job may still start a pod, or have one running.

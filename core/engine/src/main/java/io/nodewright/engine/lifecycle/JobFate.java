@@ -40,9 +40,43 @@ public sealed interface JobFate {
         Optional.ofNullable(packages.get(job.key().ref().name()))
             .filter(p -> p.ref().equals(job.key().ref()));
     Optional<PackageRecord> entry = Optional.ofNullable(entries.get(job.key().ref()));
-    return job.unfinished()
-        ? ofUnfinished(job, entry, spec, wanted)
-        : ofFinished(job, entry, spec, wanted);
+    JobFate fate =
+        job.unfinished()
+            ? ofUnfinished(job, entry, spec, wanted)
+            : ofFinished(job, entry, spec, wanted);
+    if (fate instanceof Keep && !(job.phase() instanceof JobPhase.Complete)) {
+      for (PackageRef ref : job.covers()) {
+        Optional<String> change = leftInterrupt(job, ref, entries, packages);
+        if (change.isPresent()) {
+          return new Delete("package " + ref.shown() + " " + change.get());
+        }
+      }
+    }
+    return fate;
+  }
+
+  /// How a package has left a running or failed interrupt; empty if it still waits for that Job.
+  private static Optional<String> leftInterrupt(
+      JobFacts job,
+      PackageRef ref,
+      Map<PackageRef, PackageRecord> entries,
+      Map<String, PackageSpec> packages) {
+    PackageSpec spec = packages.get(ref.name());
+    if (spec == null || !spec.ref().equals(ref)) {
+      return Optional.of("is no longer in the spec");
+    }
+    if (spec.undo() != PackageSpec.Undo.NONE && !job.key().stage().isUninstall()) {
+      return Optional.of("is being rolled back");
+    }
+    PackageRecord entry = entries.get(ref);
+    if (entry == null || !job.runs(entry)) {
+      return Optional.of("is no longer at its stage");
+    }
+    boolean waits =
+        job.unfinished()
+            || entry.state() == StageState.ERRORING
+            || entry.state() == job.key().initialState(ref);
+    return waits ? Optional.empty() : Optional.of("must run its stage again");
   }
 
   private static JobFate ofUnfinished(

@@ -25,4 +25,12 @@ public record JobKey(
   public String word() {
     return inspects() ? inspection.word() : stage.word();
   }
+
+  /// The state in which a package starts this Job's stage. As in upstream, the other packages of a
+  /// shared `interrupt` are `skipped` unless it fails.
+  public StageState initialState(PackageRef covered) {
+    return stage == Stage.INTERRUPT && !covered.equals(ref)
+        ? StageState.SKIPPED
+        : StageState.IN_PROGRESS;
+  }
 }

@@ -8,7 +8,8 @@ public enum StageState {
   /// An attempt has failed and none has succeeded yet. The state stays while a retry runs.
   ERRORING("erroring"),
   COMPLETE("complete"),
-  /// Only at stage `interrupt`: another package's Job performs the interrupt for this package too.
+  /// Only at stage `interrupt`: another package's Job performs the interrupt for this package too,
+  /// and has not failed.
   SKIPPED("skipped"),
   /// Never written by the operator, but possible after a manual edit. Treated as not complete.
   UNKNOWN("unknown");

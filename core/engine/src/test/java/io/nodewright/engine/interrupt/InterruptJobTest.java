@@ -129,22 +129,22 @@ class InterruptJobTest {
             "a uninstall-interrupt/complete, b uninstall-interrupt/complete",
             false),
         arguments(
-            "a failing container makes only the package that owns the Job erroring",
+            "a failing container makes every covered package erroring",
             failing,
             "a interrupt/in_progress pending, b interrupt/skipped pending",
-            "a interrupt/erroring pending, b interrupt/skipped pending",
+            "a interrupt/erroring pending, b interrupt/erroring pending",
             false),
         arguments(
             "an exceeded deadline is a permanent failure",
             deadline,
             "a interrupt/in_progress pending, b interrupt/skipped pending",
-            "a interrupt/erroring pending, b interrupt/skipped pending",
+            "a interrupt/erroring pending, b interrupt/erroring pending",
             true),
         arguments(
-            "an exceeded restart limit is a permanent failure, and the other packages stay skipped",
+            "an exceeded restart limit is a permanent failure of every covered package",
             spent,
             "a interrupt/erroring pending, b interrupt/skipped pending",
-            "a interrupt/erroring pending, b interrupt/skipped pending",
+            "a interrupt/erroring pending, b interrupt/erroring pending",
             true),
         arguments(
             "a Job that fails for another reason, with no failed container, changes nothing",

@@ -125,13 +125,12 @@ class MergeTest {
             List.of(member("b", service("x"), Standing.BUSY)),
             new InterruptGroup.Nobody()),
         arguments(
-            "packages whose interrupt has already started run without the others",
+            "packages whose Job is gone merge with those that have become ready",
             List.of(
                 ready("late", of(Interrupt.Type.REBOOT)),
                 member("a", service("x"), Standing.BEGUN),
-                member("b", service("y"), Standing.BEGUN),
-                member("c", service("z"), Standing.BUSY)),
-            group("a", service("x", "y"), "a", "b")),
+                member("b", service("y"), Standing.BEGUN)),
+            group("late", of(Interrupt.Type.REBOOT), "a", "b", "late")),
         arguments(
             "duplicates are dropped and the union is sorted",
             List.of(ready("a", service("containerd")), ready("b", service("cron", "containerd"))),

@@ -29,6 +29,11 @@ public interface FaultPlan {
     return false;
   }
 
+  /// Whether a config file with this text keeps the service from restarting.
+  default boolean breaksService(String text, String service) {
+    return false;
+  }
+
   /// Whether and when the kubelet admits a new Pod.
   default PodAdmission pod(PodInfo pod) {
     return PodAdmission.ACCEPTED;

@@ -51,7 +51,7 @@ final class ErroringStatusInvariant implements Invariant {
                                 job ->
                                     job.unfinished()
                                         && !(job.phase() instanceof JobPhase.Failing)
-                                        && job.key().ref().equals(entry.ref())
+                                        && job.packages().contains(entry.ref())
                                         && job.key().nodeWright().equals(nodeWright.get())
                                         && job.key().node().equals(change.name())
                                         && job.created().isBefore(context.decidedAt())));

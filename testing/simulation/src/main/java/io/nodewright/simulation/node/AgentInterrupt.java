@@ -57,6 +57,18 @@ final class AgentInterrupt {
     };
   }
 
+  /// Whether the config on the host keeps one of the interrupt's services from restarting.
+  boolean brokenByConfig() {
+    return kubelet.host().installed().values().stream()
+        .flatMap(files -> files.config().values().stream())
+        .anyMatch(
+            text ->
+                request.commands().stream()
+                    .anyMatch(
+                        command ->
+                            kubelet.faults().breaksService(text, command.arguments().getLast())));
+  }
+
   /// Runs the remaining commands of an interrupt that is not a reboot.
   void finish() throws AgentFailure {
     if (request instanceof InterruptRequest.NoOp) {

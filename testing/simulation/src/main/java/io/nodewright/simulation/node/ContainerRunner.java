@@ -129,7 +129,9 @@ final class ContainerRunner {
       return;
     }
     if (!interrupt.reboots()) {
-      switch (kubelet.faults().step(step)) {
+      switch (interrupt.brokenByConfig()
+          ? new StepOutcome.Exits(MAIN_TAKES, 1)
+          : kubelet.faults().step(step)) {
         case StepOutcome.Exits(Duration takes, int code) when code == 0 ->
             timer =
                 kubelet.after(

@@ -37,6 +37,7 @@ public final class SimulateMain {
                       budgets, maintenance, changes (edits, downgrades, resets, lost statuses),
                       rollbacks (approvals, onFailure, undo)
                       inspections (preflight, when: Required, recheck)
+                      remedies (for a failing shared interrupt),
                       or scheduling (Rolling, LeastDisruptive, groupBy)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;

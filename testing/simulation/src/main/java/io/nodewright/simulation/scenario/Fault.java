@@ -74,6 +74,9 @@ public sealed interface Fault {
   /// @param version empty for all versions
   record NodesFail(String nodeWright, String version, double share) implements Fault {}
 
+  /// A service fails to restart on a host that has a config file with this text.
+  record ConfigBreaksService(String text, String service) implements Fault {}
+
   /// The agent reports an error for some inspections.
   record InspectionErrors(String node, double share) implements Fault {}
 

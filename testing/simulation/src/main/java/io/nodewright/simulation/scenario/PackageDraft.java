@@ -53,6 +53,12 @@ public final class PackageDraft {
     return this;
   }
 
+  /// Sets an interrupt that restarts this service.
+  public PackageDraft restarting(String service) {
+    builder.interrupt(interruptOf("service", service));
+    return this;
+  }
+
   /// Adds a `configInterrupts` entry. The type `service` restarts a different systemd unit from the
   /// one that [#interrupt] uses.
   public PackageDraft configInterrupt(String pattern, String type) {

@@ -224,6 +224,13 @@ public class ScenarioFaults implements FaultPlan {
   }
 
   @Override
+  public boolean breaksService(String text, String service) {
+    Fault broken = new Fault.ConfigBreaksService(text, service);
+    return windows.stream()
+        .anyMatch(window -> on(window, queue.now()) && window.fault().equals(broken));
+  }
+
+  @Override
   public boolean inspectionFails(StepInfo step) {
     return windows.stream()
         .anyMatch(

@@ -38,6 +38,9 @@ public final class ScenarioGenerator {
   /// The same for [ScenarioKind#SCHEDULING].
   private static final int SCHEDULING = 16;
 
+  /// The same for [ScenarioKind#REMEDIES].
+  private static final int REMEDIES = 24;
+
   /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
 
@@ -65,6 +68,9 @@ public final class ScenarioGenerator {
     }
     if (size == ScenarioSize.SMALL && changes.roll(SCHEDULING, "scheduling") == 0) {
       return SchedulingGenerator.of(seed, size);
+    }
+    if (size == ScenarioSize.SMALL && changes.roll(REMEDIES, "remedies") == 0) {
+      return SharedInterruptGenerator.of(seed, size);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0

@@ -24,6 +24,8 @@ public enum ScenarioKind {
   INSPECTIONS("inspections"),
   /// `Rolling`, `LeastDisruptive` and `groupBy`, added to a small scenario of another kind.
   SCHEDULING("scheduling"),
+  /// A shared interrupt that one package's config breaks, and a remedy, in a small cluster.
+  REMEDIES("remedies"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -72,6 +74,7 @@ public enum ScenarioKind {
       case ROLLBACKS -> RollbackGenerator.of(seed, size(seed));
       case INSPECTIONS -> InspectionGenerator.of(seed, size(seed));
       case SCHEDULING -> SchedulingGenerator.of(seed, size(seed));
+      case REMEDIES -> SharedInterruptGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -79,7 +82,11 @@ public enum ScenarioKind {
   /// The size of a seed's scenario, which is much cheaper to compute than the scenario itself.
   public ScenarioSize size(long seed) {
     ScenarioSize size = ScenarioSize.of(new SeededRandom(seed));
-    if ((this == CHANGES || this == ROLLBACKS || this == INSPECTIONS || this == SCHEDULING)
+    if ((this == CHANGES
+            || this == ROLLBACKS
+            || this == INSPECTIONS
+            || this == SCHEDULING
+            || this == REMEDIES)
         && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }

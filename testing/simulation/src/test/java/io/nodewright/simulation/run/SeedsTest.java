@@ -43,6 +43,7 @@ class SeedsTest {
       ROLLBACKS,   0,  4,  15
       SCHEDULING,  0,  2,   5
       INSPECTIONS, 0,  2,   5
+      REMEDIES,    0,  2,  15
       """;
 
   @Test

@@ -223,10 +223,7 @@ public final class DrainReadiness {
     return node.ownJobs().stream()
         .filter(JobFacts::awaitsProcessing)
         .anyMatch(
-            job ->
-                job.key().stage() == record.stage()
-                    && (job.key().ref().equals(record.ref())
-                        || job.covers().contains(record.ref())));
+            job -> job.key().stage() == record.stage() && job.packages().contains(record.ref()));
   }
 
   /// Whether the stage may run, given the package's dependencies and whether the NodeWright is

@@ -7,6 +7,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.StageState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,40 +44,40 @@ public final class FailedStages {
   ///
   /// @param entries the node's package records, before or after this reconcile's patch
   public static boolean anyFailed(NodeContext node, Map<PackageRef, PackageRecord> entries) {
-    if (node.ownJobs().isEmpty()) {
-      return false; // a permanent failure always has a failed Job
-    }
-    for (PackageSpec spec : node.packages().values()) {
-      PackageRecord entry = entries.get(spec.ref());
-      if (entry != null && counts(node, spec, entry)) {
+
+    for (JobFacts job : node.ownJobs()) {
+      if (counts(node, job, entries)) {
         return true;
       }
     }
     return false;
   }
 
-  /// Whether this package makes [#anyFailed] true.
-  static boolean counts(NodeContext node, PackageSpec spec, PackageRecord entry) {
-    return failedJobKept(node, entry)
+  /// Whether this Job makes [#anyFailed] true. A remedy for any of its packages ends the failure.
+  static boolean counts(NodeContext node, JobFacts job, Map<PackageRef, PackageRecord> entries) {
+    if (!ended(node, job)) {
+      return false;
+    }
+    List<PackageRecord> records = job.recordsIn(entries);
+    return records.stream().anyMatch(entry -> entry.state() == StageState.ERRORING)
+        && records.stream().allMatch(entry -> staysAtItsStage(node, entry))
+        && node.keeps(job);
+  }
+
+  private static boolean staysAtItsStage(NodeContext node, PackageRecord entry) {
+    PackageSpec spec = node.packages().get(entry.ref().name());
+    return spec != null
+        && spec.ref().equals(entry.ref())
         && !entry.configOutdated(spec)
         && (!node.context().uninstalls(spec) || entry.inUninstallCycle());
   }
 
-  /// Whether the stage has a failed Job that will be kept. Deleting the Job would retry the stage.
-  private static boolean failedJobKept(NodeContext node, PackageRecord entry) {
-    for (JobFacts job : node.ownJobs()) {
-      if (failed(node, job, entry) && node.keeps(job)) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean failed(NodeContext node, JobFacts job, PackageRecord entry) {
+    return entry.state() == StageState.ERRORING && job.runs(entry) && ended(node, job);
   }
 
-  private static boolean failed(NodeContext node, JobFacts job, PackageRecord entry) {
-    return entry.state() == StageState.ERRORING
-        && job.key().stage() == entry.stage()
-        && job.key().ref().equals(entry.ref())
-        && ((job.phase() instanceof JobPhase.Failed && !job.deleting())
-            || InterruptResult.neverBack(job, node.context().now()));
+  private static boolean ended(NodeContext node, JobFacts job) {
+    return (job.phase() instanceof JobPhase.Failed && !job.deleting())
+        || InterruptResult.neverBack(job, node.context().now());
   }
 }

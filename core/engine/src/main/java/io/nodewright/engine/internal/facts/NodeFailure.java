@@ -41,7 +41,7 @@ public record NodeFailure(
     }
     List<NodeFailure> failures = new ArrayList<>();
     for (JobFacts job : node.ownJobs()) {
-      ofJob(node, job).ifPresent(failures::add);
+      job.packages().forEach(ref -> ofJob(node, job, ref).ifPresent(failures::add));
     }
     if (node.stagesEnded()) {
       node.health()
@@ -56,21 +56,21 @@ public record NodeFailure(
     return of(node).stream().filter(each -> !each.due().isAfter(node.context().now()));
   }
 
-  private static Optional<NodeFailure> ofJob(NodeContext node, JobFacts job) {
-    PackageRef ref = job.key().ref();
+  private static Optional<NodeFailure> ofJob(NodeContext node, JobFacts job, PackageRef ref) {
     PackageSpec spec = node.packages().get(ref.name());
     PackageRecord entry = node.entries().get(ref);
-    if (spec == null
-        || entry == null
-        || !spec.ref().equals(ref)
-        || !entry.openAt(job.key().stage())) {
+    if (spec == null || entry == null || !spec.ref().equals(ref) || !job.runs(entry)) {
       return Optional.empty();
     }
-    if (FailedStages.counts(node, spec, entry)) {
-      String error = Evidence.of(job, node.context().now()).cause();
+    if (FailedStages.counts(node, job, node.entries())) {
+      String error =
+          job.run().cause().isEmpty()
+              ? Evidence.of(job, node.context().now()).cause()
+              : job.run().cause();
+      String packages = Texts.some(job.packages().stream().map(PackageRef::shown).toList());
       String cause =
           "stage %s of %s failed on node %s%s"
-              .formatted(entry.stage().word(), ref.shown(), node.name(), quoted(error));
+              .formatted(entry.stage().word(), packages, node.name(), quoted(error));
       return Optional.of(
           new NodeFailure(
               node.name(), Kind.FINAL, ref.name(), cause, job.created(), Instant.EPOCH));

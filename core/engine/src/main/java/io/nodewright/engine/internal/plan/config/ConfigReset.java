@@ -22,7 +22,7 @@ public final class ConfigReset {
       return;
     }
     for (JobFacts job : node.ownJobs()) {
-      if (ranWithOldData(spec, job)) {
+      if (ranWithOldData(spec, job) && work.relevant(job)) {
         work.first(new Action.DeleteJob(job, "the config that it ran with has changed"));
         work.discarded(job);
       }
@@ -56,7 +56,7 @@ public final class ConfigReset {
   }
 
   private static boolean ranWithOldData(PackageSpec spec, JobFacts job) {
-    return job.key().ref().equals(spec.ref())
+    return job.packages().contains(spec.ref())
         && !job.deleting()
         && !job.key().stage().before(Stage.CONFIG);
   }

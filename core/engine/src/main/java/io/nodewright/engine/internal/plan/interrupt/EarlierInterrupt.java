@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.plan.interrupt;
 
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -11,6 +12,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -47,11 +49,10 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
   }
 
   private static boolean failed(JobFacts job, Map<PackageRef, PackageRecord> entries) {
-    PackageRecord host = entries.get(job.key().ref());
+
     return job.phase() instanceof JobPhase.Failed
         && !job.deleting()
-        && host != null
-        && host.at(job.key().stage(), StageState.ERRORING);
+        && job.recordsIn(entries).stream().anyMatch(entry -> entry.state() == StageState.ERRORING);
   }
 
   /// Whether the Job can be deleted now: its result is recorded and is not a permanent failure.
@@ -66,7 +67,7 @@ record EarlierInterrupt(JobFacts job, boolean failed) {
             "",
             Reason.WAITS_FOR_INTERRUPT,
             "waiting until the failed interrupt of %s is cleared"
-                .formatted(job.key().ref().shown()),
+                .formatted(PackageWaitReporter.shown(List.copyOf(job.packages()))),
             "delete Job " + job.name() + " once its cause is fixed")
         : blocking.waitReason(
             "", Reason.WAITS_FOR_JOB_TO_GO, "waiting until %s of an earlier interrupt is gone");

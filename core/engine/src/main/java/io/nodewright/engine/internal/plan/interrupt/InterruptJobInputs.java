@@ -9,11 +9,16 @@ import io.nodewright.engine.interrupt.InterruptId;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.ResourceId;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Collects what an interrupt's Job is built from.
 ///
@@ -38,11 +43,21 @@ record InterruptJobInputs(
         .host(host)
         .nodeOrder(nodeOrder)
         .allowance(reboots ? -1 : context.settings().backoffLimit())
-        .deadline(host.stageTimeout().or(context.settings().stageTimeout()))
+        .deadline(deadline(node, group.covers()))
         .additionalTolerations(context.view().spec().additionalTolerations())
         .resourceId(id())
         .pulledImages(node.inspections(host).pulledImages())
         .build();
+  }
+
+  /// The longest timeout of the packages. Zero, which means none, results only if all have that.
+  static Duration deadline(NodeContext node, Collection<PackageRef> packages) {
+    Duration standard = node.context().settings().stageTimeout();
+    return packages.stream()
+        .flatMap(ref -> Stream.ofNullable(node.packages().get(ref.name())))
+        .map(spec -> spec.stageTimeout().or(standard))
+        .max(Comparator.naturalOrder())
+        .orElse(standard);
   }
 
   private String id() {

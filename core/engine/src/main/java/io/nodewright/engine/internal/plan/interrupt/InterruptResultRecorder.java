@@ -12,15 +12,12 @@ import io.nodewright.engine.interrupt.RestartVerdict;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.JobResult;
-import io.nodewright.engine.lifecycle.Limit;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
-import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Records the progress of an interrupt Job and enforces its restart limit.
@@ -42,12 +39,8 @@ public final class InterruptResultRecorder {
   /// Copies the Job's `SKYHOOK_RESOURCE_ID` to its packages' records, so that the agent recognizes
   /// a retry as the same interrupt. Only records written by an earlier operator version lack it.
   public void adoptId(JobFacts job) {
-    for (PackageRef ref : job.covers()) {
-      PackageRecord entry = work.entries().get(ref);
-      if (entry != null
-          && entry.stage() == job.key().stage()
-          && entry.state() != StageState.COMPLETE
-          && entry.pending().interruptId().isEmpty()) {
+    for (PackageRecord entry : job.recordsIn(work.entries())) {
+      if (entry.pending().interruptId().isEmpty()) {
         work.put(entry.withPending(entry.pending().withInterruptId(job.run().resourceId())));
       }
     }
@@ -165,9 +158,6 @@ public final class InterruptResultRecorder {
 
   /// The Job's deadline, taken from the current spec because the snapshot does not include it.
   private Duration deadline(JobFacts job) {
-    return Optional.ofNullable(node.packages().get(job.key().ref().name()))
-        .map(PackageSpec::stageTimeout)
-        .orElse(new Limit.Inherited())
-        .or(node.context().settings().stageTimeout());
+    return InterruptJobInputs.deadline(node, job.packages());
   }
 }

@@ -208,9 +208,7 @@ public final class InterruptStarter {
     }
     Stage stage = job.key().stage();
     for (PackageRef ref : job.covers()) {
-      boolean host = ref.equals(job.key().ref());
-      boolean skips = stage == Stage.INTERRUPT && !host;
-      move(ref, stage, skips ? StageState.SKIPPED : StageState.IN_PROGRESS);
+      move(ref, stage, job.key().initialState(ref));
       work.put(
           recordOf(ref).withPending(recordOf(ref).pending().withInterruptId(job.resourceId())));
     }

@@ -37,7 +37,7 @@ public final class JobResumption {
   /// Whether the Job needs a drained node, and the node is not drained yet.
   public boolean waitsForDrain(JobFacts job) {
     for (PackageSpec spec : node.drain().waitingPackages()) {
-      if (spec.ref().equals(job.key().ref()) || job.covers().contains(spec.ref())) {
+      if (job.packages().contains(spec.ref())) {
         return !node.drain().ready();
       }
     }

@@ -19,6 +19,7 @@ import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
@@ -78,10 +79,14 @@ public final class PackageWaitReporter {
     report(
         spec,
         Reason.TIMED_OUT,
-        "stage %s failed permanently after %d attempt(s)%s"
+        "stage %s%s failed permanently after %d attempt(s)%s"
             .formatted(
                 record.stage().word(),
-                Math.max(1, record.restarts()),
+                failed.map(PackageWaitReporter::sharedBy).orElse(""),
+                // An interrupt's record counts container restarts, which leaves out the first run.
+                record.stage().isInterrupt()
+                    ? record.restarts() + 1
+                    : Math.max(1, record.restarts()),
                 cause.isEmpty() ? "" : "; last error: " + cause),
         failed.map(job -> (Since) new Since.At(job.created())).orElse(new Since.Unknown()),
         failed
@@ -148,31 +153,25 @@ public final class PackageWaitReporter {
       waitsForDeletion(spec, covering.get());
     } else if (covering.isEmpty()) {
       report(spec, Reason.WAITS_FOR_INTERRUPT, "waiting for its interrupt");
-    } else if (covering.get().key().ref().equals(record.ref())) {
+    } else if (record.state() == StageState.ERRORING
+        || covering.get().key().ref().equals(record.ref())) {
       interrupt(spec, record, covering.get());
     } else {
-      sharesInterrupt(spec, covering.get());
+      JobFacts job = covering.get();
+      report(
+          spec,
+          Reason.WAITS_FOR_INTERRUPT,
+          "shares the interrupt of %s, Job %s".formatted(job.key().ref().shown(), job.name()),
+          new Since.At(job.created()),
+          "");
     }
   }
 
-  /// Reports a package that shares another package's interrupt Job. If that Job failed permanently,
-  /// the package can neither continue nor be uninstalled until the Job is retried.
-  private void sharesInterrupt(PackageSpec spec, JobFacts job) {
-    String host = job.key().ref().shown();
-    boolean failed =
-        (job.phase() instanceof JobPhase.Failed && job.processed()) || unreachable(job);
-    String cause = failed ? causeOf(job) : "";
-    report(
-        spec,
-        Reason.WAITS_FOR_INTERRUPT,
-        "shares the interrupt of %s, Job %s%s%s"
-            .formatted(
-                host,
-                job.name(),
-                failed ? ", which failed permanently" : "",
-                cause.isEmpty() ? "" : "; last error: " + cause),
-        new Since.At(job.created()),
-        failed ? remedyFor(job) : "");
+  private static String sharedBy(JobFacts job) {
+    return job.covers().size() > 1
+        ? " (shared by %s)"
+            .formatted(Texts.some(job.covers().stream().map(PackageRef::name).toList()))
+        : "";
   }
 
   private String remedyFor(JobFacts job) {
@@ -196,7 +195,12 @@ public final class PackageWaitReporter {
           new Since.At(job.created()),
           "");
     } else if (record.state() == StageState.ERRORING) {
-      report(spec, Reason.RETRYING, retried(word, record, job), new Since.At(job.created()), "");
+      report(
+          spec,
+          Reason.RETRYING,
+          retried(word + sharedBy(job), record, job),
+          new Since.At(job.created()),
+          "");
     } else {
       report(spec, NotReadyWait.or(JobWaitReason.of(job, "interrupt " + word), node, job));
     }

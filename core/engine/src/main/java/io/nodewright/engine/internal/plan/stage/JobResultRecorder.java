@@ -7,6 +7,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptResultRecorder;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.interrupt.InterruptResult;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.AttemptClass;
 import io.nodewright.engine.lifecycle.Evidence;
@@ -18,11 +19,9 @@ import io.nodewright.engine.lifecycle.JobResult;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.lifecycle.StageState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Records the results of a node's Jobs, then deletes those that are obsolete.
@@ -79,8 +78,13 @@ public final class JobResultRecorder {
           evidence);
       work.then(new Action.MarkJobProcessed(job, ttl(job))); // only after the result is stored
       work.resultApplied(job.key().ref());
-    } else if (!job.hasTtl()) {
-      work.then(new Action.MarkJobProcessed(job, ttl(job)));
+    } else {
+      if (job.covers().size() > 1) {
+        apply(job, InterruptResult.ofRecordedFailure(job, work.entries()), evidence);
+      }
+      if (!job.hasTtl()) {
+        work.then(new Action.MarkJobProcessed(job, ttl(job)));
+      }
     }
   }
 
@@ -101,9 +105,7 @@ public final class JobResultRecorder {
       return;
     }
     apply(
-        job,
-        evidence.stuck() ? JobResult.ofAttempts(job, work.entries(), evidence) : result,
-        evidence);
+        job, evidence.stuck() ? InterruptResult.ofStuckPod(job, work.entries()) : result, evidence);
     StuckPods.emit(node, work, job, evidence);
     interrupts.enforceRestartLimit(job);
     interrupts.emitUnreachable(job);
@@ -126,7 +128,7 @@ public final class JobResultRecorder {
     work.put(result.put());
     result.remove().forEach(work::remove);
     if (result.changesRecord()) {
-      work.resultApplied(job.key().ref());
+      job.packages().forEach(work::resultApplied);
     }
     if (result.failedPermanently() && !job.key().stage().isInterrupt()) {
       emitFailure(job, evidence);
@@ -184,9 +186,10 @@ public final class JobResultRecorder {
       case JobFate.Keep _ -> {}
       case JobFate.Delete(String why) -> work.then(new Action.DeleteJob(job, why));
       case JobFate.Reopen(String why) -> {
-        Optional.ofNullable(work.entries().get(job.key().ref()))
-            .ifPresent(entry -> work.put(entry.with(StageState.IN_PROGRESS, 0)));
-        work.resultApplied(job.key().ref());
+        for (PackageRecord entry : job.recordsIn(work.entries())) {
+          work.put(entry.with(job.key().initialState(entry.ref()), 0));
+          work.resultApplied(entry.ref());
+        }
         work.then(new Action.DeleteJob(job, why));
       }
     }
