@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.drain.PodBuilder;
+import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.rollout.Budget;
@@ -22,6 +23,7 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -170,6 +172,27 @@ class IdleNodesTest {
     fleet.interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "").settle();
 
     assertEquals(List.of(), fleet.wait(ofMinutes(50)).settle().published("nw").waits());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {9, 30})
+  void anotherReasonIsNoProgressButGetsAMinute(int minutesHeld) {
+    AtomicBoolean held = new AtomicBoolean(true);
+    fleet.check(
+        _ ->
+            held.get()
+                ? new Admission.Held(Admission.Effect.DELAY, Reason.WAITS_FOR_ORDER, "held", "")
+                : Admission.OPEN);
+    fleet.nodeWright(version("1.0.0")).settle().wait(ofMinutes(minutesHeld)).settle();
+
+    held.set(false);
+    fleet.relabel("n1", "any", "change").killAfter(0).reconcile("nw");
+    assertEquals(List.of(), fleet.last().status().waits());
+
+    fleet.wait(ofMinutes(1)).killAfter(0).reconcile("nw");
+    assertEquals(
+        List.of(Reason.OVERDUE),
+        HeldNodes.of(fleet.last().status()).waits().stream().map(Verdict::reason).toList());
   }
 
   @Test

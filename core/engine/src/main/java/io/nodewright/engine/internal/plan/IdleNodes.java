@@ -12,6 +12,7 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +24,9 @@ import java.util.TreeMap;
 /// known.
 public final class IdleNodes {
   private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  /// How long a new reason must last. The write that ends a long wait is not overdue at once.
+  private static final Duration NEW_REASON = Duration.ofMinutes(1);
 
   /// The key prefix in [Decision#emittedEvents][io.nodewright.engine.Decision]. The leading space
   /// avoids a clash with that map's per-node keys.
@@ -37,14 +41,28 @@ public final class IdleNodes {
   private Instant changesAt = Instant.MAX;
 
   /// @param state see [IdleCause#progress]
-  private record Timer(Instant since, String state, String reason) {
+  private record Timer(Instant since, Instant due, String state, String reason) {
+    static Timer start(Instant since, String state, String reason) {
+      return new Timer(since, since.plus(LIMIT), state, reason);
+    }
+
     static Timer parse(String text) {
-      String[] parts = text.split(" ", 3);
-      return new Timer(Instant.ofEpochMilli(Long.parseLong(parts[0])), parts[1], parts[2]);
+      String[] parts = text.split(" ", 4);
+      return new Timer(
+          Instant.ofEpochMilli(Long.parseLong(parts[0])),
+          Instant.ofEpochMilli(Long.parseLong(parts[1])),
+          parts[2],
+          parts[3]);
+    }
+
+    Timer withReason(String other, Instant now) {
+      return reason.equals(other)
+          ? this
+          : new Timer(since, Collections.max(List.of(due, now.plus(NEW_REASON))), state, other);
     }
 
     String text() {
-      return since.toEpochMilli() + " " + state + " " + reason;
+      return since.toEpochMilli() + " " + due.toEpochMilli() + " " + state + " " + reason;
     }
   }
 
@@ -127,7 +145,7 @@ public final class IdleNodes {
   private Optional<Verdict> time(Verdict cause, String state, boolean reasonUnknown) {
     Timer timer = timer(cause, state, reasonUnknown);
     timers.put(KEY + cause.node(), timer.text());
-    Instant due = timer.since().plus(LIMIT);
+    Instant due = timer.due();
     if (context.now().isBefore(due)) {
       changesAt = due.isBefore(changesAt) ? due : changesAt;
       return Optional.empty();
@@ -148,13 +166,13 @@ public final class IdleNodes {
     String reason = cause.reason().word();
     String carried = context.emittedBefore().get(KEY + cause.node());
     if (carried == null) {
-      return new Timer(publishedSince(cause), state, reason);
+      return Timer.start(publishedSince(cause), state, reason);
     }
     Timer before = Timer.parse(carried);
-    boolean sameWait = reasonUnknown || before.reason().equals(reason);
-    return sameWait && before.state().equals(state)
-        ? before
-        : new Timer(context.now(), state, reason);
+    if (!before.state().equals(state)) {
+      return Timer.start(context.now(), state, reason);
+    }
+    return reasonUnknown ? before : before.withReason(reason, context.now());
   }
 
   private Instant publishedSince(Verdict cause) {
