@@ -225,13 +225,17 @@ public final class ScenarioRun {
   }
 
   private void staysQuiet() {
-    if (!runUntil(system.queue().now().plus(STRAGGLERS))) {
+    // The clock stops at the last event that is due, which may be earlier than this.
+    Instant writesEnd = system.queue().now().plus(STRAGGLERS);
+    if (!runUntil(writesEnd)) {
       return;
     }
     findings.checked("V-quiet");
     var quiet = new QuietPeriod(system.cluster().server(), invariants.state(), plan);
     Instant nextPoll = system.queue().now();
-    system.queue().after(EVENT_SUMMARIES, "events must have ended", quiet::countEventsFromNow);
+    system
+        .queue()
+        .at(writesEnd.plus(EVENT_SUMMARIES), "events must have ended", quiet::countEventsFromNow);
     Instant end = nextPoll.plus(quiet.length());
     while (nextPoll.isBefore(end) && quiet.violation().isEmpty()) {
       nextPoll = nextPoll.plus(POLL_INTERVAL);
