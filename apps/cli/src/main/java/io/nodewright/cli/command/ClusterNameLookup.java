@@ -26,7 +26,8 @@ final class ClusterNameLookup {
   /// The wall-clock limit for connecting and for each query, even if this process is never idle.
   private static final Duration HARD_TIMEOUT = Duration.ofSeconds(20);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  /// Long enough that a process which is starved of CPU still gains one 10 ms tick.
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
   private final Session session;
   private KubeconfigOverrides target = new KubeconfigOverrides(Map.of(), List.of());
