@@ -6,7 +6,8 @@ import java.nio.file.Path;
 /// The releases that this build must stay compatible with, oldest first.
 enum Release {
   FIRST("d56e176"),
-  SECOND("064cfaec");
+  SECOND("064cfaec"),
+  THIRD("82773312");
 
   private final String commit;
 

@@ -34,14 +34,23 @@ record ReleaseBuild(Path root) {
   }
 
   Path classes(String module) {
-    return root.resolve(module).resolve("target/classes");
+    return directory(module).resolve("target/classes");
   }
 
   /// The class path of the module's container image.
   List<Path> classPath(String module) throws IOException {
-    try (Stream<Path> files = Files.walk(root.resolve(module).resolve("target"))) {
+    try (Stream<Path> files = Files.walk(directory(module).resolve("target"))) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     }
+  }
+
+  /// The first two releases have their modules at the top level.
+  private Path directory(String module) {
+    return Stream.of("core", "apps", "testing")
+        .map(group -> root.resolve(group).resolve(module))
+        .filter(Files::isDirectory)
+        .findFirst()
+        .orElse(root.resolve(module));
   }
 
   private static void export(String commit, Path work) throws IOException {
@@ -72,7 +81,7 @@ record ReleaseBuild(Path root) {
             "-DskipTests",
             "-Dspotless.skip",
             "-pl",
-            "sandbox",
+            ":nodewright-sandbox",
             "-am",
             "package");
     maven.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -59,6 +59,9 @@ final class StoredState {
           new Resource(
               "/api/v1/namespaces/nodewright/configmaps?fieldSelector=metadata.name!%3Dkube-root-ca.crt",
               "configmaps/nodewright"),
+          new Resource(
+              "/apis/apps/v1/namespaces/nodewright/controllerrevisions",
+              "controllerrevisions/nodewright"),
           new Resource("/apis/batch/v1/namespaces/nodewright/jobs", "jobs/nodewright"));
 
   private record Resource(String listPath, String etcdPrefix) {}

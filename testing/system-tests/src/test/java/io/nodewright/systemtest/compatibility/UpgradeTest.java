@@ -38,7 +38,7 @@ class UpgradeTest {
     rollout =
         switch (release) {
           case FIRST -> new RebootRollout(startSandbox(3));
-          case SECOND -> new ConfigEditRollout(startSandbox(ConfigEditRollout.NODES.size()));
+          case SECOND, THIRD -> new ConfigEditRollout(startSandbox(ConfigEditRollout.NODES.size()));
         };
     sandbox = rollout.sandbox;
   }
