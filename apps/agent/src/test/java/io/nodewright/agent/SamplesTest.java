@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the sample packages through their modes in a real chroot.
 @EnabledOnOs(OS.LINUX)
-@Tag("extended")
+@Tag("slow")
 class SamplesTest {
 
   private static final long MAX_CONTENT_BYTES = 4096;

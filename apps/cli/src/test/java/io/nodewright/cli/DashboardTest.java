@@ -23,6 +23,7 @@ import org.openqa.selenium.Keys;
 
 /// Follows one cluster in Chromium, from empty through a blocked rollout to an outage.
 @Tag("sandbox")
+@Tag("slow")
 class DashboardTest {
 
   private static final Path FIXTURES = Path.of("src/test/resources/dashboard");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Detects, reports and repairs a manual edit on real hosts.
 @Tag("sandbox")
+@Tag("slow")
 class DriftCommandsTest {
   private static final String CONFIG =
       """

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Follows the "Write your first package" guide: writes each file, runs each command in a shell,
 /// and compares the output with the page. `…` in the page matches any text.
 @Tag("sandbox")
+@Tag("slow")
 class FirstPackageGuideTest {
 
   private static final Path GUIDE =

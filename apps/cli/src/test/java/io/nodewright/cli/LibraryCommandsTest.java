@@ -52,6 +52,7 @@ class LibraryCommandsTest {
     "script, config_check.sh=true",
     "os-updates, updates=none"
   })
+  @Tag("slow")
   void eachPackageRunsOnATrialHost(String name, String config) {
     CommandResult result =
         run("package", "run", name, "--config", config, "--interrupt", "reboot", "--recheck");

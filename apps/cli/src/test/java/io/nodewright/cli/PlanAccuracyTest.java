@@ -52,6 +52,7 @@ class PlanAccuracyTest {
   }
 
   @Test
+  @Tag("slow")
   void exponentialPolicyFromTheSameInput() throws IOException {
     String policy =
         """
@@ -76,6 +77,7 @@ class PlanAccuracyTest {
   }
 
   @Test
+  @Tag("slow")
   void groupsInTheLeastDisruptiveOrder() throws IOException {
     cluster.labelCliques();
     cluster.startPod("last", 1);

@@ -21,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// What the plugin reports about a rollback, on hollow nodes.
 @Tag("sandbox")
 @ExtendWith(PlanCluster.SharedResolver.class)
+@Tag("slow")
 record UndoOnServerTest(PlanCluster cluster) {
   private static final String PACKAGES =
       "packages: {tool: {version: %s, image: example/tool, uninstall: {enabled: true}}}";

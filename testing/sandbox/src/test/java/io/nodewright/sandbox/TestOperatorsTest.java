@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// The rules that apply to every test with an operator.
 @Tag("sandbox")
+@Tag("slow")
 class TestOperatorsTest {
   private static final String AGENT = "nodewright.local/agent:1";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

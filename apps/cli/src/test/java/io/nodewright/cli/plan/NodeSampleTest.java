@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Sampling nodes and replaying stages change the cost of a forecast, but not its result.
-@Tag("extended")
+@Tag("slow")
 class NodeSampleTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
   private static final String EARLY_IN_ZONE =
@@ -88,7 +88,6 @@ class NodeSampleTest {
           3 | node | pauseAt: [20, 50%], strategy: Rolling | maxUnavailable: 2, soak: 1h
           2 | node | pauseAt: [50%], preflight: true, nodeOrder: LeastDisruptive, groupBy: rack | ''
           """)
-  @Tag("slow")
   void theOrderIsThatOfTheWholeCluster(
       int count, String sequencing, String rollout, String maintenance) {
     assertSameResult(
@@ -112,7 +111,6 @@ class NodeSampleTest {
           preflight: true            | ''                           | 20
           pauseAt: [1, 90%]          | ''                           | 20
           """)
-  @Tag("slow")
   void aFixedCountNeedsOnlyAFewNodesAtATime(String rollout, String maintenance, int few) {
     List<Integer> visibleAtDrain = new ArrayList<>();
     List<ClusterModel> model = new ArrayList<>();

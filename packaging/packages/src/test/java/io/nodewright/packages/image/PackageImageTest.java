@@ -21,6 +21,7 @@ import io.nodewright.packages.PackageFolder;
 import io.nodewright.packages.skeleton.Skeleton;
 import io.nodewright.packages.skeleton.SkeletonInterrupt;
 import io.nodewright.packages.skeleton.SkeletonStage;
+import io.nodewright.packages.trial.UserNamespaces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 class PackageImageTest {
@@ -205,6 +207,7 @@ class PackageImageTest {
 
   @Test
   @Tag("sandbox")
+  @ExtendWith(UserNamespaces.class)
   @DisplayName("the image's own shell can copy the package out, as a node would")
   void copied() throws IOException, InterruptedException {
     ImageLayout image =

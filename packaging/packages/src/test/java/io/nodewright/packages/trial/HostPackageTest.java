@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The library's `host` package. `LibraryGuestTest` covers what needs a real kernel, GRUB or
 /// systemd.
 @Tag("sandbox")
+@ExtendWith(UserNamespaces.class)
 class HostPackageTest {
   private static final String SWAPPINESS = "/proc/sys/vm/swappiness";
   private static final Map<String, String> TUNED =

@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("sandbox")
+@ExtendWith(UserNamespaces.class)
 class ScriptPackageTest {
 
   @Test

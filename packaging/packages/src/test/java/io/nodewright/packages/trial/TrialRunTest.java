@@ -23,10 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs packages with the real agent on a disposable host.
 @Tag("sandbox")
+@ExtendWith(UserNamespaces.class)
 class TrialRunTest {
 
   private static final Map<String, String> NONE = Map.of();
@@ -123,6 +125,7 @@ class TrialRunTest {
   }
 
   @Test
+  @Tag("slow")
   void asksTheGeneratedNeedsInterruptStepBeforeAndAfterConfig() throws IOException {
     withNeedsInterrupt();
     recheck = true;
@@ -135,6 +138,7 @@ class TrialRunTest {
   }
 
   @Test
+  @Tag("slow")
   void theGeneratedStepAnswersLiveForFilesFromBeforeTheBoot() throws IOException {
     withNeedsInterrupt();
     append("config.sh", "touch -d 2001-01-01 /etc/demo/*\n");
@@ -144,6 +148,7 @@ class TrialRunTest {
   }
 
   @Test
+  @Tag("slow")
   void anInvalidAnswerFails() throws IOException {
     withNeedsInterrupt();
     append("needs_interrupt.sh", "echo maybe\n");
@@ -153,6 +158,7 @@ class TrialRunTest {
   }
 
   @Test
+  @Tag("slow")
   void aCheckWithASideEffectIsNotCleanInARecheck() throws IOException {
     append("config_check.sh", "echo checked >> /etc/demo/checks\n");
     recheck = true;
@@ -183,6 +189,7 @@ class TrialRunTest {
 
   @Test
   @DisplayName("a step that rewrites an unchanged file is reported as not idempotent")
+  @Tag("slow")
   void writesAgain() throws IOException {
     append("apply.sh", "echo x > /etc/demo-again\n");
     assertFalse(run(List.of(), NONE, "apply"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 /// The estimated range contains the true end of at least four in five rollouts, and is narrow
 /// enough to be of use. Tune the estimator only on seeds below 1,000, so that these stay a fair
 /// test.
-@Tag("extended")
+@Tag("slow")
 class EstimateAccuracyTest {
   private static final List<Integer> PERCENTS = List.of(0, 25, 50, 75);
 
@@ -28,7 +28,6 @@ class EstimateAccuracyTest {
   }
 
   @Test
-  @Tag("slow")
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void itDoesSoAtEachPointOfManyRollouts() {
     List<List<Sample>> rollouts = rollouts(20_000, 150);

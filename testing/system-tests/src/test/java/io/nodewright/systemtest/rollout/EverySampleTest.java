@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /// Installs all sample packages on a sandbox node, with the NodeWright that `./nodewright e2e` uses
 /// on a real node.
 @Tag("sandbox")
+@Tag("slow")
 class EverySampleTest {
   private static final String NAME = "every-sample";
   private static final String NODE = "node-0";

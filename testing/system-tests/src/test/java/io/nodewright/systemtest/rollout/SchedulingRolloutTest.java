@@ -56,6 +56,7 @@ class SchedulingRolloutTest {
   }
 
   @Test
+  @Tag("slow")
   void racksStartTogetherAndDoNotWaitForASlowOne() {
     for (int node = 0; node < NODES; node++) {
       cluster.label("hollow-" + node, "rack", "r" + node % 3);
