@@ -316,6 +316,26 @@ class LogsTest {
     assertTrue(json.err().startsWith("Error: invalid output format \"json\": "), json::err);
   }
 
+  @Test
+  void aSharedInterruptIsShownForEachOfItsPackages() {
+    String interrupt =
+        """
+        "labels":{"nodewright.nvidia.com/interrupt":"True"},"ownerReferences":[{"uid":"job"}],"annotations":""";
+    cluster.answers(
+        PODS,
+        items(
+            pod("try-a", "2026-01-01T00:00:00Z", "Running", ENDED, ENDED)
+                .replace("\"annotations\":", interrupt)));
+    String covers =
+        """
+        "annotations":{"nodewright.nvidia.com/covers":"[\\"grub|1.4.0\\",\\"sysctl|1.0.0\\"]",""";
+    cluster.answers(JOBS, BUSY.replace("\"annotations\":{", covers));
+
+    CommandResult covered = cluster.run("package", "logs", "sysctl", "--nodewright", "tune");
+    assertTrue(covered.out().contains("a1\n"), covered::err);
+    assertEquals(1, cluster.run("package", "logs", "other", "--nodewright", "tune").code());
+  }
+
   private CommandResult run(String... more) {
     return cluster.run(Stream.concat(Stream.of(LOGS), Stream.of(more)).toArray(String[]::new));
   }

@@ -2,6 +2,7 @@ package io.nodewright.cli.cluster;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.api.job.CoveredPackages;
 import io.nodewright.api.job.PackageIdentity;
 import io.nodewright.engine.lifecycle.Inspection;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /// Finds the pods of a package.
@@ -72,10 +75,17 @@ public final class PackagePods {
             ? ""
             : "&fieldSelector=" + ApiClient.encoded("spec.nodeName=" + wanted.node());
     List<PackagePod> pods = new ArrayList<>();
-    for (JsonNode pod :
+    JsonNode all =
         api.json("/api/v1/namespaces/" + namespace + "/pods?" + labels(wanted) + field)
-            .path("items")) {
-      if (matches(pod, wanted)) {
+            .path("items");
+    boolean mayShare =
+        all.valueStream()
+            .anyMatch(
+                pod -> pod.at("/metadata/labels").has(Keys.INTERRUPT) && !matches(pod, wanted));
+    Set<String> shared = mayShare ? interruptJobs(wanted) : Set.of();
+    for (JsonNode pod : all) {
+      if (matches(pod, wanted)
+          || shared.contains(pod.at("/metadata/ownerReferences/0/uid").stringValue(""))) {
         pods.add(read(pod));
       }
     }
@@ -86,11 +96,29 @@ public final class PackagePods {
     return of(wanted.attempts(), pods);
   }
 
+  /// The UIDs of the package's interrupt Jobs. Their pods name only one of the packages.
+  private Set<String> interruptJobs(Query wanted) {
+    try {
+      return jobs(labels(wanted) + ApiClient.encoded("," + Keys.INTERRUPT))
+          .valueStream()
+          .filter(job -> matches(job, wanted))
+          .map(job -> job.at("/metadata/uid").stringValue(""))
+          .collect(Collectors.toSet());
+    } catch (ApiFailure e) {
+      if (e.forbidden()) {
+        return Set.of(); // access to pods is enough for the package's other logs
+      }
+      throw e;
+    }
+  }
+
+  private JsonNode jobs(String query) {
+    return api.json("/apis/batch/v1/namespaces/" + namespace + "/jobs?" + query).path("items");
+  }
+
   /// Whether any matching Job is unfinished.
   public boolean running(Query wanted) {
-    for (JsonNode job :
-        api.json("/apis/batch/v1/namespaces/" + namespace + "/jobs?" + labels(wanted))
-            .path("items")) {
+    for (JsonNode job : jobs(labels(wanted))) {
       boolean there =
           wanted.node().isEmpty()
               || wanted
@@ -154,7 +182,11 @@ public final class PackagePods {
     Optional<PackageIdentity> identity =
         PackageIdentity.parse(metadata.path("annotations").path(Keys.PACKAGE).stringValue(""));
     if (identity.isPresent()) {
-      return identity.get().ref().name().equals(packageName);
+      return CoveredPackages.parse(
+              metadata.path("annotations").path(Keys.COVERS).stringValue(null),
+              identity.get().ref())
+          .stream()
+          .anyMatch(ref -> ref.name().equals(packageName));
     }
     String label = metadata.path("labels").path(Keys.PACKAGE).stringValue("");
     return label.startsWith(packageName + "-") // so that "grub" does not match "grub-extra"

@@ -21,7 +21,7 @@ public final class CoveredPackages {
   private CoveredPackages() {}
 
   /// Parses the annotation. If it is absent or malformed, the interrupt covers only `winner`.
-  static SortedSet<PackageRef> parse(@Nullable String text, PackageRef winner) {
+  public static SortedSet<PackageRef> parse(@Nullable String text, PackageRef winner) {
     SortedSet<PackageRef> covered = new TreeSet<>();
     covered.add(winner);
     if (text != null) {

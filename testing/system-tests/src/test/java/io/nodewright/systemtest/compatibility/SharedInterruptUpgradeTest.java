@@ -113,6 +113,7 @@ class SharedInterruptUpgradeTest {
             sandbox,
             previous.root().resolve("chart"),
             List.of("controllerManager.manager.env.jobBackoffLimit=" + (failed ? 1 : 100)));
+    sandbox.images().addAgent(installed.agentImage());
     addPackage("1.0.0");
     addPackage("2.0.0");
     try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
