@@ -12,6 +12,7 @@ import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.sandbox.process.Await;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,13 +97,24 @@ record UndoOnServerTest(PlanCluster cluster) {
   void undoNamesTheOtherNodeWrightsInItsPlan() {
     cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("1.0.0")));
     cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("2.0.0")));
-    assertFalse(succeeds("rollout undo undone --dry-run").contains("other NodeWrights"));
+    assertFalse(succeeds("rollout undo undone --dry-run").contains("not in the input"));
 
     cluster.sandbox.apply(
         PlanCluster.nodeWright(
             "pending", "2 3", "rollout: {pauseAt: [1]}", PACKAGES.formatted("1.0.0")));
 
-    assertContains(succeeds("rollout undo undone --dry-run"), "other NodeWrights: pending.");
+    assertContains(succeeds("rollout undo undone --dry-run"), "not in the input: pending.");
+  }
+
+  @Test
+  void undoLeavesATimeoutOfZeroANumber() {
+    for (String version : List.of("1.0.0", "2.0.0")) {
+      cluster.rollOut(
+          "zero",
+          PlanCluster.nodeWright("zero", "1", PACKAGES.formatted(version + ", stageTimeout: 0")));
+    }
+
+    assertContains(succeeds("rollout undo zero --dry-run=client -o yaml"), "stageTimeout: 0");
   }
 
   private void annotate(String name, String key, String json) {

@@ -120,17 +120,6 @@ final class RolloutUndoCommand implements Callable<Integer> {
             List.of());
     try {
       Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());
-      List<String> others =
-          plan.rollouts().stream()
-              .map(Plan.Rollout::nodeWright)
-              .filter(name -> !name.equals(edit.current().view().name()))
-              .toList();
-      if (!others.isEmpty()) {
-        lines.add(
-            "The totals include the pending work of other NodeWrights: "
-                + String.join(", ", others)
-                + ".");
-      }
       lines.addAll(PlanText.lines(plan, session.format()));
     } catch (ApiFailure e) {
       lines.add("The plan cannot be shown: " + e.line()); // do not block an urgent undo

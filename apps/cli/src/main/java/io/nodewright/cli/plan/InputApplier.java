@@ -1,12 +1,12 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.api.admission.NodeWrightRules;
-import io.nodewright.api.admission.NumericTimeouts;
 import io.nodewright.api.admission.PolicyPresence;
 import io.nodewright.api.admission.PolicyRules;
 import io.nodewright.api.admission.RecordedPackages;
 import io.nodewright.api.admission.Review;
 import io.nodewright.api.admission.Surroundings;
+import io.nodewright.api.admission.TimeoutFields;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyRules;
@@ -62,7 +62,7 @@ final class InputApplier {
         inputPolicies.add(object.name());
       }
       Optional<String> unquoted =
-          NumericTimeouts.problem(object.json())
+          TimeoutFields.missingUnit(object.json())
               .or(() -> StrictJson.unquotedString(object.json(), kind.type()));
       if (unquoted.isPresent()) {
         errors.add(object.source() + ": " + unquoted.get());

@@ -1,7 +1,7 @@
 package io.nodewright.cli.plan;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.nodewright.api.admission.NumericTimeouts;
+import io.nodewright.api.admission.TimeoutFields;
 import io.nodewright.cli.console.Failure;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class StrictJson {
 
   static void check(JsonNode object, Class<?> type) {
     try {
-      MAPPER.treeToValue(NumericTimeouts.quoted(object), type);
+      MAPPER.treeToValue(TimeoutFields.quoted(object), type);
     } catch (JacksonException e) {
       throw new Failure(
           e instanceof UnrecognizedPropertyException
@@ -57,7 +57,7 @@ final class StrictJson {
       MAPPER
           .readerFor(type)
           .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .readValue(NumericTimeouts.quoted(object).toString());
+          .readValue(TimeoutFields.quoted(object).toString());
       return Optional.empty();
     } catch (JacksonException e) {
       // Other errors are left to the API server, whose schema may be newer.

@@ -1,6 +1,7 @@
 package io.nodewright.cli.rollout;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.admission.TimeoutFields;
 import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
@@ -76,6 +77,7 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
     ObjectNode spec = manifest.putObject("spec");
     stored.path("spec").forEachEntry((field, value) -> spec.set(field, value.deepCopy()));
     spec.set("packages", packages.deepCopy());
+    TimeoutFields.keepNumbers(manifest, stored);
     return manifest;
   }
 

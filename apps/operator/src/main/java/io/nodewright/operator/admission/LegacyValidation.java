@@ -8,7 +8,6 @@ import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyRules;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 
 /// The validating webhook for a kind in the deprecated Skyhook API group.
@@ -20,7 +19,7 @@ record LegacyValidation(LegacyKind kind, LiveLookups lookUps) implements Admissi
   static Map<String, AdmissionWebhook> routes(LiveLookups lookUps) {
     return Map.of(
         PATH.formatted("mutate", "skyhook"),
-        _ -> AdmissionResponse.adding(List.of()),
+        new TimeoutValidation(),
         PATH.formatted("validate", "skyhook"),
         new LegacyValidation(LegacyKind.SKYHOOK, lookUps),
         PATH.formatted("mutate", "deploymentpolicy"),

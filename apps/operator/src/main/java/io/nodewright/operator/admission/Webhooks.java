@@ -1,7 +1,6 @@
 package io.nodewright.operator.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.nodewright.api.admission.NumericTimeouts;
 import io.nodewright.api.admission.PolicyDefaults;
 import io.nodewright.operator.certificates.CertificateIdentity;
 import io.nodewright.operator.certificates.CertificateReconciler;
@@ -11,7 +10,6 @@ import io.nodewright.operator.certificates.ReloadableCertificate;
 import io.nodewright.operator.settings.ListenAddress;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -45,11 +43,7 @@ public final class Webhooks implements AutoCloseable {
     routes.putAll(
         Map.<String, AdmissionWebhook>of(
             PATH.formatted("mutate", "nodewright"),
-            // Only this webhook precedes the schema, which rejects 1.5 without asking for a unit.
-            request ->
-                NumericTimeouts.problem(request.object())
-                    .map(AdmissionResponse::refused)
-                    .orElseGet(() -> AdmissionResponse.adding(List.of())),
+            new TimeoutValidation(),
             PATH.formatted("validate", "nodewright"),
             new NodeWrightValidation(
                 new RecordedPackagesLookup(context.nodes()),
