@@ -2,9 +2,12 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.nodewright.engine.ordering.Sequencing;
+import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Status;
 import java.util.List;
@@ -62,6 +65,26 @@ class HeldEditTest {
 
     assertEquals("config", fleet.settle().running("n2", "a"));
     assertEquals("none", fleet.running("n2", "b"));
+  }
+
+  @Test
+  void theRemedyIsNotToWaitForTheStuckNode() {
+    assertEquals(
+        "fix or stop ignoring n1, or narrow spec.nodeSelectors",
+        fleet.findWait("n2", "a").orElseThrow().remedy());
+  }
+
+  @Test
+  void theReleasedEditTakesANodeThatALaterNodeWrightHasCordonedNext() {
+    fleet.nodes("n3", "n4").runToCompletion();
+    fleet.pods().add(aPod("db").on("n4")).guardedBy("db", "needs 1 healthy pod");
+    fleet.nodeWright(aNodeWright("later").with(aPackage("b", "1.0.0").restarting("b")));
+    assertEquals("cordoned by later", fleet.runToCompletion().cordon("n4"));
+
+    fleet.edit("base", base("two").budget(new Budget.Count(1))).deleteNode("n1").settle();
+    fleet.nodesWithRunningJobs().forEach(node -> fleet.complete(node, "a"));
+
+    assertNotEquals(Status.WAITING, fleet.settle().status("n4", "base"));
   }
 
   @Test

@@ -130,6 +130,20 @@ class InterruptRemediesTest extends SharedInterruptFixture {
   }
 
   @Test
+  void theRemedyNamesOnlyTheEditsThatEndTheJob() {
+    assertEquals(
+        "fix the cause, then delete Job nw-interrupt-service-n1, or change the package's version or configMap",
+        fail(Failure.PERMANENT).findWait("n1", affected).orElseThrow().remedy());
+
+    edit(restarting(affected, "1.0.0").uninstall(true, true)).settle().complete("n1", affected);
+    fleet.settle().interruptPod("n1", affected, 3, BACK_OFF, "no such unit").settle();
+
+    assertEquals(
+        "fix the cause, then delete Job nw-uninstall-interrupt-service-n1",
+        fleet.findWait("n1", affected).orElseThrow().remedy());
+  }
+
+  @Test
   void aDeletionUninstallsWithoutRetryingTheFailedInterrupt() {
     packages.put(affected, restarting(affected, "1.0.0").uninstall(true, false));
     fail(Failure.PERMANENT).delete("nw").runToCompletion();

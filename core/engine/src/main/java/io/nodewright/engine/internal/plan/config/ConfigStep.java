@@ -65,9 +65,13 @@ sealed interface ConfigStep {
         && nodes.values().stream()
             .flatMap(node -> PendingInspections.failures(node).stream())
             .noneMatch(each -> each.spec().ref().equals(delivered.ref()))) {
+      List<String> stuck = names(nodes, node -> stuck(node) && !finished(delivered.name(), node));
       return new Held(
           "the package is not complete on " + Texts.some(unfinished),
-          "wait for those nodes to complete the previous config");
+          stuck.isEmpty()
+              ? "wait for those nodes to complete the previous config"
+              : "fix or stop ignoring %s, or narrow spec.nodeSelectors"
+                  .formatted(Texts.some(stuck)));
     }
     // If no node has begun the previous edit, also wait for writes in flight: one of them may start
     // that edit on a node, even on a node that a reset has since removed from the batch.
@@ -90,6 +94,10 @@ sealed interface ConfigStep {
   private static boolean uninstalls(PackageSpec delivered, PackageRecord entry, NodeContext node) {
     return entry.inUninstallCycle()
         && node.context().targets().undo(delivered, entry.version()).isEmpty();
+  }
+
+  private static boolean stuck(NodeContext node) {
+    return node.ignored() || FailedStages.anyFailed(node, node.entries());
   }
 
   private static boolean writing(NodeContext node) {

@@ -89,10 +89,7 @@ public final class PackageWaitReporter {
                     : Math.max(1, record.restarts()),
                 cause.isEmpty() ? "" : "; last error: " + cause),
         failed.map(job -> (Since) new Since.At(job.created())).orElse(new Since.Unknown()),
-        failed
-                .map(job -> remedyFor(job) + (unreachable(job) ? "" : " or change the package"))
-                .orElse("change the package")
-            + withoutUninstall(spec));
+        failed.map(this::remedyFor).orElse("change the package") + withoutUninstall(spec));
   }
 
   private String withoutUninstall(PackageSpec spec) {
@@ -175,7 +172,15 @@ public final class PackageWaitReporter {
   }
 
   private String remedyFor(JobFacts job) {
-    return unreachable(job) ? RECOVER_NODE : "fix the cause, then delete Job " + job.name();
+    if (unreachable(job)) {
+      return RECOVER_NODE;
+    }
+    String retry = "fix the cause, then delete Job " + job.name();
+    return switch (job.key().stage()) {
+      case INTERRUPT -> retry + ", or change the package's version or configMap";
+      case UNINSTALL_INTERRUPT -> retry;
+      default -> retry + " or change the package";
+    };
   }
 
   private void interrupt(PackageSpec spec, PackageRecord record, JobFacts job) {
