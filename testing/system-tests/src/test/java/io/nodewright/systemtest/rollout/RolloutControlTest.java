@@ -165,6 +165,7 @@ class RolloutControlTest {
 
   @Test
   @DisplayName("a rejected taint is reported and retried, and no package runs until it is applied")
+  @Tag("slow")
   void rejectedTaint() {
     cluster.apply(
         """

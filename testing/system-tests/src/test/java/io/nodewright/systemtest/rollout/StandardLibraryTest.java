@@ -25,24 +25,32 @@ class StandardLibraryTest {
 
   @Test
   @Tag("smoke")
-  void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
+  void aTypoIsRolledBack() throws IOException {
     try (RolloutCluster cluster =
         new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_BACKOFF_LIMIT", "0"))) {
-      rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
-      assertEquals("1 reboots, ro iommu=pt, 11", host(cluster));
+      rollOut(cluster, "sysctl.conf: vm.swappiness=11");
+      String before = host(cluster);
+      assertTrue(before.startsWith("0 reboots") && before.endsWith(", 11"), before);
 
-      apply(cluster, GRUB + "sysctl.conf: vm.swapiness=12");
+      apply(cluster, "sysctl.conf: vm.swapiness=12");
+
       cluster.until(
           "the typo is rolled back",
           () ->
               cluster.status("nw").trueCondition("RolledBack").isPresent()
                   && cluster.status("nw").completeNodes().equals("1/1"));
-      assertTrue(
-          cluster
-              .condition("nw", "RolledBack")
-              .orElseThrow()
-              .message()
-              .contains("sysctl.conf, line 1"));
+      String message = cluster.condition("nw", "RolledBack").orElseThrow().message();
+      assertTrue(message.contains("sysctl.conf, line 1"), message);
+      assertEquals(before, host(cluster));
+    }
+  }
+
+  @Test
+  void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
+    try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(1), Map.of())) {
+      rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
+      assertEquals("1 reboots, ro iommu=pt, 11", host(cluster));
+
       rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=12");
       assertEquals("1 reboots, ro iommu=pt, 12", host(cluster));
 
@@ -110,6 +118,7 @@ spec:
   }
 
   @Test
+  @Tag("slow")
   void aBrokenUninstallScriptCanBeFixedDuringTheDeletion() throws IOException {
     String manifest =
         """
