@@ -75,7 +75,7 @@ public sealed interface Fault {
   record NodesFail(String nodeWright, String version, double share) implements Fault {}
 
   /// A service fails to restart on a host that has a config file with this text.
-  record ConfigBreaksService(String text, String service) implements Fault {}
+  record ConfigBreaksInterrupt(String text, String service) implements Fault {}
 
   /// The agent reports an error for some inspections.
   record InspectionErrors(String node, double share) implements Fault {}

@@ -225,7 +225,7 @@ public class ScenarioFaults implements FaultPlan {
 
   @Override
   public boolean breaksService(String text, String service) {
-    Fault broken = new Fault.ConfigBreaksService(text, service);
+    Fault broken = new Fault.ConfigBreaksInterrupt(text, service);
     return windows.stream()
         .anyMatch(window -> on(window, queue.now()) && window.fault().equals(broken));
   }

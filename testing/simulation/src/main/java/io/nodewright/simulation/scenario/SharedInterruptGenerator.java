@@ -41,7 +41,7 @@ public final class SharedInterruptGenerator {
             Disturbance.nextId(all),
             Duration.ZERO,
             remedy.needsRepairedHost() ? at : faultsEnd,
-            new Fault.ConfigBreaksService(BROKEN, culprit)));
+            new Fault.ConfigBreaksInterrupt(BROKEN, culprit)));
     for (UserAction action :
         remedy.actions(
             nodeWrights.getFirst().getMetadata().getName(),
