@@ -31,6 +31,8 @@ start_build() {
 maven() (
   cd "$ROOT" || exit
   export MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
+  # For ReusedProcessorLoader. The path is relative, because Maven splits these options at spaces.
+  MAVEN_OPTS+=' -Xbootclasspath/a:target/tools'
   local options=(--batch-mode --no-transfer-progress --threads 2)
   # Downloads go to the cache, unless the user has chosen a place. Maven 3.9 still reads from ~/.m2.
   if [[ "$MAVEN_OPTS ${MAVEN_ARGS:-} $*" != *-Dmaven.repo.local=* ]] && ! grep -qs '<localRepository>' ~/.m2/settings.xml; then
@@ -85,6 +87,7 @@ checked_build() {
     fi
     shift
   done
+  "$JAVA_HOME/bin/javac" -Xlint:all -Werror -d "$ROOT/target/tools" "$ROOT/tools/ReusedProcessorLoader.java"
   maven --fail-at-end "${arguments[@]}" verify
 }
 

@@ -69,7 +69,8 @@ test_command() {
 test_first() {
   lint
   note 'building with static analysis, and running the first tier of tests'
-  run_tier "$SECOND_TIER | $THIRD_TIER" "$@"
+  # The operator starts too few times in this tier to repay the training of its AOT cache.
+  NODEWRIGHT_TEST_AOT=false run_tier "$SECOND_TIER | $THIRD_TIER" "$@"
   finish test "$NOT_SECOND" "$NOT_THIRD"
 }
 

@@ -58,10 +58,10 @@ public final class TestSandboxes {
   }
 
   /// As [#start], for a test that runs the operator. The first call in a build also creates the
-  /// operator's AOT cache.
+  /// operator's AOT cache, unless `NODEWRIGHT_TEST_AOT` is `false`.
   public static Sandbox startForOperator(SandboxOptions options) throws IOException {
     synchronized (TestSandboxes.class) {
-      if (!operatorTrained) {
+      if (!operatorTrained && !"false".equals(System.getenv("NODEWRIGHT_TEST_AOT"))) {
         operatorTrained = true;
         OperatorWarmUp.createAotCache();
       }
