@@ -90,11 +90,11 @@ spec:
                       x-kubernetes-int-or-string: true
                       maxLength: 64
                       x-kubernetes-validations:
-                        - rule: type(self) == string || self == 0
+                        - rule: "type(self) in [string] || self == 0"
                           message: "needs a unit unless it is 0; use e.g. 90s, 10m or 1h30m"
-                        - rule: "type(self) == int || self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')"
+                        - rule: "type(self) in [int] || self.matches('^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')"
                           message: "is not a duration; use e.g. 90s, 10m or 1h30m"
-                        - rule: type(self) == int || !self.startsWith('-') || duration(self) == duration('0s')
+                        - rule: "type(self) in [int] || !self.startsWith('-') || duration(self) == duration('0s')"
                           message: drainConfig.timeout must be greater than or equal to 0
                     volumeDetachTimeout:
                       description: How long a reboot waits for the volumes of evicted pods to detach. Unset means 2m; 0s does not wait.
@@ -413,11 +413,11 @@ spec:
                         maxLength: 64
                         pattern: "^[+-]?(0|(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$"
                         x-kubernetes-validations:
-                          - rule: type(self) == string || self == 0
+                          - rule: "type(self) in [string] || self == 0"
                             message: "needs a unit unless it is 0; use e.g. 90s, 10m or 1h30m"
-                          - rule: type(self) == int || self == '0' || self == '+0' || self == '-0' || self.endsWith('h') || self.endsWith('m') || self.endsWith('ms') || self.endsWith('us') || self.endsWith('µs') || self.endsWith('μs') || self.endsWith('ns') || self.endsWith('.s') || self.endsWith('0s') || self.endsWith('1s') || self.endsWith('2s') || self.endsWith('3s') || self.endsWith('4s') || self.endsWith('5s') || self.endsWith('6s') || self.endsWith('7s') || self.endsWith('8s') || self.endsWith('9s')
+                          - rule: "type(self) in [int] || self == '0' || self == '+0' || self == '-0' || self.endsWith('h') || self.endsWith('m') || self.endsWith('ms') || self.endsWith('us') || self.endsWith('µs') || self.endsWith('μs') || self.endsWith('ns') || self.endsWith('.s') || self.endsWith('0s') || self.endsWith('1s') || self.endsWith('2s') || self.endsWith('3s') || self.endsWith('4s') || self.endsWith('5s') || self.endsWith('6s') || self.endsWith('7s') || self.endsWith('8s') || self.endsWith('9s')"
                             message: "is not a duration; use e.g. 90s, 10m or 1h30m"
-                          - rule: type(self) == int || !self.startsWith('-') || duration(self) == duration('0s')
+                          - rule: "type(self) in [int] || !self.startsWith('-') || duration(self) == duration('0s')"
                             message: stageTimeout must be greater than or equal to 0
                       uninstall:
                         description: Controls removal of the package from hosts.
