@@ -532,7 +532,7 @@
               <!-- The javax.tools API ignores -XDprocloader. -->
               <forceLegacyJavacApi>true</forceLegacyJavacApi>
               <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial</arg>
+                <arg>-Xlint:all,-path,-processing,-serial</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDprocloader=ReusedProcessorLoader</arg>
