@@ -30,7 +30,8 @@ final class ExplainedWaitInvariant implements Invariant {
   /// How long a published cause may outlive its Job.
   private static final Duration OUTDATED = Duration.ofMinutes(3);
 
-  private static final Pattern AWAITED_JOB = Pattern.compile("Job ([a-z0-9.-]+)[^.]* is gone");
+  private static final Pattern AWAITED_JOB =
+      Pattern.compile("(?<!whose )Job ([a-z0-9.-]+)[^.]* is gone");
 
   private final Map<String, Instant> progress = new HashMap<>();
   private final Map<String, Instant> jobChanges = new HashMap<>();

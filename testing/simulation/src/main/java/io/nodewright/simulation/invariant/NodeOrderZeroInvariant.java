@@ -52,7 +52,7 @@ final class NodeOrderZeroInvariant implements Invariant {
             map ->
                 Optional.ofNullable(
                         packages.get(new PackageInstallKey(map.nodeWright(), map.ref().name())))
-                    .ifPresent(rollouts -> rollouts.delivered(context.at())));
+                    .ifPresent(rollouts -> rollouts.delivered(context.at(), map)));
     if (change.after() instanceof Job created && CheckContext.byOperator(change)) {
       context.createdJob(change).ifPresent(job -> created(context, job.key(), created, findings));
     } else if (change.kind() == Kind.NODEWRIGHT && !CheckContext.byOperator(change)) {
@@ -136,7 +136,11 @@ final class NodeOrderZeroInvariant implements Invariant {
             context.at(),
             context.decidedAt().minus(context.lag()));
     NodeWrightView view = context.state().nodeWrights().get(key.nodeWright());
-    PackageSpec spec = view == null ? null : view.spec().packages().get(key.ref().name());
+    PackageSpec spec =
+        view == null ? null : delivered.of(view).spec().packages().get(key.ref().name());
+    if (spec != null) {
+      rollouts.ranWith(spec.configMap());
+    }
     boolean installs = key.stage() == Stage.APPLY || key.stage() == Stage.UPGRADE;
     Optional<String> rival =
         spec != null

@@ -1,5 +1,6 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.engine.snapshot.ConfigMapView;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +36,7 @@ final class PackageRollouts {
   private @Nullable String zero;
   private boolean zeroExcused;
   private boolean ofEdit;
+  private Map<String, String> dataOfLastJob = Map.of();
 
   /// The nodes that have started in the current rollout.
   Set<String> members() {
@@ -50,9 +52,18 @@ final class PackageRollouts {
     zeroExcused = true;
   }
 
-  void delivered(Instant at) {
+  /// Data that the last Job already had, as after a hand edit of the ConfigMap is undone, gives no
+  /// node new work. The numbering may then continue.
+  void delivered(Instant at, ConfigMapView configMap) {
     reset(at);
     ofEdit = true;
+    if (configMap.data().equals(dataOfLastJob)) {
+      unattributedZero.add(configMap.ref().version());
+    }
+  }
+
+  void ranWith(Map<String, String> data) {
+    dataOfLastJob = data;
   }
 
   /// Whether a config edit began the rollout, so that nodes can join it with a `config` Job.
