@@ -8,13 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Status;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A config edit of `base` that the stuck node `n1` holds back, and its effect on the other nodes.
 @ParameterizedClass
@@ -23,12 +26,15 @@ class HeldEditTest {
 
   private final TestFleet fleet = new TestFleet().nodes("n1", "n2");
 
+  private final Stuck stuck;
+
   enum Stuck {
     IGNORED,
     FAILS_AT_APPLY
   }
 
   HeldEditTest(Stuck stuck) {
+    this.stuck = stuck;
     fleet.ignore("n1", stuck == Stuck.IGNORED).nodeWright(base("one")).settle();
     if (stuck == Stuck.FAILS_AT_APPLY) {
       fleet.failAttempt("n1", "a").failJob("n1", "a", "BackoffLimitExceeded");
@@ -70,18 +76,22 @@ class HeldEditTest {
   @Test
   void theRemedyIsNotToWaitForTheStuckNode() {
     assertEquals(
-        "fix or stop ignoring n1, or narrow spec.nodeSelectors",
+        (stuck == Stuck.IGNORED ? "stop ignoring n1" : "fix the failure on n1")
+            + ", or narrow spec.nodeSelectors",
         fleet.findWait("n2", "a").orElseThrow().remedy());
   }
 
-  @Test
-  void theReleasedEditTakesANodeThatALaterNodeWrightHasCordonedNext() {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "rack"})
+  void theReleasedEditTakesANodeThatALaterNodeWrightHasCordonedNext(String groupBy) {
     fleet.nodes("n3", "n4").runToCompletion();
     fleet.pods().add(aPod("db").on("n4")).guardedBy("db", "needs 1 healthy pod");
     fleet.nodeWright(aNodeWright("later").with(aPackage("b", "1.0.0").restarting("b")));
     assertEquals("cordoned by later", fleet.runToCompletion().cordon("n4"));
 
-    fleet.edit("base", base("two").budget(new Budget.Count(1))).deleteNode("n1").settle();
+    Scheduling scheduling = new Scheduling(false, false, groupBy);
+    fleet.edit("base", base("two").budget(new Budget.Count(1)).scheduling(scheduling));
+    fleet.deleteNode("n1").settle();
     fleet.nodesWithRunningJobs().forEach(node -> fleet.complete(node, "a"));
 
     assertNotEquals(Status.WAITING, fleet.settle().status("n4", "base"));

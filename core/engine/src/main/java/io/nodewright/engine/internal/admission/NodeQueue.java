@@ -7,6 +7,8 @@ import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.NodePicker;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.Scheduling;
+import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.status.Status;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,9 +83,13 @@ public final class NodeQueue implements NodePicker {
 
   /// Sorts nodes into the order in which they should start.
   public IntStream sorted(IntStream positions) {
-    return scheduling.byName()
-        ? positions
-        : byGroup(positions).values().stream().flatMap(List::stream).mapToInt(i -> i);
+    if (!scheduling.byName()) {
+      return byGroup(positions).values().stream().flatMap(List::stream).mapToInt(i -> i);
+    }
+    int[] all = positions.toArray();
+    return IntStream.concat(
+        IntStream.of(all).filter(this::waitsCordoned),
+        IntStream.of(all).filter(i -> !waitsCordoned(i)));
   }
 
   /// Picks whole groups that fit into the `free` slots. A group that does not fit is split only if
@@ -154,7 +160,9 @@ public final class NodeQueue implements NodePicker {
   private SortedMap<Group, List<Integer>> byGroup(IntStream positions) {
     SortedMap<Group, List<Integer>> groups = new TreeMap<>(GROUP_ORDER);
     positions.forEach(i -> groups.computeIfAbsent(group(i), _ -> new ArrayList<>()).add(i));
-    groups.values().forEach(group -> group.sort(Comparator.comparing(this::cost)));
+    Comparator<Integer> order =
+        Comparator.comparing((Integer i) -> !waitsCordoned(i)).thenComparing(this::cost);
+    groups.values().forEach(group -> group.sort(order));
     return groups;
   }
 
@@ -197,10 +205,21 @@ public final class NodeQueue implements NodePicker {
     if (node.outcome() == RolloutNode.Outcome.COMPLETE) {
       return Progress.PARTLY_COMPLETE;
     }
-    if (node.disruption().holdsSlot()) {
+    if (node.disruption().holdsSlot() || (pending(position) && waitsCordoned(position))) {
       return Progress.DISRUPTED;
     }
     return member(position) ? Progress.ADMITTED : Progress.UNTOUCHED;
+  }
+
+  /// Whether another NodeWright has taken the node out of service and is waiting for its turn. A
+  /// node with protected pods gains nothing from going first.
+  private boolean waitsCordoned(int position) {
+    NodeView view = scope.nodes().value(position).node();
+    return view.unschedulable()
+        && view.ready()
+        && cost(position) != DisruptionCost.PROTECTED
+        && view.cordon(scope.context().name()).others().stream()
+            .anyMatch(other -> view.record(other).statusText().equals(Status.WAITING.word()));
   }
 
   private DisruptionCost cost(int position) {

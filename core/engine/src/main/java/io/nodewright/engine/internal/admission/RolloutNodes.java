@@ -12,7 +12,6 @@ import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.RolloutNode.Outcome;
 import io.nodewright.engine.rollout.RolloutNode.Work;
 import io.nodewright.engine.snapshot.NodeView;
-import io.nodewright.engine.status.Status;
 import java.util.List;
 
 /// Converts nodes to the input of the batch algorithm.
@@ -31,16 +30,7 @@ public final class RolloutNodes {
         true,
         work(node),
         disruption(node),
-        failedBeforeRollback || waitsCordoned(node));
-  }
-
-  /// Whether another NodeWright has taken the node out of service and is waiting for its turn.
-  private static boolean waitsCordoned(NodeContext node) {
-    NodeView view = node.node();
-    return view.unschedulable()
-        && view.ready()
-        && view.cordon(node.context().name()).others().stream()
-            .anyMatch(other -> view.record(other).statusText().equals(Status.WAITING.word()));
+        failedBeforeRollback);
   }
 
   /// Whether the node has no cordon or Job from this NodeWright, and is neither done nor failed.

@@ -12,10 +12,14 @@ import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What to do about a package's ConfigMap that differs from the spec.
@@ -65,13 +69,9 @@ sealed interface ConfigStep {
         && nodes.values().stream()
             .flatMap(node -> PendingInspections.failures(node).stream())
             .noneMatch(each -> each.spec().ref().equals(delivered.ref()))) {
-      List<String> stuck = names(nodes, node -> stuck(node) && !finished(delivered.name(), node));
       return new Held(
           "the package is not complete on " + Texts.some(unfinished),
-          stuck.isEmpty()
-              ? "wait for those nodes to complete the previous config"
-              : "fix or stop ignoring %s, or narrow spec.nodeSelectors"
-                  .formatted(Texts.some(stuck)));
+          remedy(unfinished.stream().map(nodes::get).map(Objects::requireNonNull).toList()));
     }
     // If no node has begun the previous edit, also wait for writes in flight: one of them may start
     // that edit on a node, even on a node that a reset has since removed from the batch.
@@ -96,8 +96,19 @@ sealed interface ConfigStep {
         && node.context().targets().undo(delivered, entry.version()).isEmpty();
   }
 
-  private static boolean stuck(NodeContext node) {
-    return node.ignored() || FailedStages.anyFailed(node, node.entries());
+  private static String remedy(List<NodeContext> unfinished) {
+    SortedMap<String, List<String>> stuck = new TreeMap<>();
+    for (NodeContext node : unfinished) {
+      if (node.ignored() || FailedStages.anyFailed(node, node.entries())) {
+        String action = node.ignored() ? "stop ignoring " : "fix the failure on ";
+        stuck.computeIfAbsent(action, _ -> new ArrayList<>()).add(node.name());
+      }
+    }
+    return stuck.isEmpty()
+        ? "wait for those nodes to complete the previous config"
+        : stuck.entrySet().stream()
+            .map(each -> each.getKey() + Texts.some(each.getValue()))
+            .collect(Collectors.joining(" and ", "", ", or narrow spec.nodeSelectors"));
   }
 
   private static boolean writing(NodeContext node) {
