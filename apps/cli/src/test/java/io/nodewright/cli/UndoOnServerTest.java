@@ -97,13 +97,13 @@ record UndoOnServerTest(PlanCluster cluster) {
   void undoNamesTheOtherNodeWrightsInItsPlan() {
     cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("1.0.0")));
     cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("2.0.0")));
-    assertFalse(succeeds("rollout undo undone --dry-run").contains("not in the input"));
+    assertFalse(succeeds("rollout undo undone --dry-run").contains("other NodeWrights"));
 
     cluster.sandbox.apply(
         PlanCluster.nodeWright(
             "pending", "2 3", "rollout: {pauseAt: [1]}", PACKAGES.formatted("1.0.0")));
 
-    assertContains(succeeds("rollout undo undone --dry-run"), "not in the input: pending.");
+    assertContains(succeeds("rollout undo undone --dry-run"), "other NodeWrights: pending.");
   }
 
   @Test

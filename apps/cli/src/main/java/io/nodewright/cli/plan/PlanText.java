@@ -88,8 +88,7 @@ public final class PlanText {
             .map(Plan.Rollout::nodeWright)
             .toList();
     if (sum.changes() && !others.isEmpty()) {
-      lines.add(
-          "These counts include NodeWrights that are not in the input: " + names(others) + ".");
+      lines.add("These counts include other NodeWrights:  " + names(others) + ".");
     }
   }
 
@@ -149,7 +148,7 @@ public final class PlanText {
         "NodeWright %s%s: %s selected%s"
             .formatted(
                 rollout.nodeWright(),
-                inInput(rollout, plan) ? "" : " (not in the input)",
+                inInput(rollout, plan) ? "" : " (not part of this change)",
                 count(rollout.selected(), "node"),
                 rollout.finishes() ? "" : "; does not finish"));
     if (rollout.timeLeft() != null) {
