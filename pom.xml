@@ -535,7 +535,7 @@
                 <arg>-Xlint:all,-path,-processing,-serial</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
-                <arg>-XDprocloader=ReusedProcessorLoader</arg>
+                <arg>-XDprocloader=io.nodewright.architecture.ReusedProcessorLoader</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand -Xep:UnusedVariable:OFF -Xep:JdkObsolete:OFF -Xep:InlineMeSuggester:OFF ${error-prone.unused}</arg>

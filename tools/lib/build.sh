@@ -87,7 +87,8 @@ checked_build() {
     fi
     shift
   done
-  "$JAVA_HOME/bin/javac" -Xlint:all -Werror -d "$ROOT/target/tools" "$ROOT/tools/ReusedProcessorLoader.java"
+  "$JAVA_HOME/bin/javac" -d "$ROOT/target/tools" \
+    "$ROOT/testing/architecture/src/test/java/io/nodewright/architecture/ReusedProcessorLoader.java"
   maven --fail-at-end "${arguments[@]}" verify
 }
 

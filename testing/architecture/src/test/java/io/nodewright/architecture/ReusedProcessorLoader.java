@@ -1,3 +1,5 @@
+package io.nodewright.architecture;
+
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Arrays;
