@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Rejects durations, quantities and percentages that cannot be parsed. The CRD schema types them
 /// as strings.
 final class DecodingRule implements NodeWrightRule {
+  static final String DURATION_HINT = "use e.g. 90s, 10m or 1h30m";
 
   @Override
   public List<Violation> violations(NodeWrightWrite write) {
@@ -55,7 +56,7 @@ final class DecodingRule implements NodeWrightRule {
 
   private static void duration(String path, @Nullable String text, List<Violation> found) {
     if (text != null && Durations.parse(text).isEmpty()) {
-      found.add(violation(path, text, "is not a duration; use e.g. 90s, 10m or 1h30m"));
+      found.add(violation(path, text, "is not a duration; " + DURATION_HINT));
     }
   }
 

@@ -70,8 +70,12 @@ public final class TimeoutFields {
     }
 
     String error(String problem) {
-      return "%s: %s %s; use e.g. 90s, 10m or 1h30m"
-          .formatted(path.toString().substring(1).replace('/', '.'), value(), problem);
+      return "%s: %s %s; %s"
+          .formatted(
+              path.toString().substring(1).replace('/', '.'),
+              value(),
+              problem,
+              DecodingRule.DURATION_HINT);
     }
   }
 }

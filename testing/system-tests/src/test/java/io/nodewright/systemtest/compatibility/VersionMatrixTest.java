@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -79,7 +80,8 @@ class VersionMatrixTest {
           policies.contains("node-0 (reboot, ") && policies.contains("node-1 (reboot, "), policies);
 
       assertWebhookDenies(sandbox);
-      assertOnlyZeroNeedsNoUnit(sandbox);
+      assertOnlyZeroNeedsNoUnit(sandbox, "NodeWright");
+      assertOnlyZeroNeedsNoUnit(sandbox, "Skyhook");
       assertRunsWithChartRbac(sandbox);
       assertServesLogs(sandbox);
       operator.kill();
@@ -120,32 +122,32 @@ class VersionMatrixTest {
     assertTrue(error.contains("denied the request"), error);
   }
 
-  private static void assertOnlyZeroNeedsNoUnit(Sandbox sandbox) throws IOException {
-    assertEquals("0 0", createWithTimeouts(sandbox, "0", "0").lines().toList().getLast());
+  private static void assertOnlyZeroNeedsNoUnit(Sandbox sandbox, String kind) throws IOException {
+    assertEquals("0 0", createWithTimeouts(sandbox, kind, "0", "0").lines().toList().getLast());
     for (List<String> numbers : List.of(List.of("600", "0"), List.of("0", "1.5"))) {
       String error =
           assertThrows(
                   IOException.class,
-                  () -> createWithTimeouts(sandbox, numbers.getFirst(), numbers.getLast()))
+                  () -> createWithTimeouts(sandbox, kind, numbers.getFirst(), numbers.getLast()))
               .toString();
       assertTrue(error.contains("needs a unit"), error);
     }
   }
 
-  private static String createWithTimeouts(Sandbox sandbox, String drain, String stage)
+  private static String createWithTimeouts(Sandbox sandbox, String kind, String drain, String stage)
       throws IOException {
     Path manifest =
         Files.writeString(
             sandbox.folder().resolveSibling("timeouts.yaml"),
             """
-        apiVersion: nodewright.nvidia.com/v1alpha1
-        kind: NodeWright
+        apiVersion: %s.nvidia.com/v1alpha1
+        kind: %s
         metadata: {name: timeouts}
         spec:
           drainConfig: {timeout: %s}
           packages: {app: {version: 1.0.0, image: example/app, stageTimeout: %s}}
         """
-                .formatted(drain, stage));
+                .formatted(kind.toLowerCase(Locale.ROOT), kind, drain, stage));
     return kubectl(
         sandbox,
         "create",

@@ -21,37 +21,32 @@ import org.junit.jupiter.api.Test;
 @Tag("sandbox")
 class StandardLibraryTest {
   private static final String NEWER_AGENT = "nodewright.local/agent:9.0.0";
+  private static final String TYPO = "sysctl.conf: vm.swapiness=12";
   private static final String GRUB = "grub.conf: iommu=pt, ";
 
   @Test
   @Tag("smoke")
   void aTypoIsRolledBack() throws IOException {
-    try (RolloutCluster cluster =
-        new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_BACKOFF_LIMIT", "0"))) {
+    try (RolloutCluster cluster = oneNodeWithoutRetries()) {
       rollOut(cluster, "sysctl.conf: vm.swappiness=11");
       String before = host(cluster);
       assertTrue(before.startsWith("0 reboots") && before.endsWith(", 11"), before);
 
-      apply(cluster, "sysctl.conf: vm.swapiness=12");
-
-      cluster.until(
-          "the typo is rolled back",
-          () ->
-              cluster.status("nw").trueCondition("RolledBack").isPresent()
-                  && cluster.status("nw").completeNodes().equals("1/1"));
-      String message = cluster.condition("nw", "RolledBack").orElseThrow().message();
-      assertTrue(message.contains("sysctl.conf, line 1"), message);
+      awaitRollbackOf(cluster, TYPO);
       assertEquals(before, host(cluster));
     }
   }
 
   @Test
   void onlyAChangedKernelArgumentRebootsAndAnOperatorUpgradeRerunsNothing() throws IOException {
-    try (RolloutCluster cluster = new RolloutCluster(options -> options.withNodes(1), Map.of())) {
+    try (RolloutCluster cluster = oneNodeWithoutRetries()) {
       rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=11");
       assertEquals("1 reboots, ro iommu=pt, 11", host(cluster));
 
       rollOut(cluster, GRUB + "sysctl.conf: vm.swappiness=12");
+      assertEquals("1 reboots, ro iommu=pt, 12", host(cluster));
+
+      awaitRollbackOf(cluster, GRUB + TYPO);
       assertEquals("1 reboots, ro iommu=pt, 12", host(cluster));
 
       rollOut(cluster, "sysctl.conf: vm.swappiness=12");
@@ -75,6 +70,21 @@ spec: {packages: {script: {image: nodewright.internal/script, version: 1.0.0}}}
       }
       assertTrue(Files.notExists(started));
     }
+  }
+
+  private static RolloutCluster oneNodeWithoutRetries() throws IOException {
+    return new RolloutCluster(options -> options.withNodes(1), Map.of("JOB_BACKOFF_LIMIT", "0"));
+  }
+
+  private static void awaitRollbackOf(RolloutCluster cluster, String config) {
+    apply(cluster, config);
+    cluster.until(
+        "the typo is rolled back",
+        () ->
+            cluster.status("nw").trueCondition("RolledBack").isPresent()
+                && cluster.status("nw").completeNodes().equals("1/1"));
+    String message = cluster.condition("nw", "RolledBack").orElseThrow().message();
+    assertTrue(message.contains("sysctl.conf, line 1"), message);
   }
 
   private static void apply(RolloutCluster cluster, String config) {
