@@ -97,6 +97,7 @@ class MaintenancePolicyTest extends MaintenancePolicyTestBase {
   }
 
   @Test
+  @Tag("slow")
   void anOverrideLiftsAClosedWindow() throws IOException {
     Instant opens = Instant.now().plus(Duration.ofHours(6)).truncatedTo(ChronoUnit.MINUTES);
     policy("urgent", window(opens));

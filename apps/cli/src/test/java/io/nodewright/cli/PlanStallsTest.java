@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `plan` reports what would stall the input's rollouts, but not what stalls only other rollouts.
 @Tag("sandbox")
 @ExtendWith(PlanCluster.SharedResolver.class)
+@Tag("slow")
 class PlanStallsTest {
   private static final String REBOOT =
       "packages: {grub: {version: 1.0.0, image: example/grub, interrupt: {type: reboot}}}";

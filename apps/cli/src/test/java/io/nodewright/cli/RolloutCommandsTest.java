@@ -79,6 +79,7 @@ class RolloutCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void aVersionThatFailsOnTheThirdNodeIsRolledBack() throws IOException {
     aVersionFailsOnTheThirdNode("Rollback");
   }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Builds the agent's image from real Debian packages and jars.
 @Tag("sandbox")
+@Tag("slow")
 class ImageBuildTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 

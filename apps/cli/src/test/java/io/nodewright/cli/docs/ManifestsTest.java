@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Applies the samples and the manual's manifests to a cluster that runs the chart and its
 /// webhooks.
 @Tag("sandbox")
+@Tag("slow")
 class ManifestsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -48,6 +48,7 @@ class ForecastTest {
       rollout: {preflight: true}, deploymentPolicy: zones | rollout: {preflight: true} | maxUnavailable: 2
           interruptionBudget: {count: 4}    | deploymentPolicy: zones           | topology: {key: zone, maxDomains: 1}
       """)
+  @Tag("slow")
   void installConfigChangeAndDeletion(String first, String second, String maintenance) {
     ClusterModel fast = cluster(maintenance);
     ClusterModel full = cluster(maintenance);

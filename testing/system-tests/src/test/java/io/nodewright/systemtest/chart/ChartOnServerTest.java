@@ -67,6 +67,7 @@ class ChartOnServerTest {
     "imagePullSecret=pull",
     "limitRange=null"
   })
+  @Tag("slow")
   void isAccepted(String value) throws IOException {
     Helm.Result result = apply(true, "--set=" + value);
     assertEquals("", result.err());
@@ -132,6 +133,7 @@ class ChartOnServerTest {
     "1.gpu",
     "a-release-name-at-the-limit-of-fifty-three-characters"
   })
+  @Tag("slow")
   void anyReleaseNameYieldsValidObjects(String release) throws IOException {
     Helm.Result rendered = helm.template(release, "nodewright", List.of());
     assertEquals(0, rendered.status(), rendered.err());

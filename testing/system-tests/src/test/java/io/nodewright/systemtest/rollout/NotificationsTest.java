@@ -34,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The real operator reports to a loopback receiver and a real Alertmanager, and is killed
 /// meanwhile.
 @Tag("sandbox")
+@Tag("slow")
 class NotificationsTest {
   private static final String SCRIPT =
       "#!/bin/bash\n[ ! -e /etc/broken ] || { echo host is broken; exit 1; }\n";
@@ -65,7 +66,6 @@ class NotificationsTest {
   }
 
   @Test
-  @Tag("slow")
   void twoReplicasSendEachNotificationOnceThroughAFailover() throws IOException {
     accepting = true;
     settings.put("NOTIFICATIONS", "bus=cloudevents");
@@ -127,7 +127,6 @@ class NotificationsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aRebootingNodeKeepsItsSilenceThroughARestartAndNeedsNoAlertmanager(@TempDir Path folder)
       throws IOException {
