@@ -325,4 +325,20 @@ class OnFailureTest extends RevisionFixture {
     assertEquals("", message("RolloutStopped"));
     assertEquals("4/4", fleet.published("nw").completeNodes());
   }
+
+  @Test
+  void aDeletionEndsTheStopWhileNodesAreBeingReleased() {
+    fleet.policy(policy(1, 100));
+    fleet
+        .nodeWright(
+            Fixtures.aNodeWright("nw").with(Fixtures.aPackage("app", "1.0.0")).policy("policy"))
+        .settle();
+    fail("n1");
+    assertFalse(message("RolloutStopped").isEmpty());
+
+    fleet.busy("n3", "nw").delete("nw").settle();
+
+    assertEquals("", message("RolloutStopped"));
+    assertEquals("", message("Stalled"));
+  }
 }

@@ -159,13 +159,20 @@ public final class StatusActions {
     return status;
   }
 
-  /// Keeps the stored conditions, except this one and `NodesHeld`.
+  /// Keeps the stored conditions, except this one, `NodesHeld`, and a stop that a deletion has
+  /// ended.
   private void keepAllBut(Conditions conditions, String replaced) {
     context.view().status().conditions().stream()
+        .filter(each -> !context.view().deleting() || !reportsStop(each))
         .map(Condition::type)
         .distinct()
         .filter(type -> !type.equals(replaced) && !type.equals(HeldNodes.CONDITION))
         .forEach(conditions::keep);
+  }
+
+  private static boolean reportsStop(Condition condition) {
+    return condition.type().equals(RolloutStatus.STOPPED)
+        || condition.reason().equals(RolloutStatus.STOPPED);
   }
 
   private void warn(StatusChange change) {
