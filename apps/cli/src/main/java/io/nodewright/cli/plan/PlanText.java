@@ -88,7 +88,7 @@ public final class PlanText {
             .map(Plan.Rollout::nodeWright)
             .toList();
     if (sum.changes() && !others.isEmpty()) {
-      lines.add("These counts include other NodeWrights:  " + names(others) + ".");
+      lines.add("These counts include other NodeWrights: " + names(others) + ".");
     }
   }
 
