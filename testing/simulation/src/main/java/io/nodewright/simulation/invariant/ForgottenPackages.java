@@ -17,8 +17,7 @@ import java.util.Set;
 /// reset of the node's state alone does not count. The operator may lose track only if:
 ///
 /// - the package is in no spec, and the Node has no record of it;
-/// - a user overwrote the Node's record with something unreadable;
-/// - the Node was deleted during a stage, whose Job can then reach a new Node of that name; or
+/// - a user overwrote the Node's record with something unreadable; or
 /// - the host rebooted under `REAPPLY_ON_REBOOT`, which assumes that a reboot undoes packages.
 final class ForgottenPackages {
 
@@ -46,20 +45,6 @@ final class ForgottenPackages {
         && reinstalling.remove(key)) {
       forgotten.remove(key);
       reinstalled.put(key, run.at());
-    }
-  }
-
-  void deleted(ClusterState state, Node node) {
-    for (String nodeWright : state.nodeWrights().keySet()) {
-      state
-          .entries(node, nodeWright)
-          .forEach(
-              (ref, entry) -> {
-                if (entry.state().open()) {
-                  PackageInstallKey installation = new PackageInstallKey(nodeWright, ref.name());
-                  forget(new PackageOnNode(node.getMetadata().getName(), installation));
-                }
-              });
     }
   }
 

@@ -40,9 +40,6 @@ final class HostAudit {
       Optional.ofNullable(state.nodeWrights().get(change.name()))
           .ifPresent(view -> declared.specStored(view, change.at()));
     }
-    if (change.before() instanceof Node gone && change.after() == null) {
-      forgotten.deleted(state, gone);
-    }
     if (change.object() instanceof Node
         && reapplyOnReboot
         && !ClusterState.bootId(change.before()).equals(ClusterState.bootId(change.after()))) {

@@ -36,11 +36,13 @@ public record NodeFacts(
   static NodeFacts of(NodeContext node) {
     ReconcileContext context = node.context();
     NodeView view = node.node();
-    NodeRecord record = view.record(context.name());
+    List<JobFacts> ownJobs = own(node.jobs(), context.name());
+    NodeRecord record =
+        PackageRecordBackup.adoptJobs(view.record(context.name()), ownJobs, context);
     NodePackages packages =
         NodePackages.of(
             context.targets(), record, context.view().spec().nodeSelector().matches(view.labels()));
-    List<JobFacts> ownJobs = own(node.jobs(), context.name());
+
     boolean unfinished = anyUnfinished(ownJobs);
     return new NodeFacts(
         record,

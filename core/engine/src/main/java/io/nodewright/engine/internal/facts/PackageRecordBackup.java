@@ -1,14 +1,20 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.PendingWork;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeRecord;
+import io.nodewright.engine.snapshot.ParsedAnnotation;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -34,6 +40,50 @@ public final class PackageRecordBackup {
       }
     }
     return new NodeState.Known(all);
+  }
+
+  /// Gives a Node without records a backup for each package that one of `jobs` may have installed.
+  /// Jobs find their node by name, so one that was created for a deleted Node can run on its
+  /// replacement, which then needs the uninstall too.
+  static NodeRecord adoptJobs(NodeRecord record, List<JobFacts> jobs, ReconcileContext context) {
+    if (jobs.isEmpty()
+        || record.managed().present()
+        || !record.stateText().equals(NodeRecord.ABSENT)) {
+      return record;
+    }
+    List<PackageRecord> begun = new ArrayList<>();
+    for (JobFacts job : jobs) {
+      PackageSpec spec = context.targets().delivered().get(job.key().ref().name());
+      if (spec != null
+          && spec.uninstallEnabled()
+          && mayInstall(job)
+          && job.ownerUid().equals(context.view().uid())) {
+        begun.add(installing(spec, job.key().ref()));
+      }
+    }
+    return begun.isEmpty()
+        ? record
+        : record.toBuilder()
+            .managed(new ParsedAnnotation<>(NodeRecord.ABSENT, of(begun, List.of())))
+            .build();
+  }
+
+  /// Whether the backup comes from [#adoptJobs], and is not on the Node yet.
+  public static boolean unstored(NodeRecord record) {
+    return !record.managed().present() && !record.managedEntries().isEmpty();
+  }
+
+  private static PackageRecord installing(PackageSpec spec, PackageRef ref) {
+    return PackageRecord.starting(spec, Stage.APPLY, false).toBuilder()
+        .ref(ref)
+        .containerSha(spec.ref().equals(ref) ? spec.containerSha() : "")
+        .configDigest(spec.checksum().digest())
+        .build();
+  }
+
+  private static boolean mayInstall(JobFacts job) {
+    Stage stage = job.key().stage();
+    return !job.processed() && !job.deleting() && !stage.isUninstall() && !stage.isInterrupt();
   }
 
   /// Copies a record without its stage and restart count, so that the annotation changes rarely.

@@ -7,6 +7,7 @@ import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.DrainPlanner;
@@ -111,6 +112,10 @@ public final class NodePlanner {
 
   private List<StageJob> applyRules(SharedPlanState shared) {
     if (node.unreadable().isPresent()) {
+      return List.of();
+    }
+    if (PackageRecordBackup.unstored(node.record())) {
+      work.hold(); // keep the Jobs, and start nothing, until the backup has been read back
       return List.of();
     }
     if (node.reboot().due()) {

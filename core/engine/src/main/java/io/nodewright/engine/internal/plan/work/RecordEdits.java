@@ -98,7 +98,9 @@ final class RecordEdits {
         node.unreadable().isPresent()
             ? new NodeState.Known(node.record().managedEntries())
             : PackageRecordBackup.of(current.values(), cleared(node));
-    if (wanted.equals(stored.value()) && (stored.present() || !create)) {
+    if (stored.present()
+        ? wanted.equals(stored.value())
+        : (wanted.entries().isEmpty() && !create)) {
       return Optional.empty();
     }
     NodeState.Known fitting =
