@@ -3,11 +3,16 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.NodeOrder;
+import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.scenario.UserAction;
@@ -58,6 +63,9 @@ final class NodeOrderZeroInvariant implements Invariant {
     } else if (change.kind() == Kind.NODEWRIGHT && !CheckContext.byOperator(change)) {
       specChanged(context, change);
     } else if (change.kind() == Kind.NODE) {
+      if (change.before() instanceof Node gone && change.after() == null) {
+        nodeDeleted(new NodeViews().of(gone));
+      }
       packages.forEach((of, rollouts) -> nodeChanged(context, change, of, rollouts));
     }
   }
@@ -117,9 +125,7 @@ final class NodeOrderZeroInvariant implements Invariant {
   }
 
   private void created(CheckContext context, JobKey key, Job job, Findings findings) {
-    PackageRollouts rollouts =
-        packages.computeIfAbsent(
-            new PackageInstallKey(key.nodeWright(), key.ref().name()), _ -> new PackageRollouts());
+    PackageRollouts rollouts = rolloutsOf(key.nodeWright(), key.ref());
     if (key.stage().isUninstall()) {
       rollouts.uninstalling(key.node(), context.at());
       return;
@@ -139,7 +145,7 @@ final class NodeOrderZeroInvariant implements Invariant {
     PackageSpec spec =
         view == null ? null : delivered.of(view).spec().packages().get(key.ref().name());
     if (spec != null) {
-      rollouts.ranWith(spec.configMap());
+      rollouts.ranWith(key.node(), spec.configMap());
     }
     boolean installs = key.stage() == Stage.APPLY || key.stage() == Stage.UPGRADE;
     Optional<String> rival =
@@ -190,6 +196,24 @@ final class NodeOrderZeroInvariant implements Invariant {
     return object instanceof NodeWright nodeWright
         ? PackageVersions.of(nodeWright).byPackage().getOrDefault(of.packageName(), "")
         : "";
+  }
+
+  private void nodeDeleted(NodeView node) {
+    node.records()
+        .forEach(
+            (nodeWright, record) -> {
+              for (PackageRecord entry : record.entries().values()) {
+                NodeOrder order = record.rollout().value().orders().get(entry.ref().name());
+                if (order != null && order.number() == 0 && entry.state().open()) {
+                  rolloutsOf(nodeWright, entry.ref()).lostZero(order.version());
+                }
+              }
+            });
+  }
+
+  private PackageRollouts rolloutsOf(String nodeWright, PackageRef ref) {
+    return packages.computeIfAbsent(
+        new PackageInstallKey(nodeWright, ref.name()), _ -> new PackageRollouts());
   }
 
   /// A rollout is over when none of its nodes has a record of the package any more.
