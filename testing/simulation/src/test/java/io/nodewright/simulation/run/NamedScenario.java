@@ -67,7 +67,11 @@ enum NamedScenario {
           .from(1, new Fault.LostResponses(0.5))
           .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
           .every(3, new UserAction.Reset("alpha", ""))),
-  NODE_PATCHES_CONFLICT(nodes(2).from(1, new Fault.Conflicts("Node", "", 0.7))),
+  /// Without an uninstall, whose backup record would stop the node after one unrecorded Job.
+  NODE_PATCHES_CONFLICT(
+      nodes(2)
+          .aide(draft -> draft.uninstall(false, false))
+          .from(1, new Fault.Conflicts("Node", "", 0.7))),
   NODE_RESET_IS_SEEN_LATE(
       nodes(1)
           .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
