@@ -10,6 +10,7 @@ import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.NodeOrder;
@@ -193,5 +194,37 @@ class NodeOrdersTest {
 
   private static Fixtures.NodeWrightBuilder configured(String value) {
     return oneByOne("1.0.0").with(aPackage("p", "1.0.0").config("k", value));
+  }
+
+  @Test
+  void zeroIsFreeAgainWhenTheFirstNodeIsDeletedBeforeItHasAJob() {
+    fleet.nodeWright(oneByOne("1.0.0")).settleUntil(() -> !fleet.jobs().isEmpty());
+    JobFacts job = fleet.jobs().getFirst();
+    fleet.deleteJob(job.name()).busy("n1", "nw").settle();
+
+    fleet.deleteNode("n1").idle().runToCompletion();
+
+    assertEquals(List.of(0, 1), orders("p", Stage.APPLY).subList(1, 3));
+  }
+
+  @Test
+  void aRecreatedNodeWrightThatRevertsAnEditStartsFromZero() {
+    fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two"));
+    fleet.runNodeToCompletion("n1").delete("nw").runToCompletion().loseConfigMaps();
+
+    fleet.nodeWright(configured("one")).runToCompletion();
+
+    assertEquals(Map.of("k", "one"), fleet.configOfJob("n1", "p", Stage.CONFIG));
+    assertEquals(0, orders("p", Stage.CONFIG).stream().mapToInt(i -> i).min().orElseThrow());
+  }
+
+  @Test
+  void anEditWhoseNumbersAreOnlyInTheStatusGetsNoSecondZero() {
+    fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two")).settle();
+    Stream.of("n1", "n2", "n3").forEach(node -> fleet.remove(node, "nw", NodeEdit.Key.ROLLOUT));
+
+    fleet.loseConfigMaps().restartOperator().runToCompletion();
+
+    assertEquals(0, orders("p", Stage.CONFIG).lastIndexOf(0));
   }
 }

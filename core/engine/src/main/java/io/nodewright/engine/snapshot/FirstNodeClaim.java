@@ -6,7 +6,7 @@ import java.time.Instant;
 /// written to the package's ConfigMap, so that the second of two competing writes gets a conflict.
 ///
 /// @param rollout which of the package's rollouts the claim is for ([NodeOrder#rollout])
-/// @param started whether the node has stored the number 0 in its own annotation
+/// @param started whether the node has had a Job with the number 0
 /// @param configHash the hash of the config that this rollout delivers; empty if unknown
 public record FirstNodeClaim(
     int rollout, String node, String nodeUid, Instant claimed, boolean started, String configHash) {

@@ -3,16 +3,11 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobKey;
-import io.nodewright.engine.lifecycle.PackageRecord;
-import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
-import io.nodewright.engine.snapshot.NodeOrder;
-import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.node.Host.PackageInstallKey;
 import io.nodewright.simulation.scenario.UserAction;
@@ -63,9 +58,6 @@ final class NodeOrderZeroInvariant implements Invariant {
     } else if (change.kind() == Kind.NODEWRIGHT && !CheckContext.byOperator(change)) {
       specChanged(context, change);
     } else if (change.kind() == Kind.NODE) {
-      if (change.before() instanceof Node gone && change.after() == null) {
-        nodeDeleted(new NodeViews().of(gone));
-      }
       packages.forEach((of, rollouts) -> nodeChanged(context, change, of, rollouts));
     }
   }
@@ -125,7 +117,9 @@ final class NodeOrderZeroInvariant implements Invariant {
   }
 
   private void created(CheckContext context, JobKey key, Job job, Findings findings) {
-    PackageRollouts rollouts = rolloutsOf(key.nodeWright(), key.ref());
+    PackageRollouts rollouts =
+        packages.computeIfAbsent(
+            new PackageInstallKey(key.nodeWright(), key.ref().name()), _ -> new PackageRollouts());
     if (key.stage().isUninstall()) {
       rollouts.uninstalling(key.node(), context.at());
       return;
@@ -145,7 +139,7 @@ final class NodeOrderZeroInvariant implements Invariant {
     PackageSpec spec =
         view == null ? null : delivered.of(view).spec().packages().get(key.ref().name());
     if (spec != null) {
-      rollouts.ranWith(key.node(), spec.configMap());
+      rollouts.ranWith(spec.configMap());
     }
     boolean installs = key.stage() == Stage.APPLY || key.stage() == Stage.UPGRADE;
     Optional<String> rival =
@@ -196,24 +190,6 @@ final class NodeOrderZeroInvariant implements Invariant {
     return object instanceof NodeWright nodeWright
         ? PackageVersions.of(nodeWright).byPackage().getOrDefault(of.packageName(), "")
         : "";
-  }
-
-  private void nodeDeleted(NodeView node) {
-    node.records()
-        .forEach(
-            (nodeWright, record) -> {
-              for (PackageRecord entry : record.entries().values()) {
-                NodeOrder order = record.rollout().value().orders().get(entry.ref().name());
-                if (order != null && order.number() == 0 && entry.state().open()) {
-                  rolloutsOf(nodeWright, entry.ref()).lostZero(order.version());
-                }
-              }
-            });
-  }
-
-  private PackageRollouts rolloutsOf(String nodeWright, PackageRef ref) {
-    return packages.computeIfAbsent(
-        new PackageInstallKey(nodeWright, ref.name()), _ -> new PackageRollouts());
   }
 
   /// A rollout is over when none of its nodes has a record of the package any more.

@@ -36,8 +36,6 @@ final class PackageRollouts {
   private @Nullable String zero;
   private boolean zeroExcused;
   private boolean ofEdit;
-  private boolean inherited;
-  private final Map<String, Map<String, String>> dataOn = new HashMap<>();
   private Map<String, String> dataOfLastJob = Map.of();
 
   /// The nodes that have started in the current rollout.
@@ -55,29 +53,17 @@ final class PackageRollouts {
   }
 
   /// Data that the last Job already had, as after a hand edit of the ConfigMap is undone, gives no
-  /// node new work. The numbering may then continue, as it does if a re-created NodeWright finds
-  /// its data on a node.
+  /// node new work. The numbering may then continue.
   void delivered(Instant at, ConfigMapView configMap) {
     reset(at);
     ofEdit = true;
-    if (configMap.data().equals(dataOfLastJob)
-        || (inherited && dataOn.containsValue(configMap.data()))) {
+    if (configMap.data().equals(dataOfLastJob)) {
       unattributedZero.add(configMap.ref().version());
     }
   }
 
-  void ranWith(String node, Map<String, String> data) {
+  void ranWith(Map<String, String> data) {
     dataOfLastJob = data;
-    dataOn.put(node, data);
-    inherited = false;
-  }
-
-  /// Handles the deletion of a Node that had stored order 0. Whether its Job ran is unknown to the
-  /// operator, so no other node may get 0.
-  void lostZero(String version) {
-    if (first == null || !first.version().equals(version)) {
-      unattributedZero.add(version);
-    }
   }
 
   /// Whether a config edit began the rollout, so that nodes can join it with a `config` Job.
@@ -97,7 +83,6 @@ final class PackageRollouts {
   /// Handles a re-created NodeWright. It continues the rollouts of the versions that nodes already
   /// have, so no node needs to get order 0 for those versions again.
   void inherit() {
-    inherited = true;
     unattributedZero.addAll(versionOn.values());
   }
 

@@ -119,7 +119,7 @@ public final class NodeContext {
   }
 
   /// Whether the package has a Job whose result is still to be recorded.
-  boolean hasOpenJob(PackageRef ref) {
+  public boolean hasOpenJob(PackageRef ref) {
     return ownJobs().stream()
         .anyMatch(job -> job.key().ref().equals(ref) && !job.processed() && !job.deleting());
   }

@@ -5,6 +5,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.ConfigMapView;
@@ -110,7 +111,7 @@ public final class NodeOrderAssigner {
     return lastAssigned;
   }
 
-  /// Once a node has stored order number 0, confirms its [FirstNodeClaim] claim on the package's
+  /// Once a node has a Job with order number 0, confirms its [FirstNodeClaim] on the package's
   /// ConfigMap. No other node then gets 0, even if the first node is deleted.
   public List<Action> confirmClaims(ConfigDelivery configDelivery) {
     List<Action> actions = new ArrayList<>();
@@ -140,7 +141,14 @@ public final class NodeOrderAssigner {
     NodeView node = context.snapshot().nodes().get(claim.node());
     return !claim.started()
         && node != null
+        && ranJob(new NodeContext(context, node), spec)
         && new NodeOrder(spec.ref().version(), claim.rollout(), 0)
             .equals(node.record(context.name()).rollout().value().orders().get(spec.name()));
+  }
+
+  /// The number is stored before the Job is created, and that request can fail.
+  private static boolean ranJob(NodeContext node, PackageSpec spec) {
+    PackageRecord entry = node.entries().get(spec.ref());
+    return entry != null && (!entry.state().open() || node.hasOpenJob(spec.ref()));
   }
 }

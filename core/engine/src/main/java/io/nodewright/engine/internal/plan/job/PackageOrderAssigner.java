@@ -81,7 +81,7 @@ final class PackageOrderAssigner {
     if (latest > INHERITED || (latest == INHERITED && claim.rollout() == INHERITED)) {
       inherited = 0; // the rollout begun by an earlier operator version has ended
     }
-    if (latest == 0 && inheritedOpen) {
+    if (latest == 0 && inheritedOpen && !editNotBegun()) {
       latest = INHERITED;
       open = true;
     } else if (claim.started()
@@ -120,6 +120,25 @@ final class PackageOrderAssigner {
       taken.add(order.number());
       open = open || (keepsNumber(record) && !hasOtherConfig(record));
     }
+  }
+
+  /// Whether some nodes need the delivered config, and the others did not get it from this
+  /// NodeWright, as after it was deleted and created again. An earlier operator version would have
+  /// counted them in the status, or still be working on them.
+  private boolean editNotBegun() {
+    List<NodeRecord> selected =
+        context.snapshot().nodes().values().stream()
+            .filter(node -> context.view().spec().nodeSelector().matches(node.labels()))
+            .map(node -> node.record(context.name()))
+            .toList();
+    long numbered =
+        selected.stream().filter(each -> !each.rollout().value().orders().isEmpty()).count();
+    return selected.stream().anyMatch(this::hasOtherConfig)
+        && context.view().status().nodeOrderOffset() <= numbered
+        && selected.stream()
+            .filter(each -> !hasOtherConfig(each))
+            .flatMap(each -> entry(each).stream())
+            .noneMatch(each -> each.state().open());
   }
 
   private boolean keepsNumber(NodeRecord record) {
