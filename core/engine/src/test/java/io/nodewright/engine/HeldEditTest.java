@@ -84,7 +84,8 @@ class HeldEditTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "rack"})
   void theReleasedEditTakesANodeThatALaterNodeWrightHasCordonedNext(String groupBy) {
-    fleet.nodes("n3", "n4").runToCompletion();
+    fleet.nodes("n3", "n4", "n5").runToCompletion();
+    fleet.relabel("n3", "rack", "b").relabel("n4", "rack", "b").relabel("n5", "rack", "a");
     fleet.pods().add(aPod("db").on("n4")).guardedBy("db", "needs 1 healthy pod");
     fleet.nodeWright(aNodeWright("later").with(aPackage("b", "1.0.0").restarting("b")));
     assertEquals("cordoned by later", fleet.runToCompletion().cordon("n4"));

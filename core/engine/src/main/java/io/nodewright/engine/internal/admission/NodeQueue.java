@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.admission;
 
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.NodePicker;
@@ -214,10 +215,12 @@ public final class NodeQueue implements NodePicker {
   /// Whether another NodeWright has taken the node out of service and is waiting for its turn. A
   /// node with protected pods gains nothing from going first.
   private boolean waitsCordoned(int position) {
-    NodeView view = scope.nodes().value(position).node();
+    NodeContext node = scope.nodes().value(position);
+    NodeView view = node.node();
     return view.unschedulable()
         && view.ready()
         && cost(position) != DisruptionCost.PROTECTED
+        && node.drain().heldBy().isEmpty()
         && view.cordon(scope.context().name()).others().stream()
             .anyMatch(other -> view.record(other).statusText().equals(Status.WAITING.word()));
   }
