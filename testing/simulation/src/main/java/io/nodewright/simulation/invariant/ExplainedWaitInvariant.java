@@ -21,20 +21,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// `V-explained`: a node that has been admitted, has no running Job and has made no progress for
-/// ten minutes has a wait in `status.waits`. A Job that such a wait names exists.
+/// ten minutes has a wait in `status.waits`. A Job or pod that such a wait names exists.
 final class ExplainedWaitInvariant implements Invariant {
 
   /// Ten minutes, and the time that faults may take from the operator to notice and publish it.
   private static final Duration LIMIT = Duration.ofMinutes(12);
 
-  /// How long a published cause may outlive its Job.
+  /// How long a published cause may outlive its Job or pod.
   private static final Duration OUTDATED = Duration.ofMinutes(3);
 
-  private static final Pattern AWAITED_JOB =
-      Pattern.compile("(?<!whose )Job ([a-z0-9.-]+)[^.]* is gone");
+  private static final Pattern AWAITED = Pattern.compile("(Job|Pod) ([a-z0-9.-]+)[^.]* is gone");
 
   private final Map<String, Instant> progress = new HashMap<>();
-  private final Map<String, Instant> jobChanges = new HashMap<>();
+  private final Map<String, Instant> lastChanges = new HashMap<>();
   private Map<String, Instant> idleSince = new HashMap<>();
   private final Map<String, Instant> explainedAt = new HashMap<>();
   private Instant lastAction = Instant.MIN;
@@ -46,8 +45,10 @@ final class ExplainedWaitInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
+    if (change.kind() == Kind.JOB || change.kind() == Kind.POD) {
+      lastChanges.put(change.name(), change.at());
+    }
     if (change.object() instanceof Job job) {
-      jobChanges.put(change.name(), change.at());
       progress.put(job.getSpec().getTemplate().getSpec().getNodeName(), change.at());
     } else if (change.after() instanceof Node after
         && !(change.before() instanceof Node before
@@ -101,16 +102,18 @@ final class ExplainedWaitInvariant implements Invariant {
               .formatted(nodeWright.name(), overdue, waits));
     }
     for (WaitSummary wait : waits) {
-      Matcher job = AWAITED_JOB.matcher(wait.first().message());
-      if (job.find() && isLongGone(context, job.group(1))) {
-        findings.violated(id(), context.at(), "the Job does not exist: " + wait.first().message());
+      Matcher awaited = AWAITED.matcher(wait.first().message());
+      if (awaited.find()
+          && isLongGone(
+              context, awaited.group(1).equals("Job") ? Kind.JOB : Kind.POD, awaited.group(2))) {
+        findings.violated(id(), context.at(), "it does not exist: " + wait.first().message());
       }
     }
   }
 
-  private boolean isLongGone(CheckContext context, String job) {
-    return context.state().server().get(Kind.JOB, job).isEmpty()
-        && jobChanges.getOrDefault(job, Instant.MIN).isBefore(context.at().minus(OUTDATED));
+  private boolean isLongGone(CheckContext context, Kind<?> kind, String name) {
+    return context.state().server().get(kind, name).isEmpty()
+        && lastChanges.getOrDefault(name, Instant.MIN).isBefore(context.at().minus(OUTDATED));
   }
 
   private static boolean admitted(CheckContext context, NodeWrightView nodeWright, Node node) {
