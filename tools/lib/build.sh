@@ -36,7 +36,7 @@ maven() (
   local options=(--batch-mode --no-transfer-progress --threads 2)
   # Downloads go to the cache, unless the user has chosen a place. Maven 3.9 still reads from ~/.m2.
   if [[ "$MAVEN_OPTS ${MAVEN_ARGS:-} $*" != *-Dmaven.repo.local=* ]] && ! grep -qs '<localRepository>' ~/.m2/settings.xml; then
-    options+=("-Dmaven.repo.local=${XDG_CACHE_HOME:-$HOME/.cache}/nodewright/maven" "-Dmaven.repo.local.tail=$HOME/.m2/repository")
+    options+=("-Dmaven.repo.local=$XDG_CACHE_HOME/nodewright/maven" "-Dmaven.repo.local.tail=$HOME/.m2/repository")
   fi
   "$MVN" "${options[@]}" \
     "-Dcli.commit=$(commit %h)" "-Dcli.date=$(commit %cs)" "$@"
