@@ -3,7 +3,9 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.nodewright.engine.action.Action;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.status.Status;
 import java.util.List;
@@ -51,5 +53,27 @@ class ReplacedNodeTest {
 
   private static Fixtures.NodeWrightBuilder nodeWright() {
     return aNodeWright("nw").with(aPackage("a", "1.0.0").uninstall(true, false));
+  }
+
+  @Test
+  void anUninstallThatIsEnabledLaterRunsToo() {
+    TestFleet other = new TestFleet().nodes("n1");
+    var kept = aNodeWright("nw").with(aPackage("a", "1.0.0"));
+    other.nodeWright(kept).settle().deleteNode("n1").nodes("n1");
+    other.edit("nw", kept.budget(new Budget.Count(0))).loseStatus("nw");
+    other.complete("n1", "a").settle();
+
+    other.edit("nw", nodeWright()).delete("nw").settle();
+
+    assertEquals("uninstall", other.running("n1", "a"));
+  }
+
+  @Test
+  void aPauseDoesNotWaitForTheNodePatch() {
+    fleet.edit("nw", nodeWright().paused());
+
+    Decision decision = fleet.reconcile("nw");
+
+    assertInstanceOf(Action.SuspendJob.class, decision.nodes().getFirst().actions().getFirst());
   }
 }

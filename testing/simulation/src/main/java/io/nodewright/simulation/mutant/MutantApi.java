@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.informers.cache.ItemStore;
 import io.nodewright.api.seen.LeftPods;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;
 import io.nodewright.controller.port.Ref;
@@ -76,7 +77,10 @@ final class MutantApi implements KubeApi {
     } catch (KubernetesClientException e) {
       failedWrites.add(ref);
       if (node && off(Safeguard.LIST_ENDS_AT_FAILURE)) {
-        return api.get(ref).orElseThrow(() -> e);
+        // The first patch of a Node without annotations always fails, and has to be retried.
+        return api.get(ref)
+            .filter(found -> !NullDefaults.map(found.getMetadata().getAnnotations()).isEmpty())
+            .orElseThrow(() -> e);
       }
       throw e;
     }

@@ -34,7 +34,7 @@ class MutantsTest {
       BATCH_SIZE,                V-budget,       SLOW_API_SERVER,
       MEMBERSHIP_BEFORE_WORK,    V-budget,       SLOW_API_SERVER,
       PINNED_ORDER,              node-order,     SLOW_API_SERVER,
-      BUSY_NODES,                V-stale,        SLOW_API_SERVER,
+      BUSY_NODES,                V-stale,        WRITES_ARE_SEEN_LATE,
       READ_YOUR_WRITES,          V-stale,        LATE_NODE_WATCH,
       REREAD_AFTER_FAILURE,      V-stale,        WRITES_STORED_BUT_UNANSWERED,
       JOB_NAMES,                 V-one-job,      TWO_LEADERS_OVERLAP,

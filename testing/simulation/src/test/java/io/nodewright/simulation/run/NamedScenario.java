@@ -30,6 +30,12 @@ enum NamedScenario {
           .at(5, new UserAction.LeaderTakeover(ofSeconds(1), ofSeconds(30), ofSeconds(0)))
           .at(69, new UserAction.KillOperator(ofSeconds(2)))),
   SLOW_API_SERVER(nodes(4).budget(3).from(0, new Fault.SlowApi(ofSeconds(3)))),
+  WRITES_ARE_SEEN_LATE(
+      nodes(4)
+          .budget(3)
+          .from(0, new Fault.SlowApi(ofSeconds(3)))
+          .from(0, new Fault.SlowResponses(ofSeconds(3)))
+          .from(0, new Fault.LateWatches("Node", ofSeconds(3)))),
   RERUN_WITH_LATE_RESPONSES(
       nodes(2)
           .from(0, new Fault.SlowResponses(ofSeconds(1)))
@@ -67,11 +73,7 @@ enum NamedScenario {
           .from(1, new Fault.LostResponses(0.5))
           .from(1, new Fault.LateWatches("Node", ofSeconds(30)))
           .every(3, new UserAction.Reset("alpha", ""))),
-  /// Without an uninstall, whose backup record would stop the node after one unrecorded Job.
-  NODE_PATCHES_CONFLICT(
-      nodes(2)
-          .aide(draft -> draft.uninstall(false, false))
-          .from(1, new Fault.Conflicts("Node", "", 0.7))),
+  NODE_PATCHES_CONFLICT(nodes(4).budget(2).from(1, new Fault.Conflicts("Node", "", 0.7))),
   NODE_RESET_IS_SEEN_LATE(
       nodes(1)
           .from(1, new Fault.LateWatches("Node", ofSeconds(30)))

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.nodewright.api.Keys;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.engine.status.Status;
+import io.nodewright.sandbox.SandboxNode;
 import io.nodewright.systemtest.rollout.NodeHistory.Observation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +31,22 @@ class RolloutControlTest {
   private static final String GOOD = "#!/bin/bash\nexit 0\n";
   private static final Map<String, String> CASES =
       Map.of(
-          "node-0", "canary",
-          "node-1", "canary",
-          "node-2", "canary",
-          "node-3", "joins",
-          "node-4", "order",
-          "node-5", "order",
-          "node-6", "denied");
+          "node-0",
+          "canary",
+          "node-1",
+          "canary",
+          "node-2",
+          "canary",
+          "node-3",
+          "joins",
+          "node-4",
+          "order",
+          "node-5",
+          "order",
+          "node-6",
+          "denied",
+          "node-7",
+          "replaced");
 
   private final RolloutCluster cluster;
 
@@ -246,12 +256,37 @@ class RolloutControlTest {
     }
   }
 
+  @Test
+  void aJobThatOutlivesItsNodeObjectIsUninstalled() throws IOException {
+    cluster.image(
+        "marker",
+        TrivialPackage.withUninstall(
+            "#!/bin/bash\ntouch /etc/marker\nuntil [ -e /etc/released ]; do sleep 0.2; done\n",
+            "#!/bin/bash\nrm -f /etc/marker\n"));
+    cluster.apply(
+        nodeWright("replaced", "marker", "{}")
+            .replace("pkg: {", "pkg: {uninstall: {enabled: true}, "));
+    SandboxNode host = cluster.sandbox().node("node-7");
+    cluster.until("the Job changes the host", () -> Files.exists(host.file("/etc/marker")));
+
+    cluster.operator().kill();
+    Node before = cluster.client().nodes().withName("node-7").require();
+    cluster.client().nodes().withName("node-7").delete();
+    join(before);
+    cluster.client().resources(NodeWright.class).withName("replaced").delete();
+    Files.createFile(host.file("/etc/released"));
+    cluster.operator().restart();
+
+    cluster.until("the NodeWright is gone", () -> !cluster.status("replaced").present());
+    assertFalse(Files.exists(host.file("/etc/marker")));
+  }
+
   /// Registers the node again, as a new Node object with the same name.
   private void join(Node before) {
     Node joining =
         new NodeBuilder(before)
             .withNewMetadata()
-            .withName("node-3")
+            .withName(before.getMetadata().getName())
             .withLabels(before.getMetadata().getLabels())
             .endMetadata()
             .build();
@@ -262,7 +297,7 @@ class RolloutControlTest {
             cluster
                     .client()
                     .nodes()
-                    .withName("node-3")
+                    .withName(before.getMetadata().getName())
                     .editStatus(
                         made -> new NodeBuilder(made).withStatus(before.getStatus()).build())
                 != null);

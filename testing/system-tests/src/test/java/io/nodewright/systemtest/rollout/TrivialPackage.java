@@ -1,5 +1,6 @@
 package io.nodewright.systemtest.rollout;
 
+import java.util.HashMap;
 import java.util.Map;
 
 /// A package whose steps succeed immediately, for tests that do not depend on what the steps do.
@@ -26,5 +27,16 @@ final class TrivialPackage {
             .formatted(version, STEP, STEP, STEP, STEP),
         "skyhook_dir/a.sh",
         script);
+  }
+
+  /// As [#files(String, String)] for version 1.0.0, with steps that run `uninstall`.
+  static Map<String, String> withUninstall(String script, String uninstall) {
+    Map<String, String> files = new HashMap<>(files("1.0.0", script));
+    String modes =
+        "\"uninstall\":%1$s,\"uninstall-check\":%1$s,".formatted(STEP.replace("a.sh", "u.sh"));
+    files.computeIfPresent(
+        "config.json", (_, json) -> json.replace("\"apply\":", modes + "\"apply\":"));
+    files.put("skyhook_dir/u.sh", uninstall);
+    return files;
   }
 }

@@ -54,10 +54,8 @@ public final class PackageRecordBackup {
     List<PackageRecord> begun = new ArrayList<>();
     for (JobFacts job : jobs) {
       PackageSpec spec = context.targets().delivered().get(job.key().ref().name());
-      if (spec != null
-          && spec.uninstallEnabled()
-          && mayInstall(job)
-          && job.ownerUid().equals(context.view().uid())) {
+      if (spec != null && mayInstall(job) && job.ownerUid().equals(context.view().uid())) {
+
         begun.add(installing(spec, job.key().ref()));
       }
     }

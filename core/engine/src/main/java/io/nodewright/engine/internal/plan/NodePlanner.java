@@ -116,6 +116,7 @@ public final class NodePlanner {
     }
     if (PackageRecordBackup.unstored(node.record())) {
       work.hold(); // keep the Jobs, and start nothing, until the backup has been read back
+      JobSuspender.run(node, work);
       return List.of();
     }
     if (node.reboot().due()) {

@@ -20,7 +20,7 @@ public final class JobSuspender {
         continue;
       }
       if (paused && !job.suspended()) {
-        work.then(new Action.SuspendJob(job, true));
+        work.first(new Action.SuspendJob(job, true));
       } else if (!paused
           && !disabled
           && job.suspended()
