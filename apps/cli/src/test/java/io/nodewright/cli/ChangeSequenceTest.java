@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 ///
 /// `-Dsequence.seeds=3,10-20` selects other seeds, and `-Dsequence.parallel` how many run at once.
 @Tag("sandbox")
+@Tag("slow")
 class ChangeSequenceTest {
   /// Seeds whose sequences include a downgrade after a failed upgrade, and the loss of the
   /// NodeWright's status while config interrupts are pending.

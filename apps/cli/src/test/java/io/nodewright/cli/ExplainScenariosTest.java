@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// reason and the remedy, and the diagnostic command that it suggests must work.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ExplainScenariosTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

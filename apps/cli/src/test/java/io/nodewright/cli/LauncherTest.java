@@ -64,6 +64,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("JAVA_TOOL_OPTIONS and JDK_JAVA_OPTIONS are ignored")
+  @Tag("slow")
   void otherOptions() {
     Map<String, String> set =
         Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC", "JDK_JAVA_OPTIONS", "-ea");
@@ -87,6 +88,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("kubectl skyhook prints a deprecation notice and runs the same program")
+  @Tag("slow")
   void legacyName() {
     CommandResult result = program.run("bin/kubectl-skyhook", Map.of(), "pause");
     assertEquals(1, result.code());
@@ -139,6 +141,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("--watch prints only changed rows, and Ctrl-C exits 130")
+  @Tag("slow")
   void watch() {
     cluster.clean();
     cluster.node("gpu1", Map.of("nodeState_" + TUNE, STATE));
@@ -165,6 +168,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("--watch exits at the first change after stdout is closed, as by `| head -1`")
+  @Tag("slow")
   void watchWithoutReader() throws IOException {
     cluster.clean().node("gpu1", Map.of("nodeState_" + TUNE, STATE));
     Path first = folder.resolve("first-line");
@@ -185,6 +189,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("KUBERNETES_MASTER does not override the kubeconfig")
+  @Tag("slow")
   void ignoresKubernetesMaster() {
     cluster.clean();
     Map<String, String> environment = new HashMap<>(cluster.environment());
@@ -195,6 +200,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("the server's certificate must match tls-server-name")
+  @Tag("slow")
   void serverName() throws IOException {
     cluster.clean();
     assertEquals("No resources found.\n", runWithServerName("kubernetes.default.svc").err());
@@ -205,6 +211,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("the system CAs are used if the kubeconfig has no CA")
+  @Tag("slow")
   void systemCas() throws IOException {
     cluster.clean();
     String kubeconfig = Files.readString(Path.of(cluster.environment().get("KUBECONFIG")));
@@ -232,6 +239,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("kubectl_complete-nodewright offers names from the cluster")
+  @Tag("slow")
   void completion() {
     cluster.clean();
     // Retry, because completion can time out on a busy machine.
@@ -247,6 +255,7 @@ class LauncherTest {
 
   @Test
   @DisplayName("a 403 names the verb and resource, and is not reported as not found")
+  @Tag("slow")
   void withoutPermissions() {
     cluster.clean();
     Map<String, String> guest = cluster.environmentOf("guest");

@@ -78,6 +78,7 @@ class PlanReportTest {
   }
 
   @Test
+  @Tag("slow")
   void scopeOrderingAndSkyhooks() throws IOException {
     String installed = nodeWright("base", "1 2", ONE, PLAIN);
     cluster.rollOut("base", installed);
@@ -106,6 +107,7 @@ class PlanReportTest {
   }
 
   @Test
+  @Tag("slow")
   void schedulingIsSuggestedAndForecast() throws IOException {
     cluster.startPod("training", 1);
     cluster.startPod("db", 2);
@@ -156,6 +158,7 @@ class PlanReportTest {
   }
 
   @Test
+  @Tag("slow")
   void maintenancePoliciesFromFilesAndTheCluster() throws IOException {
     String policy =
         """

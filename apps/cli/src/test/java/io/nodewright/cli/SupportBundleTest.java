@@ -202,6 +202,7 @@ class SupportBundleTest {
   }
 
   @Test
+  @Tag("slow")
   void logsCanBeLeftOut(@TempDir Path folder) throws IOException {
     assertFalse(bundle(folder, "--no-logs").keySet().toString().contains("logs/"));
   }

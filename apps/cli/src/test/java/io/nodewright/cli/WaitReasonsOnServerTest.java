@@ -105,6 +105,7 @@ class WaitReasonsOnServerTest {
   }
 
   @Test
+  @Tag("slow")
   void theRolloutHasStopped() {
     create("stopped", "hollow-1, hollow-2", "deploymentPolicy: canary", "");
     assertReported("stopped", "RolloutStopped", "stopped after 1 consecutive failed batches");
@@ -113,6 +114,7 @@ class WaitReasonsOnServerTest {
   }
 
   @Test
+  @Tag("slow")
   void theNodeIsTooFull() {
     sandbox
         .faults()
@@ -157,6 +159,7 @@ class WaitReasonsOnServerTest {
   }
 
   @Test
+  @Tag("slow")
   void routineWaitsHaveAStartTime() {
     create("queue", "hollow-5, hollow-6", "interruptionBudget: {count: 1}", "configMap: {a: one}");
     awaitLine(() -> plugin("explain", "queue"), "waiting for its batch (for ");

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that each safeguard is needed: a scenario passes with it, and fails an invariant without.
-@Tag("extended")
+@Tag("slow")
 class MutantsTest {
   /// Many scenarios depend on a race, so each is run with up to this many different timings.
   private static final int TIMINGS = 40;

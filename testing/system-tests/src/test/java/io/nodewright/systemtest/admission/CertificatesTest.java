@@ -60,6 +60,7 @@ class CertificatesTest {
 
   @Test
   @DisplayName("no write fails during two certificate rotations with two replicas under load")
+  @Tag("slow")
   void twoRotations() throws Exception {
     rotate(2, scaled(15));
   }
@@ -112,6 +113,7 @@ class CertificatesTest {
 
   @Test
   @DisplayName("no write fails while the replicas are replaced one by one under load")
+  @Tag("slow")
   void rollingUpdate() throws Exception {
     cluster.install("nodewright", SERVICE);
     List<Replica> old =
@@ -173,6 +175,7 @@ class CertificatesTest {
 
   @Test
   @DisplayName("certificate management resumes after an API server outage")
+  @Tag("slow")
   void outage() throws Exception {
     cluster.install("nodewright", SERVICE);
     Replica replica = cluster.start(LONG, CertificateSource.OPERATOR);

@@ -269,6 +269,7 @@ class ChartTest {
 
   @ParameterizedTest(name = "{0} affects {2}")
   @MethodSource("values")
+  @Tag("slow")
   void reaches(String value, String kind, String pointer, String expected) throws IOException {
     List<String> found = found(kind, pointer, "--set=" + value);
     if (expected.isEmpty()) {

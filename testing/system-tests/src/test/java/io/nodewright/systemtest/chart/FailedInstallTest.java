@@ -81,6 +81,7 @@ class FailedInstallTest {
   }
 
   @Test
+  @Tag("slow")
   void anUninstallWithoutAnOperatorFailsAndDeletesNothing() throws IOException {
     assertEquals(0, install("--set=cleanup.jobTimeoutSeconds=20").status());
 

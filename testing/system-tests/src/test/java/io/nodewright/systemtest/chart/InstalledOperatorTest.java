@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// checks the resulting requests, events and pods.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class InstalledOperatorTest {
 
   /// The expected events for two nodes and two packages. Each stage emits one event when it starts
@@ -126,7 +127,6 @@ class InstalledOperatorTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a completed rollout causes no writes or logs for ten minutes")
   void quietForTenMinutes() {
     quietFor(Duration.ofMinutes(10));
@@ -144,7 +144,6 @@ class InstalledOperatorTest {
     assertEquals(lines, installed.lines("info").size(), installed.log());
   }
 
-  @Tag("slow")
   @ParameterizedTest(name = "the operator works the same in namespace {0}")
   @ValueSource(strings = {"skyhook", "third"})
   void worksAlike(String namespace) throws IOException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that the chart mounts a receiver's Secret where the operator looks for it.
 @Tag("sandbox")
+@Tag("slow")
 class NotificationValuesTest {
   private static final List<String> VALUES =
       List.of("notifications[0].secret=chat", "notifications[0].format=slack");

@@ -86,6 +86,7 @@ class ResilienceTest {
   }
 
   @Test
+  @Tag("slow")
   void writesOutlastASlowWebhookUnlessTheFenceCloses() throws Exception {
     sandbox.createNamespace("slow");
     Await.until(

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 /// Repeatedly stops the leader of two replicas during a rollout. Hollow nodes count each container
 /// run, to detect lost or repeated stages.
 @Tag("sandbox")
+@Tag("slow")
 class FailoverTest {
 
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -51,7 +52,6 @@ class FailoverTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("no stage is lost or repeated across twenty failovers in a fifty-node rollout")
   @Timeout(value = 2, unit = TimeUnit.HOURS)
   void twentyFailovers() throws IOException {
@@ -59,7 +59,6 @@ class FailoverTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a one-minute API server outage stops no replica and loses no stage")
   void outageOfAMinute() throws IOException {
     StepCounts counts = new StepCounts(Duration.ofMillis(300));

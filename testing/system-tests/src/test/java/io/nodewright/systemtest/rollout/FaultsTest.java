@@ -77,6 +77,7 @@ class FaultsTest {
   }
 
   @Test
+  @Tag("slow")
   void aMissingImageIsReportedBeforeTheStageFails() {
     cluster.until(
         "an event reports the missing image",

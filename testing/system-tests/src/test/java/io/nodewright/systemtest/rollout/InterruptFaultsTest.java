@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
 /// that other nodes can still complete.
 @Tag("sandbox")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class InterruptFaultsTest {
 
   private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(1);
@@ -67,7 +68,6 @@ class InterruptFaultsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName(
       "a reboot that never takes effect fails at its deadline, and the node keeps its slot")
   void aRebootWithoutEffectEndsAtItsDeadline() throws IOException {
@@ -81,7 +81,6 @@ class InterruptFaultsTest {
   }
 
   @Test
-  @Tag("slow")
   @DisplayName("a node that never returns from its reboot is marked erroring and keeps its slot")
   void aNodeThatStaysDownIsErroring() {
     cluster.sandbox().node("node-2").stayDown();

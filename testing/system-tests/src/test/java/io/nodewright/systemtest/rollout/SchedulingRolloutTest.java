@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// The order in which nodes start, with real pods and PodDisruptionBudgets.
 @Tag("sandbox")
+@Tag("slow")
 class SchedulingRolloutTest {
   private static final int NODES = 6;
 
@@ -56,7 +57,6 @@ class SchedulingRolloutTest {
   }
 
   @Test
-  @Tag("slow")
   void racksStartTogetherAndDoNotWaitForASlowOne() {
     for (int node = 0; node < NODES; node++) {
       cluster.label("hollow-" + node, "rack", "r" + node % 3);
