@@ -10,12 +10,14 @@ groups:
           summary: 'NodeWright {{ $labels.nodewright_name }}: {{ $value }} nodes are erroring and may still be cordoned.'
           runbook: docs/operations/alerts.md#nodewrightnodeserroring
       - alert: NodeWrightRolloutStopped
-        expr: max by (nodewright_name, policy_name, compartment_name) (nodewright_rollout_should_stop) == 1
+        expr: >-
+          max by (nodewright_name, policy_name, compartment_name) (nodewright_rollout_should_stop) == 1
+          or on (nodewright_name) max by (nodewright_name) (nodewright_rollout_condition{condition="RolloutStopped"}) == 1
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: 'NodeWright {{ $labels.nodewright_name }}: the rollout of compartment {{ $labels.compartment_name }} has stopped and will not resume automatically.'
+          summary: 'NodeWright {{ $labels.nodewright_name }}: the rollout{{ with $labels.compartment_name }} of compartment {{ . }}{{ end }} has stopped after a failure.'
           runbook: docs/operations/alerts.md#nodewrightrolloutstopped
       - alert: NodeWrightRolledBack
         expr: max by (nodewright_name) (nodewright_rollout_condition{condition="RolledBack"}) == 1

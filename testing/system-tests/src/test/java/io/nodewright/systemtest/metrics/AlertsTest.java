@@ -78,6 +78,7 @@ class AlertsTest {
         row("NodeWrightRecheckFailed", drift.formatted("NotChecked"), "1x600", "61m", false),
         row("NodeWrightRolloutStopped", stop, "1x600", "2m", true),
         row("NodeWrightRolloutStopped", stop, "0x600", "30m", false),
+        row("NodeWrightRolloutStopped", condition.formatted("RolloutStopped"), "1x600", "2m", true),
         row("NodeWrightRolledBack", condition.formatted("RolledBack"), "1x600", "2m", true),
         row("NodeWrightRolledBack", condition.formatted("AwaitingApproval"), "1x600", "30m", false),
         row("NodeWrightBlocked", whole.formatted("blocked"), "1x600", "31m", true),
