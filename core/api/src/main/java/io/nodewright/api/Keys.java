@@ -57,6 +57,9 @@ public final class Keys {
   /// Annotation: approves a `pauseAt` step. Its value comes from `status.rollout.pendingApproval`.
   public static final String APPROVED = PREFIX + "approved";
 
+  /// On a NodeWright: the UIDs of deleted Nodes that its rollout continues without.
+  public static final String DISMISSED = PREFIX + "dismissed";
+
   /// Annotation: name of the legacy object that this one mirrors.
   public static final String MIRRORED_FROM = PREFIX + "mirrored-from";
 

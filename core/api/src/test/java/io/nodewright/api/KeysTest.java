@@ -26,6 +26,7 @@ class KeysTest {
       nodewright.nvidia.com/cordon_
       nodewright.nvidia.com/covers
       nodewright.nvidia.com/disable
+      nodewright.nvidia.com/dismissed
       nodewright.nvidia.com/drainBlocked_
       nodewright.nvidia.com/drainStart_
       nodewright.nvidia.com/expiration

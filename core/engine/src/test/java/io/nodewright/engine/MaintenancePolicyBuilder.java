@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -24,6 +25,7 @@ final class MaintenancePolicyBuilder {
   private Duration soak = Duration.ZERO;
   private Duration healthTimeout = Duration.ZERO;
   private boolean afterHealthy;
+  private final SortedMap<String, String> nodeChecks = new TreeMap<>();
   private List<String> problems = List.of();
   private PolicyOverride override = PolicyOverride.NONE;
 
@@ -69,6 +71,11 @@ final class MaintenancePolicyBuilder {
     return this;
   }
 
+  MaintenancePolicyBuilder nodeCheck(String check) {
+    nodeChecks.put(check, "true");
+    return this;
+  }
+
   MaintenancePolicyBuilder unlimited() {
     maxUnavailable = new Budget.Unset();
     return this;
@@ -107,7 +114,7 @@ final class MaintenancePolicyBuilder {
             1,
             windows,
             soak,
-            new TreeMap<>(),
+            nodeChecks,
             new TreeMap<>(),
             healthTimeout,
             afterHealthy),

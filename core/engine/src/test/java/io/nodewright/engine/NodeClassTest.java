@@ -22,6 +22,7 @@ import io.nodewright.engine.internal.plan.NodePlan;
 import io.nodewright.engine.internal.plan.NodePlanner;
 import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.job.AttemptGate;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.lifecycle.Interrupt;
@@ -150,12 +151,14 @@ class NodeClassTest {
         batches.step());
     ConfigDelivery gates = new ConfigDelivery(context, scope);
     SharedPlanState alike =
-        new SharedPlanState(gates, new NodeOrderAssigner(context), Instant.EPOCH);
+        new SharedPlanState(
+            gates, new NodeOrderAssigner(context), new AttemptGate(context), Instant.EPOCH);
     NodePlans plans =
         planner.plan(
             batches,
             new NodeStartThrottle(Integer.MAX_VALUE),
-            new SharedPlanState(gates, new NodeOrderAssigner(context), Instant.EPOCH),
+            new SharedPlanState(
+                gates, new NodeOrderAssigner(context), new AttemptGate(context), Instant.EPOCH),
             new IdleNodes(context),
             new Verdicts.Builder(0));
     for (int i = 0; i < alone.size(); i++) {

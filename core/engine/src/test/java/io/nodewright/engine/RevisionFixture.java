@@ -3,14 +3,18 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Condition;
 import java.time.Duration;
 import java.util.Comparator;
@@ -60,6 +64,32 @@ abstract class RevisionFixture {
     return fleet
         .annotate("nw", old -> new RevisionAnnotations(old.rollbackTo(), pending, old.automatic()))
         .settle();
+  }
+
+  /// Dismisses every logged node, as `kubectl nodewright rollout dismiss` does for deleted ones.
+  TestFleet dismiss() {
+    List<String> uids = List.copyOf(attempts().entries().keySet());
+    return fleet
+        .annotate(
+            "nw",
+            old -> new RevisionAnnotations(old.rollbackTo(), old.approved(), old.automatic(), uids))
+        .settle();
+  }
+
+  AttemptLog attempts() {
+    return new Revisions(List.copyOf(fleet.revisions().values())).attempts();
+  }
+
+  /// Stops the node's kubelet.
+  TestFleet kill(String node) {
+    return fleet
+        .ready(node, false)
+        .taint(node, new Taint("node.kubernetes.io/unreachable", "", "NoSchedule"))
+        .settle();
+  }
+
+  void assertSays(String condition, String part) {
+    assertTrue(message(condition).contains(part), condition + ": " + message(condition));
   }
 
   /// Fails the running stage of `app` permanently, and clears the actions recorded before that.

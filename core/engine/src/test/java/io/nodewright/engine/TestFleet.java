@@ -45,6 +45,7 @@ import io.nodewright.engine.snapshot.MetadataView;
 import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeTeardown;
+import io.nodewright.engine.snapshot.NodeTimes;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.ParsedAnnotation;
@@ -116,7 +117,7 @@ public final class TestFleet {
   private Decision last = engine.decide(FleetSnapshot.empty(Fixtures.settings()), "", now);
 
   public TestFleet node(Fixtures.NodeBuilder builder) {
-    NodeView node = builder.build();
+    NodeView node = builder.build().toBuilder().times(new NodeTimes(now, Instant.EPOCH)).build();
     nodes.put(node.name(), node);
     return this;
   }
@@ -678,8 +679,15 @@ public final class TestFleet {
     return this;
   }
 
-  private static NodeView reporting(NodeView v, boolean ready, NodeTeardown teardown) {
-    return v.toBuilder().ready(ready).teardown(teardown).build();
+  private NodeView reporting(NodeView v, boolean ready, NodeTeardown teardown) {
+    return v.toBuilder()
+        .ready(ready)
+        .teardown(teardown)
+        .times(
+            ready == v.ready()
+                ? v.times()
+                : new NodeTimes(v.times().created(), ready ? Instant.EPOCH : now))
+        .build();
   }
 
   public TestFleet relabel(String node, String key, String value) {
@@ -937,7 +945,9 @@ public final class TestFleet {
       case Action.RecordRollback(NodeWrightView seen, AutomaticRollback rollback) ->
           annotate(
               seen.name(),
-              old -> new RevisionAnnotations(old.rollbackTo(), old.approved(), rollback));
+              old ->
+                  new RevisionAnnotations(
+                      old.rollbackTo(), old.approved(), rollback, old.dismissed()));
       case Action.CreateRevision(
               NodeWrightView owner,
               String id,
@@ -1471,20 +1481,13 @@ public final class TestFleet {
       SortedMap<String, String> labels,
       boolean ignored,
       SortedMap<String, NodeRecord> records) {
-    return new NodeView(
-        view.name(),
-        view.uid(),
-        next(),
-        labels,
-        view.taints(),
-        view.unschedulable(),
-        view.persistentCordon(),
-        view.untouched() && records.isEmpty(),
-        ignored,
-        view.bootId(),
-        records,
-        view.conditions(),
-        view.marks());
+    return view.toBuilder()
+        .resourceVersion(next())
+        .labels(labels)
+        .untouched(view.untouched() && records.isEmpty())
+        .ignored(ignored)
+        .records(records)
+        .build();
   }
 
   private NodeView withConditions(

@@ -34,6 +34,7 @@ class LayersTest {
                 ".internal.plan..",
                 ".internal.checks..",
                 ".internal.maintenance..",
+                ".internal.control..",
                 ".internal.admission..",
                 ".internal.facts..",
                 ".internal.index..")

@@ -83,7 +83,8 @@ public final class CommandTree {
     return new CommandLine(new CommandGroups.RolloutCommands(session))
         .addSubcommand(new RolloutHistoryCommand(session))
         .addSubcommand(new RolloutUndoCommand(session))
-        .addSubcommand(new RolloutApproveCommand(session));
+        .addSubcommand(new RolloutApproveCommand(session))
+        .addSubcommand(new RolloutDismissCommand(session));
   }
 
   private static CommandLine nodes(Session session) {

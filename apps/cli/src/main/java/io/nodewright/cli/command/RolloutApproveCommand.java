@@ -9,8 +9,12 @@ import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Condition;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.WaitSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +42,9 @@ final class RolloutApproveCommand implements Callable<Integer> {
       paramLabel = "<number>",
       description = "Fail unless this is the revision that waits.")
   private @Nullable Long revision;
+
+  @Option(names = "--force", description = "Approve although a canary is unhealthy or lost.")
+  private boolean force;
 
   /// Unused, because this command never prompts. Accepted for consistency with the other commands
   /// that change a rollout.
@@ -76,6 +83,19 @@ final class RolloutApproveCommand implements Callable<Integer> {
           "the revision that waits for approval is %d, not %d"
               .formatted(status.revision(), revision));
     }
+    Optional<Condition> awaiting =
+        nodeWright.status().trueCondition(RolloutStatus.AWAITING_APPROVAL);
+    if (!force
+        && awaiting
+            .filter(each -> each.reason().equals(RolloutStatus.CANARY_UNHEALTHY))
+            .isPresent()) {
+      throw new Failure("not approved: " + awaiting.orElseThrow().message());
+    }
+    nodeWright.status().waits().stream()
+        .map(WaitSummary::first)
+        .filter(wait -> wait.reason() == Verdict.Reason.APPROVAL)
+        .findFirst()
+        .ifPresent(wait -> session.console().info(wait.message()));
     if (!session.dryRun()) {
       session.nodeWrights().annotate(name, Keys.APPROVED, approval.text());
     }

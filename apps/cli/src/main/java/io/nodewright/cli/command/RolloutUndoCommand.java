@@ -97,8 +97,21 @@ final class RolloutUndoCommand implements Callable<Integer> {
     session
         .resultPrinter()
         .result(
-            "NodeWright \"%1$s\" is returning to revision %2$d; to follow it, run kubectl nodewright wait %1$s"
-                .formatted(nodeWright.name(), edit.target().number()));
+            "NodeWright \"%1$s\" %2$s"
+                .formatted(nodeWright.name(), outcome(nodeWright, edit.target().number())));
+  }
+
+  private static String outcome(NodeWrightView nodeWright, long revision) {
+    if (nodeWright.paused() || nodeWright.disabled()) {
+      return "is %s, and returns to revision %d only after kubectl nodewright %s %s"
+          .formatted(
+              nodeWright.paused() ? "paused" : "disabled",
+              revision,
+              nodeWright.paused() ? "resume" : "enable",
+              nodeWright.name());
+    }
+    return "is returning to revision %d; to follow it, run kubectl nodewright wait %s"
+        .formatted(revision, nodeWright.name());
   }
 
   private List<String> preview(UndoEdit edit) {

@@ -145,13 +145,18 @@ final class WaitCommand implements Callable<Integer> {
             });
   }
 
-  /// Fails if the rollout has stopped and either is `Stalled` or has an erroring node. With
-  /// `--node`, only `Stalled` counts, because the given nodes may still get to run.
+  /// Fails if `onFailure` has stopped the rollout, or a threshold has and it either is `Stalled` or
+  /// has an erroring node. With `--node`, only `Stalled` counts, because the given nodes may still
+  /// get to run.
   private void failIfStopped(NodeWrightView nodeWright) {
     boolean failing =
         nodes.isEmpty() && nodeWright.status().nodeStatus().containsValue(Status.ERRORING);
     current(nodeWright, RolloutStatus.STOPPED)
-        .filter(_ -> failing || current(nodeWright, "Stalled").isPresent())
+        .filter(
+            stopped ->
+                failing
+                    || (nodes.isEmpty() && stopped.reason().equals("NodeFailed"))
+                    || current(nodeWright, "Stalled").isPresent())
         .ifPresent(
             stopped -> {
               throw new Failure(

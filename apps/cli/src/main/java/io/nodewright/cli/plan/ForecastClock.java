@@ -7,6 +7,8 @@ import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,6 +73,7 @@ final class ForecastClock {
             .nextSlotExpiry(now)
             .filter(_ -> !awaited.isEmpty() || soakHoldsBatch())
             .orElse(Instant.MAX);
+    next = Collections.min(List.of(next, nextSoakEndOfAttempt()));
     List<String> opened = List.of();
     for (List<String> policies : awaited) {
       Instant opening =
@@ -100,6 +103,23 @@ final class ForecastClock {
         decision.verdicts().stream()
             .filter(each -> each.reason() == Verdict.Reason.MAINTENANCE_WINDOW)
             .map(Verdict::node));
+  }
+
+  /// With `pauseAt` or `onFailure`, a rollout waits for each soak, whether or not it has a slot.
+  private Instant nextSoakEndOfAttempt() {
+    return cluster.nodeWrights().all().values().stream()
+        .flatMap(view -> cluster.revisions().attempts(view).entries().values().stream())
+        .flatMap(entry -> Stream.ofNullable(cluster.nodes().visible().get(entry.node())))
+        .flatMap(node -> node.verifications().entrySet().stream())
+        .filter(each -> cluster.maintenance().all().containsKey(each.getKey()))
+        .map(
+            each ->
+                each.getValue()
+                    .since()
+                    .plus(cluster.maintenance().get(each.getKey()).spec().soak()))
+        .filter(now::isBefore)
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
   }
 
   private boolean soakHoldsBatch() {

@@ -125,6 +125,7 @@ final class InterchangeableNodes {
     Set<String> busy = new HashSet<>(cluster.jobs().all().keySet());
     for (NodeWrightView view : cluster.nodeWrights().all().values()) {
       busy.addAll(view.status().nodePriority().keySet());
+      cluster.revisions().attempts(view).entries().values().forEach(each -> busy.add(each.node()));
       view.status()
           .compartments()
           .values()

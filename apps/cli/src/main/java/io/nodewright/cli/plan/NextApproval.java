@@ -1,8 +1,11 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.engine.inspection.PackageInspections;
+import io.nodewright.engine.revision.AttemptLog;
+import io.nodewright.engine.revision.PackageEdits;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeView;
@@ -23,6 +26,7 @@ final class NextApproval {
   private final String revision;
   private final long mayJoin;
   private final int limit;
+  private final Set<String> equivalents = new HashSet<>();
   private final Set<String> begun = new HashSet<>();
 
   /// @param mayJoin the most nodes that one reconcile can admit
@@ -33,6 +37,13 @@ final class NextApproval {
     this.revision = RevisionId.of(view.spec().packages());
     this.mayJoin = mayJoin;
     this.limit = limit(view, selected);
+    for (RevisionView each :
+        Revisions.of(cluster.revisions().all().values(), nodeWright, view.uid()).all()) {
+      if (PackageEdits.runsNothing(each.packages(), view.spec().packages())) {
+        equivalents.add(each.id());
+      }
+    }
+    equivalents.add(revision);
   }
 
   /// Whether the step could affect the next reconcile. Every call must include the nodes that have
@@ -40,27 +51,26 @@ final class NextApproval {
   boolean inReach(Collection<NodeView> nodes) {
     begun.addAll(cluster.nodeWrights().get(nodeWright).status().nodePriority().keySet());
     for (NodeView node : nodes) {
-      if (node.record(nodeWright)
-          .rollout()
-          .value()
-          .history()
-          .last()
-          .revisionId()
-          .equals(revision)) {
+      if (equivalents.contains(
+          node.record(nodeWright).rollout().value().history().last().revisionId())) {
         begun.add(node.name());
       }
     }
-    return begun.size() + mayJoin >= limit;
+    // The log also counts the canaries whose Nodes are gone.
+    AttemptLog log = cluster.revisions().attempts(cluster.nodeWrights().get(nodeWright));
+    return Math.max(begun.size(), log.canaries().passed() + log.entries().size() + mayJoin)
+            + mayJoin
+        >= limit;
   }
 
-  /// The NodeWright with its `pauseAt` steps removed or made unreachable, so that the engine does
-  /// not pause early when it sees only a sample of the nodes.
+  /// The NodeWright with its `pauseAt` steps made unreachable, so that the engine does not pause
+  /// early when it sees only a sample of the nodes.
   NodeWrightView forSample() {
     NodeWrightView view = cluster.nodeWrights().get(nodeWright);
     RolloutSettings real = view.spec().rollout();
     RolloutSettings rollout =
         new RolloutSettings(
-            limit == UNREACHABLE.value() ? List.of() : List.of(UNREACHABLE),
+            List.of(UNREACHABLE),
             real.onFailure(),
             real.historyLimit(),
             real.preflight(),

@@ -36,7 +36,16 @@ final class NodeSample {
   /// example, it completes a revision or applies a config edit, which depends on all nodes.
   static boolean suffices(Decision decision) {
     return decision.own().stream()
-        .allMatch(each -> each instanceof Action.WriteStatus || each instanceof Action.RecordEvent);
+        .allMatch(
+            each ->
+                each instanceof Action.WriteStatus
+                    || each instanceof Action.RecordEvent
+                    || onlyLogsAttempts(each));
+  }
+
+  private static boolean onlyLogsAttempts(Action action) {
+    return action instanceof Action.UpdateRevision(var seen, _, var state)
+        && seen.state().toBuilder().attempts(state.attempts()).build().equals(state);
   }
 
   boolean partial() {

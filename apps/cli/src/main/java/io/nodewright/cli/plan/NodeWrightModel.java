@@ -72,7 +72,8 @@ final class NodeWrightModel {
                 new RevisionAnnotations(
                     builder.annotations().rollbackTo(),
                     builder.annotations().approved(),
-                    rollback)));
+                    rollback,
+                    builder.annotations().dismissed())));
   }
 
   void approve(NodeWrightView view, String approval) {
@@ -83,7 +84,8 @@ final class NodeWrightModel {
                 new RevisionAnnotations(
                     builder.annotations().rollbackTo(),
                     approval,
-                    builder.annotations().automatic())));
+                    builder.annotations().automatic(),
+                    builder.annotations().dismissed())));
   }
 
   void writeStatus(NodeWrightView view, PublishedStatus status) {

@@ -2,7 +2,9 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.api.Names;
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.SortedMap;
 
@@ -40,5 +42,10 @@ final class RevisionModel {
 
   void remove(RevisionView view) {
     views.remove(view.name());
+  }
+
+  /// The attempts of the NodeWright's latest rollout.
+  AttemptLog attempts(NodeWrightView view) {
+    return Revisions.of(all().values(), view.name(), view.uid()).attempts();
   }
 }

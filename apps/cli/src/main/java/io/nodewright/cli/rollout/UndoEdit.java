@@ -28,6 +28,7 @@ public record UndoEdit(NodeWrightClient.Manifest current, RevisionView target, J
           Keys.STOPPED_COMPARTMENTS,
           Keys.ROLLED_BACK,
           Keys.APPROVED,
+          Keys.DISMISSED,
           "kubectl.kubernetes.io/last-applied-configuration");
 
   /// The revision that `rollout undo` returns to by default.

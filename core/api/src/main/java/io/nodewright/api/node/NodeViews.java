@@ -7,12 +7,14 @@ import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeTeardown;
+import io.nodewright.engine.snapshot.NodeTimes;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeView.NodeConditions;
 import java.time.Instant;
@@ -78,7 +80,22 @@ public final class NodeViews {
         status != null
             && NullDefaults.list(status.getConditions()).stream()
                 .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)),
-        teardown(node));
+        teardown(node),
+        new NodeTimes(time(meta.getCreationTimestamp()), notReadySince(status)));
+  }
+
+  private static Instant notReadySince(@Nullable NodeStatus status) {
+    return status == null
+        ? Instant.EPOCH
+        : NullDefaults.list(status.getConditions()).stream()
+            .filter(each -> "Ready".equals(each.getType()) && !holds(each))
+            .findFirst()
+            .map(each -> time(each.getLastTransitionTime()))
+            .orElse(Instant.EPOCH);
+  }
+
+  private static Instant time(@Nullable String text) {
+    return text == null ? Instant.EPOCH : Times.parse(text).orElse(Instant.EPOCH);
   }
 
   private static NodeTeardown teardown(Node node) {

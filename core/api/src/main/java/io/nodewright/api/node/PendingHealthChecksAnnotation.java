@@ -56,7 +56,8 @@ final class PendingHealthChecksAnnotation {
             reboot.path("completed").booleanValue(false)),
         new HealthVerification.PolicySettings(
             json.path("keepCordon").booleanValue(false),
-            json.path("holdBatch").booleanValue(false)));
+            json.path("holdBatch").booleanValue(false),
+            json.path("live").booleanValue(false)));
   }
 
   private static Instant time(JsonNode json) {
@@ -88,6 +89,9 @@ final class PendingHealthChecksAnnotation {
     }
     if (verification.terms().holdBatch()) {
       json.put("holdBatch", true);
+    }
+    if (verification.terms().live()) {
+      json.put("live", true);
     }
   }
 }

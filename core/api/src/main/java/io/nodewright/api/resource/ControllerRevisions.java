@@ -10,26 +10,18 @@ import io.nodewright.api.job.Owner;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
-import io.nodewright.api.value.Times;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Builds and reads the ControllerRevisions that store a NodeWright's `spec.packages`.
 public final class ControllerRevisions {
-  private static final JsonMapper JSON = new JsonMapper();
 
   private ControllerRevisions() {}
 
@@ -45,7 +37,8 @@ public final class ControllerRevisions {
             .withName(Names.revision(owner.name(), action.id()))
             .withNamespace(namespace)
             .withLabels(Map.of(Keys.NAME, owner.name()))
-            .withAnnotations(Map.of(Keys.REVISION_STATE, write(action.state())))
+            .withAnnotations(
+                Map.of(Keys.REVISION_STATE, RevisionStateAnnotation.write(action.state())))
             .withOwnerReferences(new Owner(owner.name(), owner.uid()).reference())
             .build());
     revision.setRevision(action.number());
@@ -62,7 +55,7 @@ public final class ControllerRevisions {
             "resourceVersion",
             action.seen().resourceVersion(),
             "annotations",
-            Map.of(Keys.REVISION_STATE, write(action.state())),
+            Map.of(Keys.REVISION_STATE, RevisionStateAnnotation.write(action.state())),
             "ownerReferences",
             List.of(owner.reference())),
         Map.of());
@@ -93,7 +86,7 @@ public final class ControllerRevisions {
                     Objects.requireNonNullElse(stored.getRevision(), 0L),
                     RevisionId.of(packages),
                     packages,
-                    state(
+                    RevisionStateAnnotation.read(
                         NullDefaults.text(
                             NullDefaults.map(meta.getAnnotations()).get(Keys.REVISION_STATE)))));
   }
@@ -101,51 +94,5 @@ public final class ControllerRevisions {
   /// The revision's `spec.packages`; empty if its data is not ours.
   public static Optional<JsonNode> packages(ControllerRevision stored) {
     return RevisionData.read(stored.getData());
-  }
-
-  private static RevisionState state(String text) {
-    JsonNode json;
-    try {
-      json = JSON.readTree(text);
-    } catch (JacksonException _) {
-      return RevisionState.NONE;
-    }
-    String result = json.path("result").stringValue("");
-    return new RevisionState(
-        json.path("sequence").intValue(0),
-        time(json.path("started")),
-        time(json.path("ended")),
-        Stream.of(RevisionState.Result.values())
-            .filter(each -> each.word().equals(result))
-            .findFirst()
-            .orElse(RevisionState.NONE.result()),
-        json.path("nodes").intValue(0),
-        json.path("failedNodes").intValue(0),
-        json.path("completed").intValue(0),
-        json.path("baseline").intValue(0),
-        json.path("approved").stringValue(""),
-        json.path("cause").stringValue(""));
-  }
-
-  private static Instant time(JsonNode json) {
-    return Times.parse(json.stringValue("")).orElse(Instant.EPOCH);
-  }
-
-  private static String write(RevisionState state) {
-    ObjectNode json =
-        JSON.createObjectNode()
-            .put("sequence", state.sequence())
-            .put("started", Times.text(state.started()));
-    if (!state.ended().equals(Instant.EPOCH)) {
-      json.put("ended", Times.text(state.ended()));
-    }
-    return json.put("result", state.result().word())
-        .put("nodes", state.nodes())
-        .put("failedNodes", state.failedNodes())
-        .put("completed", state.completed())
-        .put("baseline", state.baseline())
-        .put("approved", state.approved())
-        .put("cause", state.cause())
-        .toString();
   }
 }

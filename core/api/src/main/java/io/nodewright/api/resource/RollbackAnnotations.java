@@ -5,6 +5,7 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +23,11 @@ public final class RollbackAnnotations {
     return new RevisionAnnotations(
         NullDefaults.text(annotations.get(Keys.ROLLBACK_TO)).strip(),
         NullDefaults.text(annotations.get(Keys.APPROVED)),
-        automatic(annotations.get(Keys.ROLLED_BACK)));
+        automatic(annotations.get(Keys.ROLLED_BACK)),
+        Stream.of(NullDefaults.text(annotations.get(Keys.DISMISSED)).split(",", -1))
+            .map(String::strip)
+            .filter(uid -> !uid.isEmpty())
+            .toList());
   }
 
   private static AutomaticRollback automatic(@Nullable String text) {

@@ -20,9 +20,12 @@ import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeView;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -39,6 +42,9 @@ public final class HealthMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
+  /// Limits the reads for nodes without a slot, of which a late `pauseAt` step can have thousands.
+  private static final int WATCHED_PER_POLL = 100;
+
   private final KubeApi api;
   private final Scheduler scheduler;
   private final Caches caches;
@@ -51,6 +57,9 @@ public final class HealthMonitor {
 
   private final NodeCheckPreflight trials;
   private long lastPoll;
+
+  /// The nodes without a slot to check, least recently read first.
+  private final SequencedSet<String> watched = new LinkedHashSet<>();
 
   /// @param queue used to enqueue all NodeWrights when a read or patch here changes a cached node
   public HealthMonitor(
@@ -68,6 +77,12 @@ public final class HealthMonitor {
     return INTERVAL.minusNanos(scheduler.nanoTime() - lastPoll);
   }
 
+  /// Sets the nodes that are checked although they have no slot.
+  void watch(List<String> nodes) {
+    watched.retainAll(Set.copyOf(nodes));
+    watched.addAll(nodes);
+  }
+
   /// Repeats the checks that are due.
   void poll(FleetSnapshot seen) throws InterruptedException {
     Collection<MaintenancePolicyView> policies = seen.maintenancePolicies().values();
@@ -76,7 +91,10 @@ public final class HealthMonitor {
     if (due) {
       queryFailures.clear();
       SortedSet<String> returned = returnedNodes(policies);
-      nodeFailures.keySet().retainAll(returned);
+      nodeFailures.keySet().removeIf(node -> !returned.contains(node) && !watched.contains(node));
+      List<String> turn = watched.stream().limit(WATCHED_PER_POLL).toList();
+      turn.forEach(watched::addLast);
+      returned.addAll(turn);
       ParallelCalls.forEach(scheduler, returned, node -> read(node, policies));
     }
     List<String> queries =
@@ -161,7 +179,9 @@ public final class HealthMonitor {
       Optional<HealthVerification> verification =
           caches.nodes().view(name).map(view -> view.verifications().get(policy.name()));
       if (live.isPresent()
-          && (verification.isPresent() || policy.status().slots().containsKey(name))) {
+          && (verification.isPresent()
+              || watched.contains(name)
+              || policy.status().slots().containsKey(name))) {
         HealthVerification.Reboot reboot =
             verification
                 .filter(_ -> policy.spec().uncordonAfterHealthy())

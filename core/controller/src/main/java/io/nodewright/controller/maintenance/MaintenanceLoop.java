@@ -138,6 +138,7 @@ public final class MaintenanceLoop {
     if (allocation == null) {
       return Duration.ZERO;
     }
+    health.watch(allocation.watched());
     for (MaintenancePolicyView update : allocation.updates()) {
       store(Objects.requireNonNull(checked.get(update.name())), update);
     }

@@ -44,6 +44,7 @@ final class MonteCarloTrial {
     waiting = work.waiting().stream().mapToInt(RemainingWork.WaitingNodes::nodes).toArray();
     int[] running = new int[work.compartments().size()];
     work.running().forEach(node -> running[node.limits().compartment()]++);
+    work.soaking().forEach(node -> running[node.compartment()]++);
     for (int i = 0; i < running.length; i++) {
       batches.add(new TrialBatches(work.compartments().get(i), running[i], work.scheduling()));
     }
@@ -57,6 +58,8 @@ final class MonteCarloTrial {
           .soaking()
           .forEach(slot -> hold(each, slot.location(), each.policy().seconds(slot.since())));
     }
+    work.soaking()
+        .forEach(node -> occupy(new NodeLimits(node.compartment(), List.of(), 0), node.left()));
     for (RemainingWork.RunningNode node : work.running()) {
       double total = durations.longerThan(node.elapsed());
       double left = total - node.elapsed();
@@ -129,7 +132,7 @@ final class MonteCarloTrial {
   }
 
   private void occupy(NodeLimits limits, double until) {
-    double leavesBatch = until;
+    double leavesBatch = until + limits.soak();
     for (SlotClaim claim : limits.claims()) {
       TrialSlots each = slots.get(claim.policy());
       hold(each, claim.location(), until);
@@ -139,7 +142,7 @@ final class MonteCarloTrial {
     }
     releases.add(
         new ScheduledRelease(leavesBatch + HANDOVER, batches.get(limits.compartment())::finish));
-    end = Math.max(end, until);
+    end = Math.max(end, until + limits.soak());
   }
 
   private void hold(TrialSlots policySlots, MaintenanceSlot.Location location, double soakStart) {

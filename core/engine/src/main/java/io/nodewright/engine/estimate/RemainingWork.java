@@ -58,6 +58,7 @@ final class RemainingWork {
   private final List<PolicyLimits> policies;
   private final List<Compartment> compartments = new ArrayList<>();
   private final List<RunningNode> running = new ArrayList<>();
+  private final List<SoakingNode> soaking = new ArrayList<>();
   private final List<WaitingNodes> waiting = new ArrayList<>();
 
   /// @param batchLeft how many nodes of the current batch have not started
@@ -68,7 +69,13 @@ final class RemainingWork {
 
   /// The compartment and policy slots that determine when a node may start. `compartment` is an
   /// index into [#compartments].
-  record NodeLimits(int compartment, List<SlotClaim> claims) {}
+  ///
+  /// @param soak the seconds for which `pauseAt` or `onFailure` keeps the node in its batch after
+  ///   its work
+  record NodeLimits(int compartment, List<SlotClaim> claims, double soak) {}
+
+  /// A node that only has `left` seconds of such a soak to go.
+  record SoakingNode(int compartment, double left) {}
 
   /// @param elapsed the seconds that the node has been in progress so far
   record RunningNode(NodeLimits limits, double elapsed, boolean draining) {}
@@ -132,6 +139,10 @@ final class RemainingWork {
     return running;
   }
 
+  List<SoakingNode> soaking() {
+    return soaking;
+  }
+
   List<WaitingNodes> waiting() {
     return waiting;
   }
@@ -141,7 +152,7 @@ final class RemainingWork {
   }
 
   boolean approvalAhead() {
-    int started = selected.size() - pending.size() + running.size();
+    int started = selected.size() - pending.size() + running.size() + soaking.size();
     int approved =
         revisions
             .approvedStep(revision, view.annotations().approved())
@@ -178,7 +189,7 @@ final class RemainingWork {
 
   private boolean completedThis(NodeView node) {
     NodeRun last = history(node).last();
-    return !pending.containsKey(node.name())
+    return (!pending.containsKey(node.name()) || soaks(node))
         && last.revisionId().equals(revision)
         && !last.started().isBefore(runsSince)
         && succeeded(last);
@@ -243,11 +254,14 @@ final class RemainingWork {
     int batchLeft = 0;
     for (NodeView node : nodes.stream().filter(each -> pending.containsKey(each.name())).toList()) {
       NodeRecord record = node.record(view.name());
-      if (history(node).last().running()
+      if (soaks(node)) {
+        long soaked = Duration.between(history(node).last().updated(), now).toSeconds();
+        soaking.add(new SoakingNode(compartments.size(), Math.max(0, soak(node) - soaked)));
+      } else if (history(node).last().running()
           && (record.cordons() || hasStatus(node, Status.IN_PROGRESS))) {
         running.add(
             new RunningNode(
-                new NodeLimits(compartments.size(), claims(node)),
+                new NodeLimits(compartments.size(), claims(node), soak(node)),
                 elapsed(node),
                 !record.rollout().value().disrupting() && record.cordons()));
       } else {
@@ -270,7 +284,7 @@ final class RemainingWork {
     for (NodeView node : nodes) {
       WaitingNodes one =
           new WaitingNodes(
-              new NodeLimits(compartments.size(), claims(node)),
+              new NodeLimits(compartments.size(), claims(node), soak(node)),
               1,
               groupSizes.getOrDefault(group(node), 1));
       alike.merge(
@@ -283,6 +297,24 @@ final class RemainingWork {
 
   private String group(NodeView node) {
     return node.labels().getOrDefault(scheduling().groupBy(), "");
+  }
+
+  private boolean soaks(NodeView node) {
+    return revisions.attempts().lists(node.uid()) && hasStatus(node, Status.COMPLETE);
+  }
+
+  private double soak(NodeView node) {
+    if (!view.spec().rollout().mayHalt() || view.deleting() || view.rollback().active()) {
+      return 0;
+    }
+    return snapshot.maintenancePolicies().values().stream()
+        .filter(
+            policy ->
+                policy.spec().nodeSelector().matches(node.labels())
+                    && !policy.override().activeAt(now))
+        .mapToDouble(policy -> (double) policy.spec().soak().toSeconds())
+        .max()
+        .orElse(0);
   }
 
   private List<SlotClaim> claims(NodeView node) {

@@ -11,6 +11,7 @@ import io.nodewright.engine.internal.admission.NodeStartThrottle;
 import io.nodewright.engine.internal.cache.CachingPlanner;
 import io.nodewright.engine.internal.cache.DecisionValidity;
 import io.nodewright.engine.internal.cache.PlanCache;
+import io.nodewright.engine.internal.control.AttemptLogUpdate;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
@@ -22,6 +23,7 @@ import io.nodewright.engine.internal.plan.RequeueAfter;
 import io.nodewright.engine.internal.plan.cleanup.NodeCleanup;
 import io.nodewright.engine.internal.plan.cleanup.OwnedConfigMaps;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.job.AttemptGate;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.RuntimeTaintPlanner;
@@ -63,6 +65,7 @@ public final class Reconcile {
   private final List<String> slotsWanted = new ArrayList<>();
   private final SortedSet<String> podsWanted = new TreeSet<>();
   private final Verdicts.Builder verdicts;
+  private Optional<AttemptLogUpdate> attempts = Optional.empty();
 
   /// The result of a reconcile, and how long it can be cached. `own` has the non-node actions.
   public record Result(
@@ -112,7 +115,8 @@ public final class Reconcile {
         new AdmissionCheck.SlotAndPodWatchRequests(slotsWanted, podsWanted);
     checks.nodes().forEach(check -> check.request(batches, requests));
     ConfigDelivery configDelivery = new ConfigDelivery(context, scope);
-    SharedPlanState shared = new SharedPlanState(configDelivery, orders, scope.repairRound());
+    SharedPlanState shared =
+        new SharedPlanState(configDelivery, orders, new AttemptGate(context), scope.repairRound());
     NodePlans plans = planner.plan(batches, startLimit, shared, idle, verdicts);
     plans.individual().forEach(each -> each.plan().actions().ifPresent(nodeActions::add));
     verdicts.addAll(configDelivery.verdicts());
@@ -126,10 +130,14 @@ public final class Reconcile {
     own.addAll(configDelivery.actions());
     own.addAll(orders.confirmClaims(configDelivery));
 
+    attempts =
+        Optional.of(new AttemptLogUpdate(scope, plans.mayStart(), shared.attempts().waiting()));
     StatusReport report =
         new StatusReport(scope, planner.order(), plans, batches, configDelivery, drift);
     return result(
-        report.publish(verdicts.build(), idle.lasting(), own), plans, configDelivery.anyHeld());
+        report.publish(verdicts.build(), idle.lasting(), attempts.get(), own),
+        plans,
+        configDelivery.anyHeld());
   }
 
   /// Whether the status is missing while a write that may cordon a node is in flight. If so, no
@@ -178,6 +186,7 @@ public final class Reconcile {
             .thenComparing(NodeActions::node));
     SortedMap<String, String> emitted = new TreeMap<>(orders.carriedOver());
     emitted.putAll(idle.carriedOver());
+    attempts.ifPresent(each -> emitted.putAll(each.carriedOver()));
     for (PlannedNode each : plans.individual()) {
       emitted.putAll(each.plan().emittedEvents());
       if (each.plan().podsWanted()) {
@@ -193,6 +202,7 @@ public final class Reconcile {
                 List.of(
                     drift.changesAt(),
                     idle.changesAt(),
+                    attempts.map(AttemptLogUpdate::changesAt).orElse(Instant.MAX),
                     RequeueAfter.at(scope, plans, poll, startLimit.reached()))));
     return new Result(
         nodeActions,

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The health checks and soak that a node must pass for one MaintenancePolicy after disruptive
-/// work. It is stored on the Node before that work starts, and removed after the soak.
+/// The health checks and soak that a node must pass for one MaintenancePolicy after work on it. It
+/// is stored on the Node before that work starts, and removed after the soak.
 ///
 /// @param nodeWrights the NodeWrights whose work is being verified; none of them is complete on the
 ///   node until the checks pass
@@ -62,7 +62,19 @@ public record HealthVerification(
   /// @param keepCordon whether the node stays cordoned until it has passed
   /// @param holdBatch whether the node stays in its batch through the soak, so that a late failure
   ///   counts against the batch
-  public record PolicySettings(boolean keepCordon, boolean holdBatch) {
+  /// @param live whether the work left the node in service, so that it takes no slot
+  public record PolicySettings(boolean keepCordon, boolean holdBatch, boolean live) {
+
+    /// The settings for work on a drained node.
+    public PolicySettings(boolean keepCordon, boolean holdBatch) {
+      this(keepCordon, holdBatch, false);
+    }
+
+    /// The settings for work that leaves the node in service.
+    public static PolicySettings ofLiveWork(Guardrails policy) {
+      return new PolicySettings(false, of(policy).holdBatch(), true);
+    }
+
     public static PolicySettings of(Guardrails policy) {
       return new PolicySettings(policy.uncordonAfterHealthy(), policy.healthTimeout().isPositive());
     }

@@ -27,7 +27,38 @@ public record RevisionState(
     int completed,
     int baseline,
     String approved,
-    String cause) {
+    String cause,
+    @RecordBuilder.Initializer(source = AttemptLog.class, value = "NONE") AttemptLog attempts,
+    @RecordBuilder.Initializer(source = RolloutSelector.class, value = "ALL_NODES")
+        RolloutSelector selector) {
+
+  /// A rollout to all nodes, without open attempts.
+  public RevisionState(
+      int sequence,
+      Instant started,
+      Instant ended,
+      Result result,
+      int nodes,
+      int failedNodes,
+      int completed,
+      int baseline,
+      String approved,
+      String cause) {
+    this(
+        sequence,
+        started,
+        ended,
+        result,
+        nodes,
+        failedNodes,
+        completed,
+        baseline,
+        approved,
+        cause,
+        AttemptLog.NONE,
+        RolloutSelector.ALL_NODES);
+  }
+
   /// The state of a revision that has not been rolled out.
   public static final RevisionState NONE =
       new RevisionState(0, Instant.EPOCH, Instant.EPOCH, Result.SUPERSEDED, 0, 0, 0, 0, "", "");

@@ -87,7 +87,13 @@ public record Revisions(List<RevisionView> all) {
         .result(RevisionState.Result.PROGRESSING)
         .completed(stored.completed())
         .baseline(baseline)
+        .attempts(attempts())
         .build();
+  }
+
+  /// The attempt log of the latest rollout.
+  public AttemptLog attempts() {
+    return all.isEmpty() ? AttemptLog.NONE : all.getFirst().state().attempts();
   }
 
   /// The rollout before this one; [RevisionState#NONE] if it is no longer stored.

@@ -10,6 +10,9 @@ public record RolloutStatus(long revision, String revisionId, String pendingAppr
   /// The condition that is true while a `pauseAt` step needs approval.
   public static final String AWAITING_APPROVAL = "AwaitingApproval";
 
+  /// The reason of [#AWAITING_APPROVAL] while the canaries do not show that the change works.
+  public static final String CANARY_UNHEALTHY = "CanaryUnhealthy";
+
   /// The condition that is true from a rollback by `onFailure` until `spec.packages` changes.
   public static final String ROLLED_BACK = "RolledBack";
 

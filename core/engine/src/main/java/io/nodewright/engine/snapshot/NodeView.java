@@ -39,7 +39,44 @@ public record NodeView(
     SortedMap<String, NodeConditions> conditions,
     NodeMarks marks,
     boolean ready,
-    NodeTeardown teardown) {
+    NodeTeardown teardown,
+    @RecordBuilder.Initializer(source = NodeTimes.class, value = "UNKNOWN") NodeTimes times) {
+
+  /// A node with [NodeTimes#UNKNOWN].
+  public NodeView(
+      String name,
+      String uid,
+      String resourceVersion,
+      SortedMap<String, String> labels,
+      List<Taint> taints,
+      boolean unschedulable,
+      boolean persistentCordon,
+      boolean untouched,
+      boolean ignored,
+      String bootId,
+      SortedMap<String, NodeRecord> records,
+      SortedMap<String, NodeConditions> conditions,
+      NodeMarks marks,
+      boolean ready,
+      NodeTeardown teardown) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        labels,
+        taints,
+        unschedulable,
+        persistentCordon,
+        untouched,
+        ignored,
+        bootId,
+        records,
+        conditions,
+        marks,
+        ready,
+        teardown,
+        NodeTimes.UNKNOWN);
+  }
 
   /// A node that is not being deleted and has no volumes.
   public NodeView(
@@ -237,6 +274,7 @@ public record NodeView(
         && ignored == other.ignored
         && ready == other.ready
         && teardown.equals(other.teardown)
+        && times.equals(other.times)
         && bootId.equals(other.bootId)
         && records.equals(other.records)
         && conditions.equals(other.conditions)

@@ -101,7 +101,7 @@ public final class Batches {
             .mapToInt(AdmissionCheck::maxJoining)
             .min()
             .orElse(Integer.MAX_VALUE),
-        OnFailureCheck.applies(context),
+        context.stopsOnFailure(),
         queue);
   }
 
@@ -179,7 +179,7 @@ public final class Batches {
     return all.assign(scope.nodes(), scope.selection(), inBatches);
   }
 
-  static Compartments compartments(ReconcileContext context, int population) {
+  public static Compartments compartments(ReconcileContext context, int population) {
     if (context.view().spec().deploymentPolicy().isEmpty()) {
       Budget budget = context.view().spec().budget();
       return context.view().spec().rollout().scheduling().rolling()

@@ -66,7 +66,7 @@ public final class BudgetMessages {
     if (hold.size() == 0) {
       return "raise interruptionBudget.count";
     }
-    return "fix the cause shown by `kubectl nodewright explain %1$s`, raise the budget, or free the slot with `kubectl nodewright node ignore %1$s` (the node stays cordoned)"
+    return "fix the cause shown by `kubectl nodewright explain %1$s`, raise the budget, or free the slot with `kubectl nodewright node ignore %1$s` (another node then gets the change, and any cordon stays)"
         .formatted((hold.failed().isEmpty() ? hold.blocked() : hold.failed()).getFirst());
   }
 

@@ -61,7 +61,11 @@ public final class RolloutNodes {
     return outside.stream()
         .filter(view -> !view.ignored() && view.record(context.name()).touched())
         .map(view -> new NodeContext(context, view))
-        .filter(node -> node.record().cordons() || work(node) == Work.JOB)
+        .filter(
+            node ->
+                node.record().cordons()
+                    || work(node) == Work.JOB
+                    || (node.logged() && node.health().holdsBatch()))
         .map(NodeContext::name)
         .toList();
   }
@@ -106,6 +110,8 @@ public final class RolloutNodes {
   /// unhealthy node, so that it stays in its batch and is the first to receive a corrected package.
   private static boolean awaitsResult(NodeContext node) {
     NodeHealth health = node.health();
-    return health.unhealthy() || (health.holdsBatch() && node.stagesEnded());
+    return health.unhealthy()
+        || (health.holdsBatch()
+            && (node.stagesEnded() || (node.logged() && outcome(node) == Outcome.NONE)));
   }
 }

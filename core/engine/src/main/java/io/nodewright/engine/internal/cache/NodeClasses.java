@@ -33,6 +33,7 @@ final class NodeClasses {
     NodeSignature signature = signatures.at(position);
     if (index.needsOwnPlan(position)
         || signatures.anyJob(position)
+        || node.logged()
         || !signature.shareable()
         || !(allCacheable || node.cacheable())) {
       return null;

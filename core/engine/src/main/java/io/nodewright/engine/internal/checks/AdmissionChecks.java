@@ -5,12 +5,13 @@ import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
-import io.nodewright.engine.internal.admission.ApprovalCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.admission.FailureThresholdCheck;
 import io.nodewright.engine.internal.admission.NodeQueue;
-import io.nodewright.engine.internal.admission.OnFailureCheck;
 import io.nodewright.engine.internal.admission.PreflightChecks;
+import io.nodewright.engine.internal.control.ApprovalCheck;
+import io.nodewright.engine.internal.control.NodeAttempts;
+import io.nodewright.engine.internal.control.OnFailureCheck;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.DeletionReadiness.DeletionHold;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -21,9 +22,12 @@ import io.nodewright.engine.internal.maintenance.NewNodePodsListedCheck;
 import io.nodewright.engine.internal.maintenance.OrderingDeadlockBreaker;
 import io.nodewright.engine.internal.maintenance.PostponedDrainCheck;
 import io.nodewright.engine.internal.maintenance.UnhealthyNodeCheck;
+import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Lists every check that can keep work from starting on a node. To add one, implement
 /// [AdmissionCheck] or `BatchCheck` and list it here.
@@ -57,10 +61,12 @@ public final class AdmissionChecks {
     if (PreflightChecks.apply(context)) {
       all.add(PreflightChecks.notFailed(scope));
     }
-    if (OnFailureCheck.applies(context)) {
+    if (context.stopsOnFailure()) {
       all.add(new OnFailureCheck(scope, context.view().status().compartments()));
     }
     all.addAll(ApprovalCheck.of(scope, List.copyOf(all)));
+    Optional.ofNullable(context.snapshot().refusals().get(RevisionView.refusalKey(context.name())))
+        .ifPresent(refusal -> all.add(attemptCanBeStored(context, refusal)));
     if (context.view().spec().rollout().preflight()) {
       all.add(PreflightChecks::finished);
     }
@@ -72,6 +78,21 @@ public final class AdmissionChecks {
     all.add(new PostponedDrainCheck(scope, List.copyOf(all)));
     all.add(new MaintenanceCheck(scope, List.copyOf(all)));
     return all;
+  }
+
+  /// Evicts nothing for a Job that could not start. The hold lapses when the write is retried.
+  private static AdmissionCheck attemptCanBeStored(ReconcileContext context, Refusal refusal) {
+    Held held =
+        new Held(
+            Effect.DELAY,
+            Reason.REFUSED,
+            "pauseAt and onFailure need %s, which cannot be written: %s"
+                .formatted(refusal.object(), refusal.message()),
+            "allow the operator to write it");
+    boolean retriesWithNode =
+        context.revision().rolloutStored() && !refusal.retryAt().isAfter(context.now());
+    return node ->
+        !retriesWithNode && !node.settled() && NodeAttempts.awaitsLog(node) ? held : Admission.OPEN;
   }
 
   private static AdmissionCheck everyNode(Admission result) {

@@ -1,24 +1,42 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.AttemptLog;
+import io.nodewright.engine.revision.PackageEdits;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.Rollback;
+import io.nodewright.engine.revision.RolloutSelector;
+import io.nodewright.engine.rollout.LabelSelector;
+import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The revision that a NodeWright's nodes should have. Its ControllerRevision may not exist yet.
 ///
 /// @param deliveredId the revision that a stage would run now. It differs from `id` while a
 ///   `configMap` edit has not reached the package's ConfigMap.
 /// @param state the state of the revision's current rollout
+/// @param equivalents the revisions after which `deliveredId` has nothing to run, itself included
+/// @param attempts the log in `state`, unless it is for other packages or no safeguard reads it
 public record CurrentRevision(
-    String id, String deliveredId, RevisionState state, Revisions stored) {
+    String id,
+    String deliveredId,
+    RevisionState state,
+    Revisions stored,
+    SortedSet<String> equivalents,
+    AttemptLog attempts) {
+
   static CurrentRevision of(
-      Revisions stored, NodeWrightView view, PackageTargets targets, Instant now) {
+      FleetSnapshot snapshot, NodeWrightView view, PackageTargets targets, Instant now) {
+    Revisions stored = snapshot.revisionsOf(view);
     String id = RevisionId.of(view.spec().packages());
     SortedMap<String, PackageSpec> delivered = new TreeMap<>(view.spec().packages());
     delivered.replaceAll(
@@ -26,7 +44,58 @@ public record CurrentRevision(
           SortedMap<String, String> data = targets.delivered().getOrDefault(name, spec).configMap();
           return data.equals(spec.configMap()) ? spec : spec.withConfigMap(data);
         });
-    return new CurrentRevision(id, RevisionId.of(delivered), stored.rollout(id, now), stored);
+    String deliveredId = RevisionId.of(delivered);
+    RevisionState state = stored.rollout(id, now);
+    SortedSet<String> equivalents = new TreeSet<>(List.of(deliveredId));
+    if (!guarded(view)) {
+      return new CurrentRevision(id, deliveredId, state, stored, equivalents, AttemptLog.NONE);
+    }
+    stored.all().stream()
+        .filter(each -> PackageEdits.runsNothing(each.packages(), delivered))
+        .forEach(each -> equivalents.add(each.id()));
+    String logged = state.attempts().revisionId();
+    boolean applies =
+        logged.equals(deliveredId)
+            || stored
+                .find(logged)
+                .filter(each -> PackageEdits.sameEffect(each.packages(), delivered))
+                .isPresent();
+    boolean widened =
+        !restoring(state, view.rollback())
+            && addsNodes(state.selector().selector(), view, targets, snapshot);
+    return new CurrentRevision(
+        id,
+        deliveredId,
+        widened ? widened(state, view, now) : state,
+        stored,
+        equivalents,
+        applies ? state.attempts() : AttemptLog.NONE);
+  }
+
+  static boolean guarded(NodeWrightView view) {
+    return view.spec().rollout().mayHalt() && !view.deleting();
+  }
+
+  private static boolean addsNodes(
+      LabelSelector before, NodeWrightView view, PackageTargets targets, FleetSnapshot snapshot) {
+    LabelSelector after = view.spec().nodeSelector();
+    return !before.equals(after)
+        && snapshot.nodes().values().stream()
+            .filter(node -> !before.matches(node.labels()) && after.matches(node.labels()))
+            .anyMatch(node -> !NodePackages.of(targets, node.record(view.name()), true).settled());
+  }
+
+  /// The nodes that a selector edit adds get a rollout of their own, which no earlier approval
+  /// covers.
+  private static RevisionState widened(RevisionState state, NodeWrightView view, Instant now) {
+    return state.toBuilder()
+        .sequence(state.sequence() + 1)
+        .started(now.truncatedTo(ChronoUnit.SECONDS))
+        .ended(Instant.EPOCH)
+        .result(RevisionState.Result.PROGRESSING)
+        .approved("")
+        .selector(new RolloutSelector(view.spec().nodeSelector(), true))
+        .build();
   }
 
   public long number() {
@@ -50,6 +119,17 @@ public record CurrentRevision(
   /// Whether the nodes are returning to a revision that is known to work. Such a rollout needs no
   /// approval, and is not itself rolled back.
   public boolean restores(Rollback rollback) {
+    return restores(state, rollback);
+  }
+
+  private static boolean restores(RevisionState state, Rollback rollback) {
     return rollback.automatic() || (rollback.active() && state.completed() > 0);
+  }
+
+  /// Whether that return is still under way. Its annotation can stay for long afterwards.
+  static boolean restoring(RevisionState state, Rollback rollback) {
+    return restores(state, rollback)
+        && state.result() != RevisionState.Result.COMPLETE
+        && !state.selector().widened();
   }
 }

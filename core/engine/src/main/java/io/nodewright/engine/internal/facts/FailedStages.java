@@ -54,7 +54,8 @@ public final class FailedStages {
   }
 
   /// Whether this Job makes [#anyFailed] true. A remedy for any of its packages ends the failure.
-  static boolean counts(NodeContext node, JobFacts job, Map<PackageRef, PackageRecord> entries) {
+  public static boolean counts(
+      NodeContext node, JobFacts job, Map<PackageRef, PackageRecord> entries) {
     if (!ended(node, job)) {
       return false;
     }

@@ -77,11 +77,24 @@ public final class NodeContext {
   /// NodeWright and the order of NodeWrights.
   public boolean cacheable() {
     return !busy()
+        && !logged()
         && !context.refusedOn(name())
         && !context.metadataStale(name())
         && (!context.mayHaveProtectedPods(name()) || settled())
         && !(context.settings().reapplyOnReboot() && !rollout().bootId().equals(node.bootId()))
         && context.taintRules().step(node()) instanceof TaintStep.Leave;
+  }
+
+  /// Whether the revision's stored attempt log lists the node.
+  public boolean logged() {
+    return context.revision().attempts().lists(node.uid());
+  }
+
+  /// Whether any of this NodeWright's Jobs is running, or has a result that is still to be
+  /// recorded.
+  public boolean anyOpenJob() {
+    return ownJobs().stream()
+        .anyMatch(job -> !job.processed() && !job.deleting() && !job.suspended());
   }
 
   public ReconcileContext context() {

@@ -22,24 +22,28 @@ public final class NodeHealth {
   /// How long a NodeWright's deletion waits for checks that never ran. Longer than a reboot takes.
   private static final Duration PENDING_TIMEOUT = Duration.ofHours(1);
 
-  private static final NodeHealth NONE = new NodeHealth(ByName.empty(), false, false);
+  private static final NodeHealth NONE = new NodeHealth(ByName.empty(), Instant.MIN, false);
 
   /// The checks that have yet to pass, by policy name.
   private final SortedMap<String, HealthVerification> awaited;
 
-  private final boolean soaking;
+  /// Until when the batch waits although no check is pending: [Instant#MIN] if it does not, and
+  /// [Instant#MAX] if only a change of the Node ends the wait.
+  private final Instant heldUntil;
+
   private final boolean deleting;
 
   private NodeHealth(
-      SortedMap<String, HealthVerification> awaited, boolean soaking, boolean deleting) {
+      SortedMap<String, HealthVerification> awaited, Instant heldUntil, boolean deleting) {
     this.awaited = awaited;
-    this.soaking = soaking;
+    this.heldUntil = heldUntil;
     this.deleting = deleting;
   }
 
   public static NodeHealth of(ReconcileContext context, NodeView node) {
     boolean deleting = context.view().deleting();
-    if (node.verifications().isEmpty() || (deleting && node.ignored())) {
+    boolean onTrial = context.revision().attempts().lists(node.uid()) && !context.restoring();
+    if ((node.verifications().isEmpty() && !onTrial) || (deleting && node.ignored())) {
       return NONE;
     }
     SortedMap<String, HealthVerification> awaited = new TreeMap<>(node.verifications());
@@ -54,9 +58,35 @@ public final class NodeHealth {
             .anyMatch(
                 each ->
                     each.state() == State.PASSED
-                        && each.terms().holdBatch()
+                        && (onTrial || (each.terms().holdBatch() && !each.terms().live()))
                         && each.nodeWrights().contains(context.name()));
-    return new NodeHealth(awaited, soaking && !deleting && !node.ignored(), deleting);
+    if (deleting || node.ignored() || !(soaking || onTrial)) {
+      return new NodeHealth(awaited, Instant.MIN, deleting);
+    }
+    return new NodeHealth(
+        awaited,
+        soaking || awaitsReady(context, node) ? Instant.MAX : soakEnds(context, node),
+        false);
+  }
+
+  /// A new node need not be Ready, because a later NodeWright may install its network plugin.
+  public static boolean awaitsReady(ReconcileContext context, NodeView node) {
+    return !node.ready()
+        && (!PolicyExemption.candidate(node, context.settings()) || NodeSignals.unreachable(node));
+  }
+
+  /// The end of a soak whose verification the work of another NodeWright has replaced.
+  private static Instant soakEnds(ReconcileContext context, NodeView node) {
+    if (node.verifications().values().stream().anyMatch(HealthVerification::failing)) {
+      return Instant.MAX;
+    }
+    Instant checked = node.record(context.name()).rollout().value().history().last().updated();
+    return context.snapshot().maintenancePolicies().values().stream()
+        .filter(policy -> node.verifications().containsKey(policy.name()))
+        .map(policy -> checked.plus(policy.spec().soak()))
+        .filter(context.now()::isBefore)
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.MIN);
   }
 
   /// When a NodeWright that is being deleted stops waiting for these checks.
@@ -89,7 +119,7 @@ public final class NodeHealth {
 
   /// Whether the batch must wait for the node's checks, or for the soak time after they pass.
   public boolean holdsBatch() {
-    return pending() || soaking;
+    return pending() || heldUntil.isAfter(Instant.MIN);
   }
 
   private boolean any(Predicate<HealthVerification> test) {
@@ -100,8 +130,12 @@ public final class NodeHealth {
     return Collections.unmodifiableSortedMap(awaited);
   }
 
-  /// The next time at which a deletion stops waiting for a pending check; [Instant#MAX] for never.
+  /// The next time at which a soak ends, or a deletion stops waiting for a check; [Instant#MAX] for
+  /// never.
   public Instant changesAt() {
+    if (heldUntil.isAfter(Instant.MIN)) {
+      return heldUntil;
+    }
     return deleting
         ? awaited.values().stream()
             .map(NodeHealth::abandonedAt)

@@ -12,6 +12,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.TaintTolerance;
 import io.nodewright.engine.snapshot.ConfigMapView;
 import io.nodewright.engine.snapshot.EngineSettings;
@@ -62,7 +63,7 @@ public final class ReconcileContext {
     this.taintRules = new RuntimeTaintRules(snapshot);
     this.anyVersionChanged = anyVersionChanged(view);
     this.targets = PackageTargets.of(snapshot, view);
-    this.revision = CurrentRevision.of(snapshot.revisionsOf(view), view, targets, now);
+    this.revision = CurrentRevision.of(snapshot, view, targets, now);
     this.packagesFingerprint =
         PackagesFingerprint.of(view.spec().packages().values(), snapshot.settings().agentImage());
     for (MetadataView map : snapshot.metadata().values()) {
@@ -128,6 +129,21 @@ public final class ReconcileContext {
   /// The packages that the nodes should have. To plan one node, use [NodeContext#packages] instead.
   public SortedMap<String, PackageSpec> packages() {
     return targets.wanted();
+  }
+
+  /// Whether `pauseAt` or `onFailure` applies, so that the rollout advances only on evidence.
+  public boolean guarded() {
+    return CurrentRevision.guarded(view);
+  }
+
+  /// Whether `onFailure` is `Stop` or `Rollback`, and applies.
+  public boolean stopsOnFailure() {
+    return guarded() && view.spec().rollout().onFailure() != RolloutSettings.OnFailure.CONTINUE;
+  }
+
+  /// Whether the nodes are returning to a revision that is known to work.
+  public boolean restoring() {
+    return CurrentRevision.restoring(revision.state(), view.rollback());
   }
 
   public PackageTargets targets() {

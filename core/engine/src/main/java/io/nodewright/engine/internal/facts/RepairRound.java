@@ -2,9 +2,11 @@ package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.revision.Approval;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// Groups repairs, so that `pauseAt` applies to them as it does to a rollout. A round begins when
@@ -22,22 +24,37 @@ public final class RepairRound {
             .flatMap(RepairRound::joined)
             .max(Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
-    // Skip nodes that cannot proceed. They would keep the round open forever, and its approval
-    // would cover all later repairs.
-    return nodes.stream()
-        .filter(
-            node ->
-                !node.settled()
-                    && !node.ignored()
-                    && node.untolerated().isEmpty()
-                    && !FailedStages.anyFailed(node, node.entries()))
-        .flatMap(
-            node ->
-                node.packages().values().stream()
-                    .filter(spec -> Rechecks.repairing(node, spec))
-                    .map(spec -> roundOf(node, spec, latest)))
-        .min(Comparator.naturalOrder())
-        .orElse(Instant.EPOCH);
+    // Skip nodes that cannot proceed, which would keep the round open forever.
+    List<Instant> rounds =
+        nodes.stream()
+            .filter(
+                node ->
+                    !node.settled()
+                        && !node.ignored()
+                        && node.untolerated().isEmpty()
+                        && !FailedStages.anyFailed(node, node.entries()))
+            .flatMap(
+                node ->
+                    node.packages().values().stream()
+                        .filter(spec -> Rechecks.repairing(node, spec))
+                        .map(spec -> roundOf(node, spec, latest)))
+            .sorted()
+            .toList();
+    // Later drift ends an approved round, or that approval would cover a change that no canary ran.
+    boolean approved =
+        Approval.parse(context.view().annotations().approved())
+            .filter(each -> each.revisionId().equals(approvalId(context.revision(), latest)))
+            .isPresent();
+    return rounds.stream()
+        .filter(round -> !approved || round.isAfter(latest))
+        .findFirst()
+        .orElse(rounds.isEmpty() ? Instant.EPOCH : latest);
+  }
+
+  /// What an [Approval] of this round names in place of the revision's ID.
+  public static String approvalId(CurrentRevision revision, Instant round) {
+    return revision.id()
+        + (round.equals(Instant.EPOCH) ? "" : Long.toHexString(round.getEpochSecond()));
   }
 
   private static Instant roundOf(NodeContext node, PackageSpec spec, Instant latest) {

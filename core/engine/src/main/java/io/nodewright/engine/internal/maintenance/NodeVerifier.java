@@ -17,8 +17,15 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
 
   /// The node's verification after the latest results.
   HealthVerification advance(NodeView node, MaintenanceSlot slot) {
-    HealthVerification stored =
-        Objects.requireNonNullElse(node.verifications().get(policy.name()), fromSlot(slot));
+    return advance(
+        node, Objects.requireNonNullElse(node.verifications().get(policy.name()), fromSlot(slot)));
+  }
+
+  HealthVerification advance(NodeView node, HealthVerification stored) {
+    HealthVerification.PolicySettings terms =
+        stored.terms().live()
+            ? HealthVerification.PolicySettings.ofLiveWork(policy.spec())
+            : HealthVerification.PolicySettings.of(policy.spec());
     String failure = failure(node, stored);
     boolean same = failure.isEmpty() ? stored.state() == State.PASSED : stored.failing();
     Instant since = same ? stored.since() : now.truncatedTo(ChronoUnit.SECONDS);
@@ -34,9 +41,7 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         failure,
         stored.reboot(),
         // Keep the stored settings if the policy is invalid: some fields may not have parsed.
-        policy.problems().isEmpty()
-            ? HealthVerification.PolicySettings.of(policy.spec())
-            : stored.terms());
+        policy.problems().isEmpty() ? terms : stored.terms());
   }
 
   boolean finished(HealthVerification verification) {

@@ -1,15 +1,19 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeWrightView;
+import java.util.stream.Stream;
 
 /// Prevents a deadlock between NodeWright ordering and MaintenancePolicy slots. Suppose B holds a
 /// node's slot while it waits for the earlier NodeWright A. A has run all its stages on that node,
 /// but needs the slot to finish on other nodes or pass a health check. To free the slot, B finishes
-/// any work that it has begun, or else uncordons the node.
+/// any work that it has begun, or else uncordons the node. It does the same, and rolls back, while
+/// A only waits for an approval.
 public final class OrderingDeadlockBreaker {
   private OrderingDeadlockBreaker() {}
 
@@ -17,15 +21,17 @@ public final class OrderingDeadlockBreaker {
   /// to work that has begun, and to work that may fix a failed health check.
   public static boolean passes(NodeContext node) {
     boolean begun = node.health().unhealthy() || (usesBudget(node) && MaintenanceCheck.begun(node));
-    return begun && earlierFinishedHere(node);
+    boolean urgent =
+        DisruptiveWork.begun(node)
+            || (node.context().restoring() && !node.settled() && !node.entries().isEmpty());
+    return (begun && earlierFinishedHere(node)) || (urgent && onlyApprovalsRemain(node));
   }
 
   /// Whether to uncordon the node, freeing its slot, while it waits for the earlier NodeWright.
   public static boolean releases(NodeContext node) {
     return node.record().cordons()
         && !MaintenanceCheck.begun(node)
-        && usesBudget(node)
-        && earlierFinishedHere(node);
+        && ((usesBudget(node) && earlierFinishedHere(node)) || onlyApprovalsRemain(node));
   }
 
   /// Whether the node counts against a policy's budget. A cordoned node that the policy selects
@@ -39,6 +45,33 @@ public final class OrderingDeadlockBreaker {
   }
 
   private static boolean earlierFinishedHere(NodeContext node) {
+    return earlierHere(node).allMatch(OrderingDeadlockBreaker::finishedHere);
+  }
+
+  private static boolean onlyApprovalsRemain(NodeContext node) {
+    return node.order()
+            .map(closed -> node.context().snapshot().nodeWrights().get(closed.by()))
+            .filter(OrderingDeadlockBreaker::awaitsApproval)
+            .isPresent()
+        && earlierHere(node)
+            .allMatch(
+                each ->
+                    finishedHere(each)
+                        || (awaitsApproval(each.context().view())
+                            && !each.unfinishedJob()
+                            && !each.rollout().history().last().running()));
+  }
+
+  private static boolean awaitsApproval(NodeWrightView view) {
+    return !view.paused()
+        && view.status()
+            .trueCondition(RolloutStatus.AWAITING_APPROVAL)
+            .filter(each -> each.observedGeneration() == view.generation())
+            .isPresent()
+        && !view.status().rollout().pendingApproval().equals(view.annotations().approved());
+  }
+
+  private static Stream<NodeContext> earlierHere(NodeContext node) {
     ReconcileContext context = node.context();
     FleetSnapshot snapshot = context.snapshot();
     return snapshot.nodeWrights().values().stream()
@@ -46,8 +79,7 @@ public final class OrderingDeadlockBreaker {
         .filter(other -> other.spec().nodeSelector().matches(node.node().labels()))
         .map(
             other ->
-                new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()))
-        .allMatch(OrderingDeadlockBreaker::finishedHere);
+                new NodeContext(new ReconcileContext(snapshot, other, context.now()), node.node()));
   }
 
   private static boolean finishedHere(NodeContext earlier) {

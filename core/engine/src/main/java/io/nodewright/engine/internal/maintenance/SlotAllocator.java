@@ -38,6 +38,8 @@ public final class SlotAllocator {
   private final SortedSet<String> granted = new TreeSet<>();
   private final SortedMap<String, SortedMap<String, HealthVerification>> unverified =
       new TreeMap<>();
+  private final SortedSet<String> watched = new TreeSet<>();
+  private final NavigableSet<Instant> deadlines = new TreeSet<>(List.of(Instant.MAX));
   private long lastTurn;
 
   private record PolicyState(
@@ -76,6 +78,11 @@ public final class SlotAllocator {
           policy.readable() ? lifecycle.advance() : new TreeMap<>();
       controlPlane.count(slots);
       lifecycle.changes().forEach((node, next) -> mark(node, policy.name(), next));
+      LiveChecks live =
+          new LiveChecks(new NodeVerifier(policy, facts, now), snapshot, nodeWrights.values());
+      live.changes().forEach((node, next) -> mark(node, policy.name(), next));
+      watched.addAll(live.watched());
+      deadlines.addAll(live.deadlines());
       SortedMap<String, Long> turns = new TreeMap<>(policy.status().turns());
       turns.keySet().retainAll(nodeWrights.keySet());
       lastTurn = turns.values().stream().reduce(lastTurn, Math::max);
@@ -188,7 +195,7 @@ public final class SlotAllocator {
   private Allocation result() {
     List<MaintenancePolicyView> updates = new ArrayList<>();
     SortedSet<String> confirm = new TreeSet<>(unverified.keySet());
-    NavigableSet<Instant> deadlines = new TreeSet<>(List.of(Instant.MAX));
+
     for (PolicyState state : policies) {
       MaintenancePolicyView policy = state.ledger().policy();
       MaintenanceStatus status =
@@ -207,7 +214,11 @@ public final class SlotAllocator {
       }
     }
     return new Allocation(
-        updates, List.copyOf(confirm), deadlines.tailSet(now, false).first(), unverified);
+        updates,
+        List.copyOf(confirm),
+        deadlines.tailSet(now, false).first(),
+        unverified,
+        List.copyOf(watched));
   }
 
   /// Whether the Node must be read live before this slot change. True if the change frees the slot,

@@ -126,7 +126,8 @@ final class SlotLifecycle {
   }
 
   private boolean unverified(NodeView node) {
-    return node.verifications().containsKey(policy.name());
+    HealthVerification stored = node.verifications().get(policy.name());
+    return stored != null && !stored.terms().live();
   }
 
   private Optional<MaintenanceSlot> advance(NodeView node, MaintenanceSlot slot) {
@@ -199,6 +200,13 @@ final class SlotLifecycle {
   }
 
   private Optional<MaintenanceSlot> verify(NodeView node, MaintenanceSlot slot) {
+    HealthVerification stored = node.verifications().get(policy.name());
+    if (stored != null && stored.terms().live()) {
+      return Optional.empty(); // the slot's own verification ended before that work began
+    }
+    if (stored != null && LiveChecks.stageRuns(node, stored, nodeWrights.values())) {
+      return Optional.of(slot);
+    }
     HealthVerification next = verifier.advance(node, slot);
     Optional<HealthVerification> kept =
         Optional.of(next).filter(each -> !verifier.finished(each) && !waived(node));

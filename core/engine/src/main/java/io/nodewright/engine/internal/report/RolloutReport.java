@@ -1,53 +1,50 @@
 package io.nodewright.engine.internal.report;
 
-import io.nodewright.engine.internal.admission.CanaryProgress;
-import io.nodewright.engine.internal.admission.OnFailureCheck;
+import io.nodewright.engine.internal.control.NodeFailure;
+import io.nodewright.engine.internal.control.OnFailureCheck;
+import io.nodewright.engine.internal.control.RolloutControl;
 import io.nodewright.engine.internal.facts.CurrentRevision;
-import io.nodewright.engine.internal.facts.NodeFailure;
 import io.nodewright.engine.internal.facts.ReconcileContext;
-import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.revision.AutomaticRollback;
-import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.RolloutStatus;
+import io.nodewright.engine.rollout.RolloutStep;
 import io.nodewright.engine.status.Conditions;
-import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
 import io.nodewright.engine.status.WaitSummary;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /// The part of the status that reports revisions, approvals, and what `onFailure` has done.
 public final class RolloutReport {
   private final ReconcileContext context;
   private final OnFailureCheck stop;
   private final Optional<Verdict> awaited;
-  private final String pendingApproval;
+  private final Optional<RolloutControl.Step> step;
 
-  /// @param compartments their state after this reconcile
-  RolloutReport(
-      Scope scope, SortedMap<String, CompartmentStatus> compartments, List<WaitSummary> waits) {
-    this.context = scope.context();
-    this.stop = new OnFailureCheck(scope, compartments);
+  RolloutReport(ReconcileContext context, RolloutControl control, List<WaitSummary> waits) {
+    this.context = context;
+    this.stop = control.stop();
     this.awaited =
         waits.stream()
             .map(WaitSummary::first)
             .filter(wait -> wait.reason() == Reason.APPROVAL)
             .findFirst();
-    this.pendingApproval =
-        awaited
-            .flatMap(_ -> CanaryProgress.of(scope))
-            .map(progress -> progress.approval().text())
-            .orElse("");
+    this.step = awaited.flatMap(_ -> control.nextStep());
   }
 
   RolloutStatus status() {
-    return new RolloutStatus(context.revision().number(), context.revision().id(), pendingApproval);
+    return new RolloutStatus(
+        context.revision().number(),
+        context.revision().id(),
+        step.map(each -> each.approval().text()).orElse(""));
   }
 
-  List<NodeFailure> failures() {
-    return stop.failures();
+  /// Whether `onFailure` has stopped the rollout, and only failed nodes are left in its batches.
+  boolean standsStill(RolloutStep batches) {
+    return !stopped().isEmpty()
+        && batches.admitted().isEmpty()
+        && stop.failures().stream().map(NodeFailure::node).toList().containsAll(batches.running());
   }
 
   /// Why `onFailure` has stopped the rollout; empty if it has not. Also empty while a `configMap`
@@ -65,7 +62,7 @@ public final class RolloutReport {
             conditions.set(
                 RolloutStatus.AWAITING_APPROVAL,
                 true,
-                "PauseAt",
+                step.orElseThrow().healthy() ? "PauseAt" : RolloutStatus.CANARY_UNHEALTHY,
                 wait.message() + "; " + wait.remedy()));
     rolledBack(context)
         .ifPresent(
@@ -88,23 +85,10 @@ public final class RolloutReport {
         Verdict.onAllNodes(
             "",
             Reason.ROLLED_BACK,
-            rolledBack(rollback, current.stored(), current.complete()),
+            RolloutControl.rolledBack(rollback, current.stored(), current.complete()),
             current.stored().find(rollback.to()).isPresent()
                 ? "change spec.packages, or revert it with `kubectl nodewright rollout undo %s`"
                     .formatted(context.name())
                 : "restore its ControllerRevisions without their ownerReferences, or revert spec.packages by hand"));
-  }
-
-  static String rolledBack(AutomaticRollback rollback, Revisions revisions, boolean finished) {
-    return "revision %s %s rolled back to revision %s because %s"
-        .formatted(
-            name(rollback.from(), revisions),
-            finished ? "was" : "is being",
-            name(rollback.to(), revisions),
-            rollback.cause());
-  }
-
-  private static String name(String id, Revisions revisions) {
-    return revisions.find(id).map(each -> Long.toString(each.number())).orElse(id);
   }
 }

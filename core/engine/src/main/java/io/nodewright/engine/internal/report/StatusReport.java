@@ -3,6 +3,8 @@ package io.nodewright.engine.internal.report;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.internal.admission.Batches;
 import io.nodewright.engine.internal.admission.BudgetMessages;
+import io.nodewright.engine.internal.control.AttemptLogUpdate;
+import io.nodewright.engine.internal.control.RolloutControl;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.RebootFacts;
@@ -67,7 +69,10 @@ public final class StatusReport {
   ///
   /// @param lasting the waits that have lasted too long to go unreported
   public PublishedStatus publish(
-      List<Verdict> verdicts, List<Verdict> lasting, List<Action> actions) {
+      List<Verdict> verdicts,
+      List<Verdict> lasting,
+      AttemptLogUpdate attempts,
+      List<Action> actions) {
     StatusActions writes = new StatusActions(scope, actions);
     NodeTotals nodes = totals();
     Membership membership =
@@ -76,19 +81,21 @@ public final class StatusReport {
     SortedMap<String, CompartmentStatus> compartments = batches.published(membership, plans);
     List<WaitSummary> waits =
         HeldNodes.of(context.view().status()).summarize(verdicts, lasting, context.now());
+    RolloutControl control = new RolloutControl(scope, attempts, compartments);
     StatusParts derived =
         new StatusParts(
+            nodes.rollUp() == Status.COMPLETE ? control.outcome() : nodes.rollUp(),
             nodes,
             membership,
             compartments,
             waits,
             lasting,
-            new RolloutReport(scope, compartments, waits));
+            new RolloutReport(context, control, waits));
     PublishedStatus status =
         assemble(
             derived, batches.stopped(compartments, plans), writes.applied(planned.individual()));
     PublishedStatus stored = StatusTruncation.apply(context, status);
-    List<Action> rollback = new RollbackTrigger(scope).actions(derived.revision().failures());
+    List<Action> rollback = control.rollbackActions();
     if (rollback.isEmpty()) {
       writes.publish(stored, batches, configDelivery);
     } else {
@@ -96,7 +103,8 @@ public final class StatusReport {
     }
     // Once a rollback is stored, a stop in the backup must be the rollback's own.
     boolean stopsFirst = !actions.isEmpty() && actions.getFirst() instanceof Action.RecordStops;
-    actions.addAll(stopsFirst ? 1 : 0, RevisionActions.of(scope, planned));
+    actions.addAll(
+        stopsFirst ? 1 : 0, control.revisionActions(nodes.complete().size(), nodes.blocked()));
     return status.withConditions(stored.conditions());
   }
 
@@ -106,6 +114,7 @@ public final class StatusReport {
     List<String> complete = new ArrayList<>(plans.size());
     EnumSet<Status> found = EnumSet.noneOf(Status.class);
     int inProgress = 0;
+    int blocked = 0;
     boolean settled = true;
     for (int position = 0; position < plans.size(); position++) {
       String name = plans.name(position);
@@ -120,11 +129,14 @@ public final class StatusReport {
       settled &= plan.settled();
       if (plan.complete()) {
         complete.add(name);
+      } else if (status == Status.BLOCKED) {
+        blocked++;
       }
     }
 
     Status rollUp = status(found, complete.size() == plans.size());
-    return new NodeTotals(rollUp, statusOf.build(), stateOf.build(), complete, inProgress, settled);
+    return new NodeTotals(
+        rollUp, statusOf.build(), stateOf.build(), complete, inProgress, blocked, settled);
   }
 
   private record NodeTotals(
@@ -133,9 +145,11 @@ public final class StatusReport {
       ByName<NodeState.Known> states,
       List<String> complete,
       int inProgress,
+      int blocked,
       boolean settled) {}
 
   private record StatusParts(
+      Status rollUp,
       NodeTotals nodes,
       Membership membership,
       SortedMap<String, CompartmentStatus> compartments,
@@ -149,7 +163,7 @@ public final class StatusReport {
     NodeTotals nodes = derived.nodes();
     Membership membership = derived.membership();
     NodeWrightReadiness readiness = new NodeWrightReadiness(context, scope, configDelivery);
-    Status status = readiness.status(nodes.rollUp());
+    Status status = readiness.status(derived.rollUp());
     Conditions conditions =
         new ConditionReport(context, scope, planned.individual())
             .all(
@@ -173,6 +187,9 @@ public final class StatusReport {
     String held = HeldNodes.setCondition(conditions, derived.waits());
     Optional<NodeWrightReadiness.Stall> stall =
         readiness.stall(status, nodes.statuses(), rollout.step(), stopped, held, derived.lasting());
+    if (stall.isEmpty() && !context.suspended() && derived.revision().standsStill(rollout.step())) {
+      stall = Optional.of(new NodeWrightReadiness.Stall(RolloutStatus.STOPPED, stopped));
+    }
     readiness.addTo(conditions, stall);
     return new PublishedStatus(
         status,

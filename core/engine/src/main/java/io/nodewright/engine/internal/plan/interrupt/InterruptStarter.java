@@ -8,6 +8,7 @@ import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.VolumeWait;
+import io.nodewright.engine.internal.plan.job.AttemptGate;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
@@ -47,6 +48,7 @@ public final class InterruptStarter {
   private final PackageWaitReporter waits;
   private final Optional<Verdict> hold;
   private final NodeOrderAssigner orders;
+  private final AttemptGate attempts;
   private final SortedSet<PackageRef> reported = new TreeSet<>();
   private boolean nodeClaimed;
 
@@ -63,6 +65,7 @@ public final class InterruptStarter {
     this.waits = waits;
     this.hold = hold;
     this.orders = shared.orders();
+    this.attempts = shared.attempts();
   }
 
   /// Starts at most one interrupt. An uninstall's interrupt takes precedence.
@@ -143,7 +146,11 @@ public final class InterruptStarter {
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
-    if (!waitsForJobs(job) && !another && !skipsReboot(job) && !waitsForVolumes(job)) {
+    if (!waitsForJobs(job)
+        && !another
+        && !skipsReboot(job)
+        && !waitsForVolumes(job)
+        && attempts.opens(node, work, wait -> report(group.covers(), wait))) {
       orders
           .assign(node, work, job.host(), stage, wait -> report(group.covers(), wait))
           .ifPresent(order -> start(job(stage, group, order)));

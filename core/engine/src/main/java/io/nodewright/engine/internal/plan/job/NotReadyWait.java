@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeSignals;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -17,8 +18,6 @@ public final class NotReadyWait {
   /// A node is briefly NotReady when it joins the cluster or returns from a reboot.
   private static final Duration GRACE = Duration.ofMinutes(1);
 
-  private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
-
   private NotReadyWait() {}
 
   /// When the Job starts to count as blocked; empty if its node is not the cause. An interrupt is
@@ -28,8 +27,7 @@ public final class NotReadyWait {
       return Optional.empty();
     }
     // A NotReady node can still run package pods, as when the package installs its network plugin.
-    boolean silent =
-        node.node().taints().stream().anyMatch(taint -> taint.key().equals(UNREACHABLE));
+    boolean silent = NodeSignals.unreachable(node.node());
     List<Attempt> pods =
         job.attempts().stream()
             .filter(

@@ -7,4 +7,7 @@ import java.time.Instant;
 ///
 /// @param repairRound the round that a repair joins if it starts now
 public record SharedPlanState(
-    ConfigDelivery configDelivery, NodeOrderAssigner orders, Instant repairRound) {}
+    ConfigDelivery configDelivery,
+    NodeOrderAssigner orders,
+    AttemptGate attempts,
+    Instant repairRound) {}

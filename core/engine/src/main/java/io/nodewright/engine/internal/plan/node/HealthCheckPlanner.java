@@ -4,6 +4,7 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.maintenance.LiveChecks;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.HealthVerification.State;
@@ -15,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -25,7 +27,28 @@ public final class HealthCheckPlanner {
 
   /// Whether the node will still have a health check to pass after this reconcile.
   public static boolean pending(NodeContext node, NodePlanBuilder work) {
-    return governed(node, work) || node.health().pending();
+    return governed(node, work)
+        || node.health().pending()
+        || !checkingLiveWork(node, work).isEmpty();
+  }
+
+  /// The policies that check the stage that runs now, even if it needs no drain. A rollback only
+  /// repeats the checks that are open.
+  private static List<MaintenancePolicyView> checkingLiveWork(
+      NodeContext node, NodePlanBuilder work) {
+    if (!node.logged()
+        || node.ignored()
+        || !(work.startsStage() || (node.anyOpenJob() && !node.settled()))
+        || PolicyExemption.applies(node)) {
+      return List.of();
+    }
+    return node.context().snapshot().maintenancePolicies().values().stream()
+        .filter(policy -> LiveChecks.apply(policy, node.node()))
+        .filter(
+            policy ->
+                !node.context().restoring()
+                    || node.node().verifications().containsKey(policy.name()))
+        .toList();
   }
 
   private static boolean governed(NodeContext node, NodePlanBuilder work) {
@@ -39,7 +62,8 @@ public final class HealthCheckPlanner {
   /// Updates the annotation. Call after planning the stages and cordon, so one patch has them all.
   public static void run(NodeContext node, NodePlanBuilder work) {
     boolean governed = governed(node, work);
-    if (!governed && (node.ignored() || node.node().verifications().isEmpty())) {
+    List<MaintenancePolicyView> live = governed ? List.of() : checkingLiveWork(node, work);
+    if (!governed && live.isEmpty() && (node.ignored() || node.node().verifications().isEmpty())) {
       return;
     }
     SortedMap<String, HealthVerification> next = carriedOver(node, work);
@@ -49,8 +73,10 @@ public final class HealthCheckPlanner {
           restarted(
               node,
               work,
-              Objects.requireNonNull(node.context().snapshot().maintenancePolicies().get(name))));
+              Objects.requireNonNull(node.context().snapshot().maintenancePolicies().get(name)),
+              false));
     }
+    live.forEach(policy -> next.put(policy.name(), restarted(node, work, policy, true)));
     store(node, work, next);
   }
 
@@ -88,22 +114,23 @@ public final class HealthCheckPlanner {
   }
 
   private static HealthVerification restarted(
-      NodeContext node, NodePlanBuilder work, MaintenancePolicyView policy) {
+      NodeContext node, NodePlanBuilder work, MaintenancePolicyView policy, boolean live) {
     String name = node.context().name();
     Instant now = node.context().now().truncatedTo(ChronoUnit.SECONDS);
     HealthVerification stored = node.node().verifications().get(policy.name());
+    // A node that has a slot for earlier work keeps it until this work is verified too.
+    HealthVerification.PolicySettings terms =
+        live && (stored == null || stored.terms().live())
+            ? HealthVerification.PolicySettings.ofLiveWork(policy.spec())
+            : HealthVerification.PolicySettings.of(policy.spec());
     if (stored == null || stored.state() == State.PASSED) {
       return new HealthVerification(
-          List.of(name),
-          State.PENDING,
-          now,
-          "",
-          HealthVerification.Reboot.NONE,
-          HealthVerification.PolicySettings.of(policy.spec()));
+          List.of(name), State.PENDING, now, "", HealthVerification.Reboot.NONE, terms);
     }
     // Reset the verification only for new work. The reset changes the annotation, so that an
     // in-flight patch with a health result from before that work fails its precondition.
-    return stored.awaitedBy(name) && !work.disrupts()
+    boolean newWork = live ? work.startsStage() : work.disrupts() || stored.terms().live();
+    return stored.awaitedBy(name) && !newWork
         ? stored
         : new HealthVerification(
             Stream.concat(stored.nodeWrights().stream(), Stream.of(name)).toList(),
@@ -111,11 +138,25 @@ public final class HealthCheckPlanner {
             now,
             stored.failure(),
             stored.reboot(),
-            stored.terms());
+            stored.terms().live() ? terms : stored.terms());
   }
 
   /// Reports the worst health check result as the wait reason of a node whose stages have ended.
   public static void report(NodeContext node, NodePlanBuilder work) {
+    if (node.logged() && node.health().holdsBatch() && !node.health().pending()) {
+      boolean healthy =
+          node.node().ready()
+              && node.node().verifications().values().stream()
+                  .noneMatch(HealthVerification::failing);
+      work.report(
+          "",
+          healthy ? Reason.HEALTH_CHECK_PENDING : Reason.HEALTH_CHECK_FAILING,
+          healthy
+              ? "the rollout waits until the node has soaked"
+              : "the node is NotReady or fails a health check after the change",
+          new Since.Unknown(),
+          healthy ? "" : "repair the node, or correct the spec");
+    }
     node.health().awaited().entrySet().stream()
         .max(Comparator.comparing(each -> each.getValue().state()))
         .ifPresent(worst -> report(node, work, worst.getKey(), worst.getValue()));
@@ -129,7 +170,10 @@ public final class HealthCheckPlanner {
       work.report(
           "",
           Reason.HEALTH_CHECK_PENDING,
-          "waiting for the health checks of MaintenancePolicy " + policy + cordon,
+          "waiting for the health checks of MaintenancePolicy "
+              + policy
+              + alert(node, policy, verification)
+              + cordon,
           new Since.Unknown(),
           "");
       return;
@@ -147,5 +191,13 @@ public final class HealthCheckPlanner {
                 cordon),
         new Since.At(verification.since()),
         "correct the spec or the check, or repair the node; it completes when the check passes");
+  }
+
+  private static String alert(NodeContext node, String policy, HealthVerification verification) {
+    return Optional.ofNullable(node.context().snapshot().maintenancePolicies().get(policy))
+        .map(each -> each.status().healthFailure())
+        .filter(failure -> node.logged() && verification.terms().live() && !failure.isEmpty())
+        .map(": "::concat)
+        .orElse("");
   }
 }

@@ -3,9 +3,8 @@ package io.nodewright.engine.internal.plan.node;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.drain.DrainStart;
-import io.nodewright.engine.internal.admission.OnFailureCheck;
+import io.nodewright.engine.internal.control.NodeFailure;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeFailure;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.AttemptClass;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -85,7 +84,7 @@ public final class HistoryUpdate {
     }
     // Count a persistent failure, such as an image that cannot be pulled, only with `onFailure`.
     // Otherwise no reconcile is scheduled for the time at which it starts to count.
-    boolean persistentCounts = OnFailureCheck.applies(node.context());
+    boolean persistentCounts = node.context().stopsOnFailure();
     boolean failed =
         current
             && NodeFailure.due(node)

@@ -8,6 +8,7 @@ import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
+import io.nodewright.engine.internal.plan.job.AttemptGate;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
@@ -37,6 +38,7 @@ public final class StageStarter {
   private final InterruptStarter interrupts;
   private final StageHolds holds;
   private final NodeOrderAssigner orders;
+  private final AttemptGate attempts;
   private final List<StageJob> started = new ArrayList<>();
 
   private StageStarter(
@@ -47,6 +49,7 @@ public final class StageStarter {
     this.interrupts = new InterruptStarter(node, work, shared, waits, hold);
     this.holds = new StageHolds(node, work, shared.configDelivery(), waits, hold, interrupts);
     this.orders = shared.orders();
+    this.attempts = shared.attempts();
   }
 
   /// Plans the node's next interrupt and stages.
@@ -204,6 +207,9 @@ public final class StageStarter {
       return;
     }
     holds.started();
+    if (!attempts.opens(node, work, wait -> waits.report(spec, wait))) {
+      return;
+    }
     orders
         .assign(node, work, spec, record.stage(), wait -> waits.report(spec, wait))
         .ifPresent(order -> start(spec, record, order));

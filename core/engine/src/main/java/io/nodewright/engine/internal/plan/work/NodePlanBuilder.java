@@ -130,6 +130,10 @@ public final class NodePlanBuilder {
     disrupts = true;
   }
 
+  public boolean startsStage() {
+    return afterPatch.stream().anyMatch(Action.CreateStageJob.class::isInstance);
+  }
+
   public boolean disrupts() {
     return disrupts;
   }

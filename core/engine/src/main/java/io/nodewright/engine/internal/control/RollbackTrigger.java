@@ -1,15 +1,17 @@
-package io.nodewright.engine.internal.report;
+package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.internal.facts.CurrentRevision;
-import io.nodewright.engine.internal.facts.NodeFailure;
+import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Duration;
 import java.util.List;
@@ -23,12 +25,11 @@ final class RollbackTrigger {
   /// the API server's.
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
-  private final Scope scope;
   private final ReconcileContext context;
   private final CurrentRevision current;
 
   RollbackTrigger(Scope scope) {
-    this.scope = scope;
+
     this.context = scope.context();
     this.current = context.revision();
   }
@@ -53,7 +54,7 @@ final class RollbackTrigger {
       return List.of(
           new Action.RecordRollback(view, rollback),
           context.event(
-              EventType.ROLLED_BACK, RolloutReport.rolledBack(rollback, current.stored(), false)));
+              EventType.ROLLED_BACK, RolloutControl.rolledBack(rollback, current.stored(), false)));
     }
     // The user may have reverted the spec to the rollback's target. Keep that target, so that the
     // remaining nodes still roll back. Clear the failed revision, so that it can be applied again.
@@ -75,15 +76,25 @@ final class RollbackTrigger {
   /// completed, that is true only of a node that fails while it soaks. One broken host that joins
   /// later must not roll back the fleet.
   private boolean causedSince(RevisionView earlier, NodeFailure failure) {
-    NodeRun run =
-        scope.nodes().value(scope.nodes().place(failure.node())).rollout().history().last();
-    if (!run.revisionId().equals(current.id())
-        || failure.since().isBefore(run.started().minus(CLOCK_SKEW))) {
+    if (failure.kind() == NodeFailure.Kind.DELETED) {
+      // Wait until the loss is stored, because a cache can lack a Node that exists.
+      return !current.complete()
+          && current
+              .attempts()
+              .entries()
+              .containsValue(new AttemptLog.Entry(failure.node(), AttemptLog.State.LOST));
+    }
+    NodeView node = Objects.requireNonNull(context.snapshot().nodes().get(failure.node()));
+    NodeRun run = NodeAttempts.run(new NodeContext(context, node));
+    if (!run.startedStage() || failure.since().isBefore(run.started().minus(CLOCK_SKEW))) {
       return false;
     }
     String name = failure.packageName();
     if (name.isEmpty()) {
-      return !current.complete() || !run.started().isAfter(current.state().ended());
+      boolean downBefore =
+          !node.ready() && current.attempts().lists(node.uid(), AttemptLog.State.UNHEALTHY_BEFORE);
+      return !downBefore
+          && (!current.complete() || !run.started().isAfter(current.state().ended()));
     }
     return !current.complete()
         && !Objects.equals(

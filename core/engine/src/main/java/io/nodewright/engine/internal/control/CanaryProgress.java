@@ -1,4 +1,4 @@
-package io.nodewright.engine.internal.admission;
+package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.NodeContext;
@@ -7,35 +7,49 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.RepairRound;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.revision.Approval;
+import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.PackageEdits;
 import io.nodewright.engine.revision.PauseStep;
-import io.nodewright.engine.rollout.RolloutNode;
+import io.nodewright.engine.status.Texts;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// The progress of a rollout or a [RepairRound] towards its next `spec.rollout.pauseAt` step. The
-/// canaries (the nodes that start before the approval) are counted from the Nodes, so the count
-/// survives a lost status.
+/// canaries (the nodes that start before the approval) are counted from the Nodes and the attempt
+/// log, so the count survives a lost status and a deleted Node.
 ///
 /// @param approval the approval that lets the rollout pass the step
 /// @param limit how many nodes may begin before that approval
-/// @param finished whether every canary has completed or failed
+/// @param attempts those of the canaries, except the `passedAndGone` ones
+/// @param finished whether every canary has a result
+/// @param outdated whether the other nodes would run something that no canary has
 /// @param repairRound when the round of repairs began; [Instant#EPOCH] for the rollout of a
 ///   revision
-public record CanaryProgress(
-    Approval approval, int limit, int canaries, boolean finished, Instant repairRound) {
+record CanaryProgress(
+    Approval approval,
+    int limit,
+    List<NodeAttempt> attempts,
+    int passedAndGone,
+    boolean finished,
+    boolean outdated,
+    Instant repairRound) {
 
   /// The progress towards the next `pauseAt` step; empty if no step is left to approve.
-  public static Optional<CanaryProgress> of(Scope scope) {
+  static Optional<CanaryProgress> of(Scope scope) {
     ReconcileContext context = scope.context();
     CurrentRevision revision = context.revision();
     if (context.view().deleting() || context.view().spec().rollout().pauseAt().isEmpty()) {
       return Optional.empty();
     }
     Optional<Instant> round = scope.openRepairRound();
-    if (revision.complete() || revision.restores(context.view().rollback())) {
+    if (revision.complete() || context.restoring()) {
       return round.flatMap(start -> next(scope, start));
     }
     // One failed node can keep a revision incomplete indefinitely. Once no node waits at the
@@ -47,7 +61,7 @@ public record CanaryProgress(
     return repairsOnly ? next(scope, round.orElseThrow()) : rollout;
   }
 
-  private boolean holdsNodes(Scope scope) {
+  boolean holdsNodes(Scope scope) {
     return scope.nodes().values().stream().anyMatch(node -> !node.ignored() && limits(node));
   }
 
@@ -66,14 +80,15 @@ public record CanaryProgress(
 
   /// Whether the node has completed the revision as a canary, and has drifted since.
   static boolean awaitsOnlyRepair(NodeContext node) {
-    String revision = node.context().revision().deliveredId();
+    Set<String> revisions = node.context().revision().equivalents();
     return !node.settled()
         && Rechecks.allInstalled(node)
         && isCanary(node, Instant.EPOCH)
         && node.rollout().history().runs().stream()
             .anyMatch(
                 run ->
-                    run.revisionId().equals(revision) && run.result() == NodeRun.Result.COMPLETE);
+                    revisions.contains(run.revisionId())
+                        && run.result() == NodeRun.Result.COMPLETE);
   }
 
   private static Optional<CanaryProgress> next(Scope scope, Instant round) {
@@ -91,33 +106,77 @@ public record CanaryProgress(
 
   private static CanaryProgress at(PauseStep step, Scope scope, Instant round) {
     CurrentRevision revision = scope.context().revision();
-    List<NodeContext> canaries =
-        scope.nodes().values().stream().filter(node -> isCanary(node, round)).toList();
-    return new CanaryProgress(
-        new Approval(id(revision, round), revision.state().sequence(), step),
-        step.nodes(scope.nodes().size()),
-        canaries.size(),
+    List<NodeAttempt> attempts = new ArrayList<>(new AbsentAttempts(scope).all().toList());
+    SortedSet<String> revisionsRun = new TreeSet<>();
+    boolean finished = attempts.stream().noneMatch(each -> each.state() == NodeAttempt.State.BEGUN);
+    for (NodeContext node : scope.nodes().values()) {
+      if (isCanary(node, round)) {
+        attempts.add(NodeAttempts.of(node));
+        revisionsRun.add(NodeAttempts.run(node).revisionId());
         // Count a canary that only awaits a repair as finished. The repair may be waiting for the
         // revision's approval, which would otherwise never be requested.
-        canaries.stream()
-            .allMatch(
-                node -> finished(node) || (round.equals(Instant.EPOCH) && awaitsOnlyRepair(node))),
+        finished &=
+            finished(node, attempts.getLast())
+                || (round.equals(Instant.EPOCH) && awaitsOnlyRepair(node));
+      }
+    }
+    return new CanaryProgress(
+        new Approval(RepairRound.approvalId(revision, round), revision.state().sequence(), step),
+        step.nodes(scope.nodes().size()),
+        attempts,
+        passedAndGone(scope, round),
+        finished,
+        !revisionsRun.isEmpty()
+            && revisionsRun.stream().allMatch(id -> differs(scope.context(), id)),
         round);
   }
 
+  private static boolean differs(ReconcileContext context, String revision) {
+    return context
+        .revision()
+        .stored()
+        .find(revision)
+        .filter(each -> !PackageEdits.sameEffect(each.packages(), context.view().spec().packages()))
+        .isPresent();
+  }
+
+  /// How many canaries passed, and were then deleted or deselected. They keep their places.
+  static int passedAndGone(Scope scope, Instant round) {
+    AttemptLog log = scope.context().revision().attempts();
+    return log.canaries().round().equals(round)
+        ? Math.max(0, log.canaries().passed() - passed(scope, round, log.entries().keySet()))
+        : 0;
+  }
+
+  /// How many selected canaries have completed, apart from the Nodes with a `listed` UID.
+  static int passed(Scope scope, Instant round, Set<String> listed) {
+    return (int)
+        scope.nodes().values().stream()
+            .filter(
+                node ->
+                    (round.equals(Instant.EPOCH) || NodeAttempts.ran(node, round))
+                        && NodeAttempts.equivalentRun(node).result() == NodeRun.Result.COMPLETE
+                        && !listed.contains(node.node().uid()))
+            .count();
+  }
+
+  int canaries() {
+    return attempts.size() + passedAndGone;
+  }
+
   /// The last step that was approved for the current rollout.
-  public static Optional<PauseStep> approved(ReconcileContext context) {
+  static Optional<PauseStep> approved(ReconcileContext context) {
     return approved(context, Instant.EPOCH);
   }
 
   /// The last step that was approved for a round of repairs.
-  public static Optional<PauseStep> approved(ReconcileContext context, Instant round) {
+  static Optional<PauseStep> approved(ReconcileContext context, Instant round) {
     CurrentRevision revision = context.revision();
     return Approval.parse(context.view().annotations().approved())
         .filter(
             each ->
                 revision.delivered()
-                    && each.revisionId().equals(id(revision, round))
+                    && each.revisionId().equals(RepairRound.approvalId(revision, round))
                     && each.sequence() == revision.state().sequence())
         .map(Approval::step);
   }
@@ -133,11 +192,6 @@ public record CanaryProgress(
         .isPresent();
   }
 
-  private static String id(CurrentRevision revision, Instant round) {
-    return revision.id()
-        + (round.equals(Instant.EPOCH) ? "" : Long.toHexString(round.getEpochSecond()));
-  }
-
   boolean ofRepairs() {
     return !repairRound.equals(Instant.EPOCH);
   }
@@ -146,6 +200,8 @@ public record CanaryProgress(
   boolean limits(NodeContext node) {
     return !node.stagesEnded()
         && !isCanary(node, repairRound)
+        && !(node.context().revision().state().selector().widened()
+            && NodeAttempts.joinsProvenRevision(node))
         && (!ofRepairs()
             || node.packages().values().stream().anyMatch(spec -> spec.inspection().repairDue()));
   }
@@ -154,21 +210,55 @@ public record CanaryProgress(
   /// before it completed does not count, so that another can replace it.
   private static boolean isCanary(NodeContext node, Instant round) {
     if (!round.equals(Instant.EPOCH)) {
-      return RepairRound.joined(node).anyMatch(round::equals)
-          && (node.settled() || !node.ignored());
+      return NodeAttempts.ran(node, round) && (node.settled() || !node.ignored());
     }
     NodeRun last = node.rollout().history().last();
-    return last.revisionId().equals(node.context().revision().deliveredId())
-        && (last.result() == NodeRun.Result.COMPLETE || (last.running() && !node.ignored()));
+    NodeRun run = NodeAttempts.run(node);
+    boolean draining =
+        last.running() && last.revisionId().equals(node.context().revision().deliveredId());
+    return run.result() == NodeRun.Result.COMPLETE
+        || (!node.ignored() && (run.startedStage() || draining));
   }
 
-  private static boolean finished(NodeContext node) {
-    return node.ignored() || RolloutNodes.of(node).outcome() != RolloutNode.Outcome.NONE;
+  /// A canary that becomes unhealthy after it has completed stays finished, so that the request for
+  /// approval stays too, and reports it.
+  private static boolean finished(NodeContext node, NodeAttempt attempt) {
+    return node.ignored()
+        || switch (attempt.state()) {
+          case NOT_BEGUN -> false;
+          case BEGUN -> !attempt.problem().isEmpty() && !NodeAttempts.run(node).running();
+          case PASSED -> node.stagesEnded();
+          case FAILED, LOST, REMOVED -> true;
+        };
+  }
+
+  /// Why the canaries do not show that the change works; empty if they do.
+  String doubt() {
+    List<NodeAttempt> unhealthy =
+        attempts.stream().filter(each -> !each.problem().isEmpty()).toList();
+    if (unhealthy.isEmpty() && outdated) {
+      return "no canary has run the packages as they are now (`kubectl nodewright package rerun` does that)";
+    }
+    if (unhealthy.isEmpty()) {
+      return passedAndGone == 0 && healthy().isEmpty()
+          ? "every canary was removed before it had proved healthy"
+          : "";
+    }
+    List<String> others = unhealthy.stream().skip(1).map(NodeAttempt::node).toList();
+    return unhealthy.getFirst().problem()
+        + (others.isEmpty() ? "" : " (also unhealthy: " + Texts.some(others) + ")");
+  }
+
+  List<String> healthy() {
+    return attempts.stream()
+        .filter(each -> each.problem().isEmpty() && each.state() != NodeAttempt.State.REMOVED)
+        .map(NodeAttempt::node)
+        .toList();
   }
 
   /// Whether the step's number of canaries has been reached and all have finished, so that the
   /// rollout waits for approval.
-  public boolean reached() {
-    return canaries >= limit && finished;
+  boolean reached() {
+    return canaries() >= limit && finished;
   }
 }

@@ -1,14 +1,11 @@
-package io.nodewright.engine.internal.report;
+package io.nodewright.engine.internal.control;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.internal.admission.CanaryProgress;
 import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.internal.facts.IntermediateRevisions;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
-import io.nodewright.engine.internal.plan.NodePlan;
-import io.nodewright.engine.internal.plan.NodePlans;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.AutomaticRollback;
@@ -16,10 +13,11 @@ import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionState.Result;
+import io.nodewright.engine.revision.RevisionStateBuilder;
 import io.nodewright.engine.revision.RevisionView;
+import io.nodewright.engine.revision.RolloutSelector;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.Refusal;
-import io.nodewright.engine.status.Status;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -30,7 +28,7 @@ import java.util.TreeSet;
 
 /// Stores the current revision as a ControllerRevision, records how each rollout ended, and prunes
 /// old revisions.
-public final class RevisionActions {
+final class RevisionActions {
   private final Scope scope;
   private final ReconcileContext context;
   private final CurrentRevision current;
@@ -44,7 +42,9 @@ public final class RevisionActions {
 
   /// The writes and their events. They must precede the status write, so that a revision is known
   /// to have completed before `Ready` lets a pipeline apply the next one.
-  public static List<Action> of(Scope scope, NodePlans plans) {
+  ///
+  /// @param complete on how many nodes the rollout has completed; 0 if it has not
+  static List<Action> of(Scope scope, AttemptLogUpdate attempts, int complete) {
     ReconcileContext context = scope.context();
     Refusal refusal = context.snapshot().refusals().get(RevisionView.refusalKey(context.name()));
     if (context.view().deleting()
@@ -54,7 +54,7 @@ public final class RevisionActions {
     }
     RevisionActions revisions = new RevisionActions(scope);
     revisions.updateOthers();
-    revisions.updateCurrent(plans);
+    revisions.updateCurrent(attempts, complete);
     revisions.prune();
     return revisions.actions;
   }
@@ -93,24 +93,19 @@ public final class RevisionActions {
         .build();
   }
 
-  private void updateCurrent(NodePlans plans) {
-    RevisionState state = current.state();
-    int complete = current.complete() ? 0 : completedOn(plans);
-    if (complete > 0) {
-      state =
-          state.toBuilder()
-              .result(Result.COMPLETE)
-              .ended(now())
-              .nodes(complete)
-              .completed(state.sequence())
-              .build();
-    }
+  private void updateCurrent(AttemptLogUpdate attempts, int complete) {
+    RevisionState state =
+        complete > 0 && !current.complete() ? completed(complete) : current.state();
     String approved =
         CanaryProgress.approved(context)
             .map(PauseStep::text)
             .or(this::approvedRepairs)
             .orElse(state.approved());
-    RevisionState next = state.toBuilder().approved(approved).build();
+    RevisionState next =
+        withSelector(state.toBuilder().approved(approved).attempts(attempts.next()).build());
+    if (!attempts.unconfirmed().isEmpty() && !next.equals(current.state())) {
+      actions.add(new Action.ConfirmGone(attempts.unconfirmed()));
+    }
     Optional<RevisionView> stored = current.stored().find(current.id());
     stored.ifPresentOrElse(each -> update(each, next), () -> create(next));
     if (!approved.equals(state.approved())) {
@@ -120,7 +115,9 @@ public final class RevisionActions {
               "Revision %d was approved at the pauseAt step %s"
                   .formatted(current.number(), approved)));
     }
-    if (context.view().rollback().active() && !current.rolloutStored()) {
+    if (context.view().rollback().active()
+        && !current.rolloutStored()
+        && !state.selector().widened()) {
       announceRollback();
     }
   }
@@ -142,22 +139,37 @@ public final class RevisionActions {
     }
   }
 
-  /// The number of complete nodes if the rollout has completed, otherwise 0. A minority of ignored
-  /// or tainted nodes does not prevent that: one dead node would otherwise make every later
-  /// rollback skip this revision.
-  private int completedOn(NodePlans plans) {
-    int complete = 0;
-    int blocked = 0;
-    for (NodePlan plan : plans.all().values()) {
-      if (plan.complete()) {
-        complete++;
-      } else if (plan.status() == Status.BLOCKED) {
-        blocked++;
-      } else {
-        return 0;
-      }
-    }
-    return current.delivered() && complete > blocked ? complete : 0;
+  private RevisionState completed(int nodes) {
+    RevisionStateBuilder state = current.state().toBuilder().result(Result.COMPLETE).ended(now());
+    return (untested() ? state : state.nodes(nodes).completed(current.state().sequence())).build();
+  }
+
+  /// Whether no node ran the revision, so that the hosts still have the one that completed before
+  /// it. That one stays the target of a rollback.
+  private boolean untested() {
+    return context.guarded()
+        && current.state().completed() == 0
+        && current
+            .stored()
+            .lastCompleted()
+            .filter(
+                last ->
+                    current.equivalents().contains(last.id())
+                        && last.packages().size() == context.view().spec().packages().size())
+            .isPresent()
+        && scope.nodes().values().stream()
+            .noneMatch(node -> NodeAttempts.run(node).revisionId().equals(current.id()));
+  }
+
+  /// Without a safeguard that reads it, the selector is not worth a write of its own.
+  private RevisionState withSelector(RevisionState state) {
+    return !context.guarded() && current.rolloutStored() && state.equals(current.state())
+        ? state
+        : state.toBuilder()
+            .selector(
+                new RolloutSelector(
+                    context.view().spec().nodeSelector(), state.selector().widened()))
+            .build();
   }
 
   private void announceRollback() {

@@ -1,14 +1,20 @@
-package io.nodewright.engine.internal.admission;
+package io.nodewright.engine.internal.control;
 
+import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.Admission.HoldOption;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +45,7 @@ public final class ApprovalCheck implements AdmissionCheck {
     }
     // Only one approval can be pending at a time. So if canaries drift, their repairs beyond the
     // first step wait for the revision's approval and report the same hold.
-    Held hold = hold(scope.context(), progress);
+    Held hold = hold(scope, progress);
     List<AdmissionCheck> checks = new ArrayList<>();
     checks.add(new ApprovalCheck(scope, progress, progress::limits, hold, earlier));
     progress
@@ -78,7 +84,8 @@ public final class ApprovalCheck implements AdmissionCheck {
     this.hold = hold.with(HoldOption.QUEUE).with(HoldOption.RELEASE_CORDON);
   }
 
-  private static Held hold(ReconcileContext context, CanaryProgress progress) {
+  private static Held hold(Scope scope, CanaryProgress progress) {
+    ReconcileContext context = scope.context();
     if (!progress.reached() || !context.revision().delivered()) {
       return new Held(
           Effect.SKIP,
@@ -89,12 +96,30 @@ public final class ApprovalCheck implements AdmissionCheck {
     return new Held(
         Effect.SKIP,
         Reason.APPROVAL,
-        "%srevision %d has reached %d node(s) and waits for approval"
+        "%srevision %d has reached %d node(s) and waits for approval%s%s"
             .formatted(
                 progress.ofRepairs() ? "the repair of drift from " : "",
                 context.revision().number(),
-                progress.canaries()),
-        "run `kubectl nodewright rollout approve %s`".formatted(context.name()));
+                progress.canaries(),
+                progress.healthy().isEmpty()
+                    ? ""
+                    : " (healthy: " + Texts.some(progress.healthy()) + ")",
+                progress.doubt().isEmpty() ? "" : ", but " + progress.doubt()),
+        remedy(scope, progress));
+  }
+
+  private static String remedy(Scope scope, CanaryProgress progress) {
+    String name = scope.context().name();
+    if (progress.doubt().isEmpty()) {
+      return "run `kubectl nodewright rollout approve %s`".formatted(name);
+    }
+    return "%s, or continue regardless with `kubectl nodewright rollout approve %s --force`"
+        .formatted(
+            new AbsentAttempts(scope).deleted().isEmpty()
+                ? "fix the node or the spec"
+                : "fix the spec, try another canary with `kubectl nodewright rollout dismiss %s`"
+                    .formatted(name),
+            name);
   }
 
   private static boolean mayStart(NodeContext node, List<AdmissionCheck> earlier) {

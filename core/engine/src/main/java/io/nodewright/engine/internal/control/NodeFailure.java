@@ -1,5 +1,8 @@
-package io.nodewright.engine.internal.facts;
+package io.nodewright.engine.internal.control;
 
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
@@ -8,15 +11,19 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.PullFailure;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.status.Texts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A failed stage or health check on one node, which `spec.rollout.onFailure` reacts to.
+/// A failed stage or health check on one node, or its loss, which `spec.rollout.onFailure` reacts
+/// to.
 ///
-/// @param packageName empty for a health check
+/// @param packageName empty unless a stage failed
 /// @param since when the failed stage or check began
 /// @param due when it starts to count as a failure
 public record NodeFailure(
@@ -29,26 +36,85 @@ public record NodeFailure(
     FINAL,
     /// An image pull or a health check keeps failing, and no retry limit or timeout will end it
     /// soon.
-    PERSISTENT
+    PERSISTENT,
+    /// The node has stayed down since its host changed.
+    UNREACHABLE,
+    /// The Node was deleted after its host changed, and before it passed.
+    DELETED
   }
 
   /// The node's failures, including those that are not due yet. An ignored node has none.
   public static List<NodeFailure> of(NodeContext node) {
-    if ((node.ownJobs().isEmpty() && node.node().verifications().isEmpty())
+    if ((node.ownJobs().isEmpty() && node.node().verifications().isEmpty() && !node.logged())
         || node.ignored()
         || node.reboot().due()) {
       return List.of();
     }
     List<NodeFailure> failures = new ArrayList<>();
+    boolean leaving = NodeAttempts.leftHealthy(node);
+    boolean policyDecides = node.stagesEnded() && node.health().pending();
+    if (node.logged() && !leaving && !policyDecides && NodeAttempts.down(node)) {
+      failures.add(unreachable(node));
+    }
     for (JobFacts job : node.ownJobs()) {
       job.packages().forEach(ref -> ofJob(node, job, ref).ifPresent(failures::add));
     }
-    if (node.stagesEnded()) {
-      node.health()
-          .awaited()
-          .forEach((policy, each) -> ofCheck(node, policy, each).ifPresent(failures::add));
-    }
+    node.health()
+        .awaited()
+        .forEach(
+            (policy, each) -> {
+              if (!leaving
+                  && (node.stagesEnded()
+                      || (each.terms().live()
+                          && node.logged()
+                          && NodeAttempts.run(node).startedStage()))) {
+                ofCheck(node, policy, each).ifPresent(failures::add);
+              }
+            });
     return failures;
+  }
+
+  static NodeFailure deleted(String node) {
+    return new NodeFailure(
+        node,
+        Kind.DELETED,
+        "",
+        "node %s was deleted after its host changed, before it had proved healthy".formatted(node),
+        Instant.EPOCH,
+        Instant.EPOCH);
+  }
+
+  /// Only a kubelet enforces a stage's timeout, so the operator has to time a node that is down.
+  private static NodeFailure unreachable(NodeContext node) {
+    Instant since =
+        Collections.max(
+            List.of(
+                node.node().times().notReadySince(), node.rollout().history().last().started()));
+    Optional<JobFacts> job = node.ownJobs().stream().filter(JobFacts::unfinished).findFirst();
+    Duration timeout = job.map(each -> timeout(node, each)).orElse(NodeHealth.FAILING_GRACE);
+    return new NodeFailure(
+        node.name(),
+        Kind.UNREACHABLE,
+        "",
+        "node %s went down %s, and has not come back"
+            .formatted(
+                node.name(),
+                job.map(
+                        each ->
+                            "in stage %s of %s"
+                                .formatted(each.key().stage().word(), each.key().ref().shown()))
+                    .orElse("after its host changed")),
+        since,
+        timeout.isPositive() ? since.plus(timeout) : Instant.MAX);
+  }
+
+  private static Duration timeout(NodeContext node, JobFacts job) {
+    Duration standard = node.context().settings().stageTimeout();
+    return job.packages().stream()
+        .flatMap(ref -> Stream.ofNullable(node.packages().get(ref.name())))
+        .map(spec -> spec.stageTimeout().or(standard))
+        .max(Comparator.naturalOrder())
+        .orElse(standard);
   }
 
   /// The node's failures that count now.
@@ -95,9 +161,7 @@ public record NodeFailure(
     if (!check.failing() || awaitsTimeout) {
       return Optional.empty();
     }
-    String cause =
-        "node %s fails a health check of MaintenancePolicy %s%s"
-            .formatted(node.name(), policy, quoted(check.failure()));
+    String cause = failedCheck(node, policy, check);
     return Optional.of(
         new NodeFailure(
             node.name(),
@@ -106,6 +170,11 @@ public record NodeFailure(
             cause,
             check.since(),
             timedOut ? Instant.EPOCH : check.since().plus(NodeHealth.FAILING_GRACE)));
+  }
+
+  static String failedCheck(NodeContext node, String policy, HealthVerification check) {
+    return "node %s fails a health check of MaintenancePolicy %s%s"
+        .formatted(node.name(), policy, quoted(check.failure()));
   }
 
   private static String quoted(String error) {

@@ -1,17 +1,20 @@
-package io.nodewright.engine.internal.admission;
+package io.nodewright.engine.internal.control;
 
+import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.Admission.HoldOption;
+import io.nodewright.engine.internal.admission.AdmissionCheck;
+import io.nodewright.engine.internal.admission.Batches;
+import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeFailure;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.revision.NodeRun;
-import io.nodewright.engine.revision.RolloutSettings.OnFailure;
 import io.nodewright.engine.rollout.Compartments;
+import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.Strategy;
 import io.nodewright.engine.status.PublishedStatus.CompartmentStatus;
 import io.nodewright.engine.status.Since;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Keeps further nodes from starting once one has failed, if `spec.rollout.onFailure` is `Stop` or
 /// `Rollback`. Nodes that have begun continue.
@@ -36,7 +40,7 @@ public final class OnFailureCheck implements AdmissionCheck {
   /// @param compartments the latest known state of the compartments
   public OnFailureCheck(Scope scope, SortedMap<String, CompartmentStatus> compartments) {
     this.scope = scope;
-    if (applies(scope.context())) {
+    if (scope.context().stopsOnFailure()) {
       collect(compartments.values().stream().anyMatch(each -> each.batch().shouldStop()));
     }
     this.result =
@@ -52,11 +56,6 @@ public final class OnFailureCheck implements AdmissionCheck {
                 EnumSet.of(HoldOption.QUEUE, HoldOption.RELEASE_CORDON));
   }
 
-  public static boolean applies(ReconcileContext context) {
-    return context.view().spec().rollout().onFailure() != OnFailure.CONTINUE
-        && !context.view().deleting();
-  }
-
   private void collect(boolean thresholdReached) {
     ReconcileContext context = scope.context();
     Predicate<String> tolerated =
@@ -64,11 +63,13 @@ public final class OnFailureCheck implements AdmissionCheck {
             ? _ -> false
             : underThreshold();
     List<NodeFailure> retried = new ArrayList<>();
-    for (NodeContext node : scope.nodes().values()) {
+    AbsentAttempts absent = new AbsentAttempts(scope);
+    for (NodeContext node :
+        Stream.concat(scope.nodes().values().stream(), absent.deselected().stream()).toList()) {
       for (NodeFailure failure : NodeFailure.of(node)) {
         if (failure.due().isAfter(context.now())) {
           nextDue = failure.due().isBefore(nextDue) ? failure.due() : nextDue;
-        } else if (failure.kind() == NodeFailure.Kind.PERSISTENT || !tolerated.test(node.name())) {
+        } else if (!countedByBatches(node, failure) || !tolerated.test(node.name())) {
           failures.add(failure);
         } else {
           belowThreshold.add(failure);
@@ -85,16 +86,40 @@ public final class OnFailureCheck implements AdmissionCheck {
                 Instant.EPOCH));
       }
     }
+    List<NodeFailure> lost =
+        absent.deleted().values().stream()
+            .filter(NodeAttempt::failed)
+            .map(each -> NodeFailure.deleted(each.node()))
+            .toList();
+    (thresholdReached || lost.size() >= lowestThreshold() ? failures : belowThreshold).addAll(lost);
     failures.addAll(retried);
+  }
+
+  /// A node that does not return from an interrupt fails that Job, which its batch then counts.
+  private static boolean countedByBatches(NodeContext node, NodeFailure failure) {
+    return failure.kind() == NodeFailure.Kind.FINAL
+        || (failure.kind() == NodeFailure.Kind.UNREACHABLE
+            && (RolloutNodes.of(node).outcome() == RolloutNode.Outcome.ERRORING
+                || node.ownJobs().stream()
+                    .anyMatch(job -> job.unfinished() && job.key().stage().isInterrupt())));
+  }
+
+  /// No batch counts a deleted Node, and its compartment is unknown, so the strictest one decides.
+  private int lowestThreshold() {
+    return scope.context().policy().isEmpty()
+        ? 0
+        : Batches.compartments(scope.context(), scope.nodes().size()).byName().values().stream()
+            .mapToInt(spec -> Strategy.Thresholds.of(spec.strategy()).failureThreshold())
+            .min()
+            .orElse(0);
   }
 
   /// Whether the node has failed this revision and not completed it since. Without this, the
   /// rollout would resume whenever a failed Job expires.
   private static boolean retrying(NodeContext node) {
-    NodeRun last = node.rollout().history().last();
-    return last.running()
-        && last.failed()
-        && last.revisionId().equals(node.context().revision().deliveredId())
+    NodeRun last = NodeAttempts.run(node);
+    return (last.running() || node.logged())
+        && last.failing()
         && !node.ignored()
         && !node.complete();
   }
@@ -108,7 +133,8 @@ public final class OnFailureCheck implements AdmissionCheck {
     Compartments compartments = Batches.compartments(scope.context(), scope.nodes().size());
     ByName<String> compartmentOf = Batches.compartmentOfEachNode(scope);
     return node ->
-        Optional.ofNullable(compartments.byName().get(compartmentOf.get(node)))
+        Optional.ofNullable(compartmentOf.get(node))
+            .map(compartments.byName()::get)
             .filter(spec -> Strategy.Thresholds.of(spec.strategy()).failureThreshold() > 0)
             .isPresent();
   }
@@ -141,15 +167,18 @@ public final class OnFailureCheck implements AdmissionCheck {
     boolean undoable =
         !context.view().rollback().active()
             && context.revision().stored().rollbackTarget(context.revision().id()).isPresent();
-    return "%sfix the node or the spec, or continue without it with `kubectl nodewright node ignore %s`"
+    NodeFailure first = failures.getFirst();
+    boolean deleted = first.kind() == NodeFailure.Kind.DELETED;
+    return "%sfix %s, or send the change to further nodes with `kubectl nodewright %s`"
         .formatted(
             undoable ? "run `kubectl nodewright rollout undo " + context.name() + "`, " : "",
-            failures.getFirst().node());
+            deleted ? "the spec" : "the node or the spec",
+            deleted ? "rollout dismiss " + context.name() : "node ignore " + first.node());
   }
 
   @Override
   public Admission check(NodeContext node) {
-    return result instanceof Held && (begun(node) || exempt(node))
+    return result instanceof Held && (begun(node) || NodeAttempts.joinsProvenRevision(node))
         ? new Admission.Open(nextDue)
         : result;
   }
@@ -159,17 +188,6 @@ public final class OnFailureCheck implements AdmissionCheck {
     return node.stagesEnded()
         || node.unfinishedJob()
         || DisruptiveWork.begun(node)
-        || (last.running()
-            && (last.failed()
-                || (!last.packages().isEmpty()
-                    && last.revisionId().equals(node.context().revision().deliveredId()))));
-  }
-
-  /// Whether the node is new and the revision has completed before. Such a revision is known to
-  /// work, so a failure on another host must not keep new nodes out of service.
-  private static boolean exempt(NodeContext node) {
-    return node.context().revision().state().completed() > 0
-        && node.entries().isEmpty()
-        && node.cleared().isEmpty();
+        || (last.running() && (last.failed() || last.equals(NodeAttempts.run(node))));
   }
 }

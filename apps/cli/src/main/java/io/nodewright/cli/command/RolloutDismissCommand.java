@@ -1,0 +1,70 @@
+package io.nodewright.cli.command;
+
+import io.nodewright.api.Keys;
+import io.nodewright.cli.console.Failure;
+import io.nodewright.cli.edit.ChangeReport;
+import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.engine.revision.AttemptLog;
+import io.nodewright.engine.snapshot.NodeWrightView;
+import io.nodewright.engine.status.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "dismiss",
+    description = {
+      "Let a rollout continue without the nodes that were deleted before they proved healthy.",
+      "Further nodes then get the change, so first make sure that it did not break those."
+    },
+    customSynopsis = "${ROOT-COMMAND-NAME} rollout dismiss <nodewright> [flags]",
+    footer = {"", "Examples:", "  kubectl nodewright rollout dismiss kernel-tune"})
+final class RolloutDismissCommand implements Callable<Integer> {
+
+  private final Session session;
+
+  @Mixin private ConfirmFlag confirm = new ConfirmFlag();
+
+  @Parameters(arity = "0..*", hidden = true)
+  private List<String> arguments = new ArrayList<>();
+
+  RolloutDismissCommand(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public Integer call() {
+    String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
+    NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
+    SortedMap<String, AttemptLog.Entry> gone =
+        new TreeMap<>(session.revisions().of(nodeWright).revisions().attempts().entries());
+    gone.values()
+        .removeIf(
+            each ->
+                each.state() != AttemptLog.State.LOST && each.state() != AttemptLog.State.REMOVED);
+    if (gone.isEmpty()) {
+      throw new Failure(
+          "no deleted node holds nodewright \"%s\"; to continue without a node that still exists, run kubectl nodewright node ignore"
+              .formatted(name));
+    }
+    String nodes = Texts.some(gone.values().stream().map(AttemptLog.Entry::node).sorted().toList());
+    if (!session.dryRun()) {
+      session.preview(
+          List.of(
+              "NodeWright \"%s\" will change further nodes, although it may have broken %s."
+                  .formatted(name, nodes)));
+      session.confirm(confirm.given());
+      session.nodeWrights().annotate(name, Keys.DISMISSED, String.join(",", gone.keySet()));
+    }
+    session.resultPrinter().result("NodeWright \"%s\": dismissed %s".formatted(name, nodes));
+    ChangeReport report = new ChangeReport();
+    report.changed(name);
+    session.finish(report, "rollout dismiss", name);
+    return 0;
+  }
+}

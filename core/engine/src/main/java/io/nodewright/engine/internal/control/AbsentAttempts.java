@@ -1,0 +1,88 @@
+package io.nodewright.engine.internal.control;
+
+import io.nodewright.engine.internal.control.NodeAttempt.State;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.revision.AttemptLog;
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The logged attempts of nodes that have been deleted or deselected, and not dismissed or ignored.
+final class AbsentAttempts {
+
+  private final SortedMap<String, NodeAttempt> deleted = new TreeMap<>();
+  private final List<NodeContext> deselected = new ArrayList<>();
+
+  AbsentAttempts(Scope scope) {
+    ReconcileContext context = scope.context();
+    context
+        .revision()
+        .attempts()
+        .entries()
+        .forEach(
+            (uid, entry) -> {
+              NodeView node = context.snapshot().nodes().get(entry.node());
+              boolean selected = scope.nodes().containsKey(entry.node());
+              if (node == null
+                  || !node.uid().equals(uid)
+                  || (!selected && entry.state() == AttemptLog.State.REMOVED)) {
+                deleted.put(uid, ofDeleted(context, uid, entry));
+              } else if (!selected && !node.ignored()) {
+                deselected.add(new NodeContext(context, node));
+              }
+            });
+    context.view().annotations().dismissed().forEach(deleted::remove);
+  }
+
+  private static NodeAttempt ofDeleted(
+      ReconcileContext context, String uid, AttemptLog.Entry entry) {
+    boolean unrelated =
+        entry.state() == AttemptLog.State.REMOVED
+            || entry.state() == AttemptLog.State.UNHEALTHY_BEFORE
+            || (entry.state() != AttemptLog.State.LOST
+                && context.emittedBefore().containsKey(healthyKey(uid)));
+    return unrelated
+        ? new NodeAttempt(entry.node(), State.REMOVED, "")
+        : new NodeAttempt(entry.node(), State.LOST, NodeFailure.deleted(entry.node()).cause());
+  }
+
+  /// The key under which one reconcile tells the next that a node was idle and healthy. It is kept
+  /// only in memory, because it says nothing about a Node that is deleted while the operator is
+  /// down.
+  static String healthyKey(String uid) {
+    return " healthy " + uid;
+  }
+
+  /// By Node UID. Includes the nodes that were healthy when they were deselected.
+  SortedMap<String, NodeAttempt> deleted() {
+    return deleted;
+  }
+
+  /// These are still judged, because a change can break the hardware whose label selected the node.
+  List<NodeContext> deselected() {
+    return deselected;
+  }
+
+  static NodeAttempt ofDeselected(NodeContext node) {
+    NodeAttempt attempt = NodeAttempts.of(node);
+    if (!attempt.failed() && NodeAttempts.run(node).failing()) {
+      return new NodeAttempt(
+          node.name(),
+          State.FAILED,
+          "node %s failed, and is no longer selected".formatted(node.name()));
+    }
+    return attempt.failed() || attempt.state() == State.BEGUN
+        ? attempt
+        : new NodeAttempt(node.name(), State.REMOVED, "");
+  }
+
+  Stream<NodeAttempt> all() {
+    return Stream.concat(
+        deleted.values().stream(), deselected.stream().map(AbsentAttempts::ofDeselected));
+  }
+}

@@ -1,0 +1,251 @@
+package io.nodewright.engine.internal.control;
+
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
+import io.nodewright.engine.internal.facts.NodeSignals;
+import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.Scope;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.revision.AttemptLog;
+import io.nodewright.engine.revision.AttemptLog.Canaries;
+import io.nodewright.engine.revision.AttemptLog.Entry;
+import io.nodewright.engine.revision.AttemptLog.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Computes the [AttemptLog] to store, from the stored one and the nodes as they are now.
+public final class AttemptLogUpdate {
+
+  /// Half of what the annotations of an object may take.
+  private static final int MAX_CHARS = 128 * 1024;
+
+  private static final int QUOTES_PER_ENTRY = 6;
+
+  /// How long nodes that have passed may stay listed, so that a batch leaves the log together.
+  private static final Duration FLUSH_AFTER = Duration.ofSeconds(30);
+
+  private final Scope scope;
+  private final ReconcileContext context;
+  private final AttemptLog stored;
+  private final Set<String> mayStart;
+  private final SortedMap<String, Entry> entries = new TreeMap<>();
+  private final SortedMap<String, String> healthy = new TreeMap<>();
+  private final SortedSet<String> unconfirmed = new TreeSet<>();
+  private AttemptLog next = AttemptLog.NONE;
+  private Instant changesAt = Instant.MAX;
+  private boolean anyOpen;
+
+  /// @param mayStart the nodes that have work left and no hold
+  /// @param waiting those whose next Job waits only for its entry
+  public AttemptLogUpdate(Scope scope, Set<String> mayStart, Set<String> waiting) {
+    this.scope = scope;
+    this.context = scope.context();
+    this.stored = context.revision().attempts();
+    this.mayStart = mayStart;
+    if (context.guarded()) {
+      Optional<CanaryProgress> step = CanaryProgress.of(scope);
+      boolean betweenRepairs =
+          scope.openRepairRound().isEmpty() && stored.canaries().round().isAfter(Instant.EPOCH);
+      keepAbsent(step.isPresent() || betweenRepairs);
+      scope.nodes().values().stream().filter(NodeContext::logged).forEach(this::keepIfOpen);
+      add(waiting);
+      next =
+          paced(
+              step.map(this::canaries)
+                  .orElse(
+                      betweenRepairs
+                          ? new Canaries(
+                              stored.canaries().round(), stored.canaries().passed(), false)
+                          : Canaries.NONE));
+    }
+  }
+
+  /// @param counted whether a `pauseAt` step counts the nodes
+  private void keepAbsent(boolean counted) {
+    AbsentAttempts absent = new AbsentAttempts(scope);
+    absent
+        .deleted()
+        .forEach(
+            (uid, attempt) -> {
+              State state = attempt.failed() ? State.LOST : State.REMOVED;
+              if (counted || (attempt.failed() && context.stopsOnFailure())) {
+                entries.put(uid, new Entry(attempt.node(), state));
+              }
+              if (!attempt.failed()) {
+                healthy.put(AbsentAttempts.healthyKey(uid), "");
+              }
+              if (!stored.lists(uid, state)
+                  && !context.snapshot().nodes().containsKey(attempt.node())) {
+                unconfirmed.add(attempt.node());
+              }
+            });
+    for (NodeContext node : absent.deselected()) {
+      if (AbsentAttempts.ofDeselected(node).state() != NodeAttempt.State.REMOVED) {
+        put(node);
+      } else if (counted) {
+        entries.put(node.node().uid(), new Entry(node.name(), State.REMOVED));
+      }
+    }
+  }
+
+  private void keepIfOpen(NodeContext node) {
+    boolean working =
+        working(node) || mayStart.contains(node.name()) || (node.busy() && !node.settled());
+    if (node.ignored() || (!working && !node.health().pending() && looksHealthy(node))) {
+      healthy.put(AbsentAttempts.healthyKey(node.node().uid()), "");
+    }
+    if (!node.ignored() && (working || node.health().holdsBatch() || failing(node))) {
+      put(node);
+    }
+  }
+
+  private void add(Set<String> waiting) {
+    int chars = chars(entries);
+    for (NodeContext node : scope.nodes().values()) {
+      if (chars < MAX_CHARS
+          && !node.logged()
+          && (waiting.contains(node.name()) || openButUnlisted(node))) {
+        put(node);
+        chars += chars(node.node().uid(), node.name());
+      }
+    }
+  }
+
+  /// Finds a canary that has become unhealthy, and work that began before there was a log.
+  private boolean openButUnlisted(NodeContext node) {
+    if (node.ignored()
+        || !NodeAttempts.run(node).startedStage()
+        || NodeAttempts.joinsProvenRevision(node)) {
+      return false;
+    }
+    return (NodeAttempts.run(node).running() && (working(node) || failing(node)))
+        || node.health().pending()
+        || (NodeAttempts.down(node) && NodeAttempts.watched(node));
+  }
+
+  private static boolean working(NodeContext node) {
+    return !node.settled()
+        && (node.unfinishedJob() || node.anyOpenJob() || DisruptiveWork.begun(node));
+  }
+
+  private static boolean failing(NodeContext node) {
+    return !NodeFailure.of(node).isEmpty() || (!node.settled() && NodeAttempts.run(node).failing());
+  }
+
+  private static boolean looksHealthy(NodeContext node) {
+    return !unhealthy(node)
+        && !failing(node)
+        && node.entries().values().stream().noneMatch(each -> each.state() == StageState.ERRORING);
+  }
+
+  private static boolean unhealthy(NodeContext node) {
+    return NodeHealth.awaitsReady(node.context(), node.node())
+        || node.node().verifications().values().stream()
+            .anyMatch(each -> !each.failure().isEmpty());
+  }
+
+  private void put(NodeContext node) {
+    boolean sinceBefore =
+        node.logged()
+            ? stored.lists(node.node().uid(), State.UNHEALTHY_BEFORE)
+            : context.restoring() || !NodeAttempts.run(node).startedStage();
+    State state = State.BEGUN;
+    if (sinceBefore && unhealthy(node)) {
+      state = State.UNHEALTHY_BEFORE;
+    } else if (NodeAttempts.of(node).failed()) {
+      state = State.FAILED;
+    } else if (NodeAttempts.leftHealthy(node)
+        || (NodeSignals.beingRemoved(node.node()) && looksHealthy(node))) {
+      state = State.REMOVED;
+    }
+    entries.put(node.node().uid(), new Entry(node.name(), state));
+    anyOpen |= node.health().holdsBatch();
+    NodeFailure.of(node).forEach(failure -> wakeAt(failure.due()));
+  }
+
+  private Canaries canaries(CanaryProgress step) {
+    Instant round = step.repairRound();
+    return new Canaries(
+        round,
+        CanaryProgress.passedAndGone(scope, round)
+            + CanaryProgress.passed(scope, round, entries.keySet()),
+        step.holdsNodes(scope));
+  }
+
+  private AttemptLog paced(Canaries canaries) {
+    String revision = context.revision().deliveredId();
+    if (entries.isEmpty() && canaries.equals(Canaries.NONE)) {
+      return AttemptLog.NONE;
+    }
+    boolean onlyPasses =
+        revision.equals(stored.revisionId())
+            && stored.entries().entrySet().containsAll(entries.entrySet())
+            && canaries.watched() == stored.canaries().watched()
+            && canaries.round().equals(stored.canaries().round());
+    if (onlyPasses
+        && entries.size() == stored.entries().size()
+        && canaries.equals(stored.canaries())) {
+      return stored;
+    }
+    Instant flush = stored.updated().plus(FLUSH_AFTER);
+    if (onlyPasses && !entries.isEmpty() && context.now().isBefore(flush)) {
+      wakeAt(flush);
+      return stored;
+    }
+    return new AttemptLog(
+        revision, entries, canaries, context.now().truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private void wakeAt(Instant time) {
+    if (time.isAfter(context.now()) && time.isBefore(changesAt)) {
+      changesAt = time;
+    }
+  }
+
+  /// Whether the log has no room for another node.
+  public static boolean full(AttemptLog log) {
+    return chars(log.entries()) >= MAX_CHARS;
+  }
+
+  private static int chars(SortedMap<String, Entry> entries) {
+    return entries.entrySet().stream()
+        .mapToInt(each -> chars(each.getKey(), each.getValue().node()))
+        .sum();
+  }
+
+  private static int chars(String uid, String node) {
+    return uid.length() + node.length() + QUOTES_PER_ENTRY;
+  }
+
+  AttemptLog next() {
+    return next;
+  }
+
+  /// The Nodes whose deletion a live read must confirm before [#next] is stored.
+  SortedSet<String> unconfirmed() {
+    return unconfirmed;
+  }
+
+  /// Whether a node that ran the change has yet to be Ready, or to meet its checks and soak.
+  public boolean anyOpen() {
+    return anyOpen;
+  }
+
+  /// When time alone can change the log; [Instant#MAX] for never.
+  public Instant changesAt() {
+    return changesAt;
+  }
+
+  /// The nodes that are idle and healthy, for the next reconcile.
+  public SortedMap<String, String> carriedOver() {
+    return healthy;
+  }
+}

@@ -1,0 +1,129 @@
+package io.nodewright.engine.internal.control;
+
+import io.nodewright.engine.internal.control.NodeAttempt.State;
+import io.nodewright.engine.internal.facts.CurrentRevision;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeHealth;
+import io.nodewright.engine.internal.facts.NodeSignals;
+import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.Rechecks;
+import io.nodewright.engine.internal.facts.RepairRound;
+import io.nodewright.engine.revision.AttemptLog;
+import io.nodewright.engine.revision.NodeRun;
+import java.time.Instant;
+import java.util.List;
+
+/// Derives a node's [NodeAttempt] from its Node and Jobs. [AbsentAttempts] covers the other nodes.
+public final class NodeAttempts {
+
+  private NodeAttempts() {}
+
+  static NodeAttempt of(NodeContext node) {
+    NodeRun run = run(node);
+    NodeFailure failure = NodeFailure.due(node).findFirst().orElse(null);
+    if (failure != null) {
+      return new NodeAttempt(
+          node.name(),
+          failure.kind() == NodeFailure.Kind.UNREACHABLE ? State.LOST : State.FAILED,
+          failure.cause());
+    }
+    if (!run.startedStage()) {
+      return new NodeAttempt(node.name(), State.NOT_BEGUN, "");
+    }
+    boolean open = run.running() || node.health().holdsBatch();
+    return new NodeAttempt(node.name(), open ? State.BEGUN : State.PASSED, symptom(node));
+  }
+
+  /// The node's last run that changed its host, if that was for the current change; otherwise
+  /// [NodeRun#NONE].
+  static NodeRun run(NodeContext node) {
+    CurrentRevision revision = node.context().revision();
+    NodeRun run = equivalentRun(node);
+    boolean current =
+        run.revisionId().equals(revision.deliveredId())
+            || run.result() != NodeRun.Result.COMPLETE
+            || node.settled()
+            || Rechecks.allInstalled(node);
+    return current ? run : NodeRun.NONE;
+  }
+
+  /// Like [#run], but also if the node has since been reset, and has to run the edited revision.
+  static NodeRun equivalentRun(NodeContext node) {
+    for (NodeRun run : node.rollout().history().runs().reversed()) {
+      if (run.startedStage()) {
+        return node.context().revision().equivalents().contains(run.revisionId())
+            ? run
+            : NodeRun.NONE;
+      }
+    }
+    return NodeRun.NONE;
+  }
+
+  /// Whether the host has run the revision or, unless `round` is [Instant#EPOCH], that round of
+  /// repairs.
+  static boolean ran(NodeContext node, Instant round) {
+    return round.equals(Instant.EPOCH)
+        ? run(node).startedStage()
+        : RepairRound.joined(node).anyMatch(round::equals);
+  }
+
+  private static String symptom(NodeContext node) {
+    if (node.ignored()) {
+      return "";
+    }
+    return down(node)
+        ? "node %s is NotReady".formatted(node.name())
+        : node.node().verifications().entrySet().stream()
+            .filter(each -> each.getValue().failing())
+            .findFirst()
+            .map(each -> NodeFailure.failedCheck(node, each.getKey(), each.getValue()))
+            .orElse("");
+  }
+
+  /// Whether the node is NotReady, and no other NodeWright's interrupt explains that.
+  static boolean down(NodeContext node) {
+    return NodeHealth.awaitsReady(node.context(), node.node())
+        && node.jobs().stream()
+            .noneMatch(
+                job ->
+                    job.active()
+                        && job.key().stage().isInterrupt()
+                        && !job.key().nodeWright().equals(node.context().name()));
+  }
+
+  /// Whether the node is being removed, and was healthy when that began.
+  static boolean leftHealthy(NodeContext node) {
+    return NodeSignals.beingRemoved(node.node())
+        && node.context().revision().attempts().lists(node.node().uid(), AttemptLog.State.REMOVED);
+  }
+
+  /// Whether the node is a canary whose health still counts, because its step is not approved.
+  public static boolean watched(NodeContext node) {
+    AttemptLog.Canaries canaries = node.context().revision().attempts().canaries();
+    return canaries.watched()
+        && ran(node, canaries.round())
+        && run(node).result() == NodeRun.Result.COMPLETE
+        && !node.ignored()
+        && !NodeSignals.beingRemoved(node.node());
+  }
+
+  /// Whether a Job has to wait until the revision's stored [AttemptLog] lists the node.
+  public static boolean awaitsLog(NodeContext node) {
+    return node.context().guarded() && !node.logged() && !joinsProvenRevision(node);
+  }
+
+  /// Whether a new node is installing a revision that has completed before. That is no test of the
+  /// revision, and a failure elsewhere must not keep the node out of service.
+  static boolean joinsProvenRevision(NodeContext node) {
+    CurrentRevision revision = node.context().revision();
+    List<NodeRun> runs = node.rollout().history().runs();
+    boolean firstInstall =
+        runs.isEmpty()
+            ? node.entries().isEmpty() && node.cleared().isEmpty()
+            : runs.size() == 1 && runs.getFirst().running();
+    return firstInstall
+        && (revision.complete() || revision.state().completed() > 0)
+        && (node.node().times().created().isAfter(revision.state().started())
+            || PolicyExemption.applies(node));
+  }
+}

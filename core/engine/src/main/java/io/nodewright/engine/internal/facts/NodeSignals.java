@@ -1,0 +1,42 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.snapshot.NodeView;
+import java.util.Set;
+
+/// What other controllers say about a node through its taints and its deletion.
+public final class NodeSignals {
+
+  /// Taints that announce a removal. Most controllers that set them never cordon the node.
+  private static final Set<String> REMOVAL =
+      Set.of(
+          "ToBeDeletedByClusterAutoscaler",
+          "karpenter.sh/disrupted",
+          "karpenter.sh/disruption",
+          "cloud.google.com/impending-node-termination");
+
+  private static final Set<String> SHUT_DOWN =
+      Set.of("node.cloudprovider.kubernetes.io/shutdown", "node.kubernetes.io/out-of-service");
+
+  private static final Set<String> UNREACHABLE = Set.of("node.kubernetes.io/unreachable");
+
+  private NodeSignals() {}
+
+  /// Whether a scale-down, a preemption or a deletion has begun.
+  public static boolean beingRemoved(NodeView node) {
+    return node.teardown().deleting() || tainted(node, REMOVAL);
+  }
+
+  public static boolean shutDown(NodeView node) {
+    return tainted(node, SHUT_DOWN);
+  }
+
+  /// Whether the kubelet has stopped reporting, so that no pod can start.
+  public static boolean unreachable(NodeView node) {
+    return !node.ready() && tainted(node, UNREACHABLE);
+  }
+
+  private static boolean tainted(NodeView node, Set<String> keys) {
+    return !node.taints().isEmpty()
+        && node.taints().stream().anyMatch(taint -> keys.contains(taint.key()));
+  }
+}

@@ -1,0 +1,66 @@
+package io.nodewright.engine.revision;
+
+import io.nodewright.engine.names.ByName;
+import java.time.Instant;
+import java.util.SortedMap;
+
+/// The nodes that a change may have reached, and that have not passed. It is stored with the
+/// revision before their hosts change, so that it outlives their Nodes and the status.
+///
+/// @param revisionId the revision that those nodes run
+/// @param entries by Node UID
+/// @param updated when it was last written
+public record AttemptLog(
+    String revisionId, SortedMap<String, Entry> entries, Canaries canaries, Instant updated) {
+
+  public static final AttemptLog NONE =
+      new AttemptLog("", ByName.empty(), Canaries.NONE, Instant.EPOCH);
+
+  public AttemptLog {
+    entries = ByName.copyOf(entries);
+  }
+
+  /// What was last known of one node.
+  public record Entry(String node, State state) {}
+
+  public enum State {
+    BEGUN("Begun"),
+    FAILED("Failed"),
+    /// The node has been unhealthy since before the change, so losing it says nothing about that.
+    UNHEALTHY_BEFORE("UnhealthyBefore"),
+    /// The node was healthy when its removal began.
+    REMOVED("Removed"),
+    /// The API server has confirmed that the Node is gone.
+    LOST("Lost");
+
+    private final String word;
+
+    State(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+  }
+
+  /// The canaries of the next `pauseAt` step.
+  ///
+  /// @param round their round of repairs; [Instant#EPOCH] for the rollout of a revision
+  /// @param passed how many have left the log, whether or not their Nodes still exist
+  /// @param watched whether other nodes depend on the step, so that its canaries are still checked
+  public record Canaries(Instant round, int passed, boolean watched) {
+    public static final Canaries NONE = new Canaries(Instant.EPOCH, 0, false);
+  }
+
+  /// Whether the Node with this UID has an entry.
+  public boolean lists(String uid) {
+    return entries.containsKey(uid);
+  }
+
+  /// Whether the Node with this UID has an entry in that state.
+  public boolean lists(String uid, State state) {
+    Entry entry = entries.get(uid);
+    return entry != null && entry.state() == state;
+  }
+}

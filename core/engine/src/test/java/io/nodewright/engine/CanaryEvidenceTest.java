@@ -1,0 +1,184 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aNodeWright;
+import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.MaintenancePolicyBuilder.aPolicy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.revision.RolloutSettings.OnFailure;
+import io.nodewright.engine.status.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/// What a node has to show before `pauseAt` and `onFailure` let a rollout advance.
+class CanaryEvidenceTest extends RevisionFixture {
+
+  private static final Duration SOAK = Duration.ofMinutes(5);
+
+  private static Fixtures.PackageBuilder live(String value) {
+    return aPackage("app", "1.0.0").config("a", value);
+  }
+
+  private void editUnderPolicy(Fixtures.NodeWrightBuilder spec) {
+    install(spec(live("good")));
+    fleet.maintenance(aPolicy("p").nodeCheck("gpu").soak(SOAK).build());
+    edit(spec).runToCompletion();
+  }
+
+  private TestFleet sicken(String node) {
+    return fleet
+        .health("p", new HealthFacts("", new TreeMap<>(Map.of(node, "gpu: false"))))
+        .settle();
+  }
+
+  @Test
+  void liveWorkSoaksWithoutASlotAndIsReadyOnlyAfterwards() {
+    editUnderPolicy(spec(live("new")).onFailure(OnFailure.STOP));
+
+    for (int nodes = 1; nodes <= 4; nodes++) {
+      assertEquals(nodes, reached().size());
+      assertEquals(Map.of(), fleet.slots("p"));
+      assertNotEquals(Status.COMPLETE, fleet.published("nw").status());
+      fleet.wait(SOAK).runToCompletion();
+    }
+    assertEquals(Status.COMPLETE, fleet.published("nw").status());
+  }
+
+  @Test
+  void liveWorkWithoutASafeguardIsNotChecked() {
+    editUnderPolicy(spec(live("new")));
+
+    assertEquals(Status.COMPLETE, fleet.published("nw").status());
+  }
+
+  @Test
+  void liveWorkThatFailsACheckIsRolledBack() {
+    editUnderPolicy(spec(live("bad")).onFailure(OnFailure.ROLLBACK));
+
+    sicken("n1").wait(Duration.ofMinutes(10)).runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+    assertEquals(Map.of("a", "good"), fleet.configOfJob("n1", "app", Stage.CONFIG));
+  }
+
+  @Test
+  void anAlertKeepsLiveWorkFromPassing() {
+    editUnderPolicy(spec(live("bad")).onFailure(OnFailure.STOP));
+
+    fleet
+        .health("p", new HealthFacts("errors: firing", new TreeMap<>()))
+        .wait(SOAK)
+        .runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+  }
+
+  @Test
+  void withoutAPolicyANodeMustStillBeReady() {
+    install(spec(live("good")));
+    edit(spec(live("bad")).onFailure(OnFailure.STOP)).ready("n1", false).runToCompletion();
+
+    fleet.wait(Duration.ofMinutes(10)).runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+    assertSays("RolloutStopped", "node n1 went down after its host changed");
+  }
+
+  @Test
+  void aCanaryIsCheckedUntilItsStepIsApproved() {
+    editUnderPolicy(spec(live("bad")).pauseAt("1"));
+    assertEquals("", message("AwaitingApproval"));
+    fleet.wait(SOAK).settle().wait(Duration.ofDays(1)).settle();
+    assertSays("AwaitingApproval", "(healthy: n1)");
+
+    sicken("n1");
+
+    assertEquals(
+        "CanaryUnhealthy", fleet.condition("nw", "AwaitingApproval").orElseThrow().reason());
+    assertSays(
+        "AwaitingApproval", "node n1 fails a health check of MaintenancePolicy p: gpu: false");
+  }
+
+  @Test
+  void anEditThatRunsNothingKeepsTheCanary() {
+    install(spec(live("good")));
+    edit(spec(live("new")).pauseAt("1")).runToCompletion();
+
+    edit(spec(live("new").uninstall(true, false)).pauseAt("1")).runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+    assertSays("AwaitingApproval", "revision 3 has reached 1 node(s)");
+  }
+
+  @Test
+  void aRevisionThatNoNodeRanIsNoRollbackTarget() {
+    install(spec(live("good")));
+    edit(spec(live("good").uninstall(true, false)).onFailure(OnFailure.ROLLBACK));
+    edit(spec(live("bad")).onFailure(OnFailure.ROLLBACK));
+
+    fail("n1");
+
+    assertSays("RolledBack", "rolled back to revision 1");
+  }
+
+  @Test
+  void aWiderSelectorNeedsItsOwnApprovalAndObeysStop() {
+    fleet.relabel("n1", "pool", "staging").relabel("n2", "pool", "staging");
+    install(spec(live("a")).pauseAt("1").selecting("pool", "staging"));
+    approve().runToCompletion().allActions().clear();
+
+    edit(spec(live("a")).pauseAt("1").onFailure(OnFailure.STOP));
+    assertEquals(List.of(), reached());
+    approve();
+    fail("n3").runToCompletion();
+
+    assertEquals(List.of(), reached());
+  }
+
+  @Test
+  void aRollbackPassesAnEarlierNodeWrightThatAwaitsApproval() {
+    Function<String, Fixtures.NodeWrightBuilder> base =
+        version -> aNodeWright("base").priority(1).with(aPackage("base", version));
+    fleet.nodeWright(base.apply("1.0.0"));
+    install(spec(app("1.0.0")));
+    edit(spec(app("2.0.0")).onFailure(OnFailure.ROLLBACK)).runNodeToCompletion("n1");
+    fleet.edit("base", base.apply("2.0.0").pauseAt("1")).runNodeToCompletion("n1");
+
+    fail("n2").runToCompletion();
+
+    assertEquals("post-interrupt/complete", fleet.at("n2", "nw", "app|1.0.0"));
+    assertEquals(List.of(), fleet.cordoned());
+  }
+
+  @Test
+  void aFixReachesTheNodeWhoseCheckTimedOutMeanwhile() {
+    editUnderPolicy(spec(live("bad")).onFailure(OnFailure.STOP));
+    sicken("n1").edit("nw", spec(live("fixed")).onFailure(OnFailure.STOP).paused()).settle();
+    fleet.wait(Duration.ofHours(1)).settle();
+
+    edit(spec(live("fixed")).onFailure(OnFailure.STOP));
+
+    assertEquals(List.of("n1"), fleet.nodesWithRunningJobs());
+  }
+
+  @Test
+  void aCanarySaysNothingAboutAnEditedPackageUntilItRunsAgain() {
+    install(spec(live("good")));
+    edit(spec(live("new")).pauseAt("1")).runToCompletion();
+    edit(spec(live("new").onChange("other", Interrupt.Type.REBOOT)).pauseAt("1"));
+    assertSays("AwaitingApproval", "no canary has run");
+
+    fleet.reset("n1", "nw").runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+    assertEquals("PauseAt", fleet.condition("nw", "AwaitingApproval").orElseThrow().reason());
+  }
+}
