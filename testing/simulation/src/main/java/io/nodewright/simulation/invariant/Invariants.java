@@ -62,6 +62,7 @@ public final class Invariants {
             new NodeOrderInvariant(),
             new StoppedRolloutInvariant(),
             new ApprovalInvariant(),
+            new ContainmentInvariant(scenario, hosts),
             new RepairApprovalInvariant(),
             new PreflightInvariant(hosts, scenario.settings().reapplyOnReboot()),
             new FailedInspectionInvariant(),

@@ -114,7 +114,7 @@ final class PriorityOrderInvariant implements Invariant {
     if (context.known(TrackedFlag.paused(other.name()))) {
       return selects ? Optional.of(other.name() + " is paused") : Optional.empty();
     }
-    if (other.disabled()) {
+    if (other.disabled() || passesApproval(context, other, subject, node)) {
       return Optional.empty();
     }
     // Work in progress may overtake a config edit of `other`, which could be waiting for other
@@ -128,6 +128,14 @@ final class PriorityOrderInvariant implements Invariant {
         .filter(name -> !passesEdits || context.known(TrackedFlag.incomplete(other.name(), name)))
         .findFirst()
         .map(name -> other.name() + " is not complete on " + name);
+  }
+
+  /// A rollback, and work that has begun under a cordon, pass a NodeWright that awaits approval.
+  private static boolean passesApproval(
+      CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
+    return !other.status().rollout().pendingApproval().isEmpty()
+        && (context.mayRollBack(subject.name())
+            || context.state().begun().on(subject.name(), node));
   }
 
   /// The nodes on which `other` must be complete before `subject` starts on `node`. Omits nodes

@@ -25,6 +25,7 @@ public final class Machine {
   private int boots;
   private boolean on;
   private boolean decommissioned;
+  private boolean bootable = true;
 
   /// Creates a machine that is powered off.
   ///
@@ -72,7 +73,7 @@ public final class Machine {
   /// Boots the machine, and delays its status update so that Pods run before the API server has the
   /// new boot ID.
   public void powerOn(Duration statusAfter) {
-    if (!on && !decommissioned) {
+    if (!on && !decommissioned && bootable) {
       on = true;
       boots++;
       host.booted();
@@ -87,6 +88,11 @@ public final class Machine {
     }
     on = false;
     kubelet.stop(true);
+  }
+
+  /// Sets whether the machine can boot. It keeps running until its next shutdown.
+  public void setBootable(boolean boots) {
+    bootable = boots;
   }
 
   /// Cuts the power permanently, which also cancels a pending boot.

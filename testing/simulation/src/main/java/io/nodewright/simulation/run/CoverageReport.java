@@ -23,6 +23,7 @@ public final class CoverageReport {
           "V-first",
           "V-revert",
           "V-approval",
+          "V-contained",
           "V-rollback",
           "V-preflight",
           "V-registry",

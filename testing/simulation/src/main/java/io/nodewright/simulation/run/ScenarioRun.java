@@ -1,5 +1,6 @@
 package io.nodewright.simulation.run;
 
+import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.fault.FaultCounts;
@@ -194,7 +195,8 @@ public final class ScenarioRun {
       if (!runUntil(nextPoll)) {
         return false;
       }
-      Optional<String> unfinished = convergence.missing(nextPoll).or(this::slotInUse);
+      Optional<String> unfinished =
+          convergence.missing(nextPoll).or(this::slotInUse).or(this::soaking);
       Optional<String> missing = unfinished.or(drift::missing);
       if (missing.isEmpty()) {
         return true;
@@ -221,6 +223,16 @@ public final class ScenarioRun {
                 policy.getStatus() != null
                     && !NullDefaults.map(policy.getStatus().slots()).isEmpty())
         .map(policy -> "slots are still in use: " + policy.getStatus().slotSummary())
+        .findFirst();
+  }
+
+  /// A soak after live work has no slot.
+  private Optional<String> soaking() {
+    return system.cluster().server().list(Kind.NODE).stream()
+        .filter(
+            node ->
+                NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.UNVERIFIED))
+        .map(node -> node.getMetadata().getName() + " is still being verified")
         .findFirst();
   }
 

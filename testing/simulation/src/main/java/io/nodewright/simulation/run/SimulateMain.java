@@ -38,6 +38,7 @@ public final class SimulateMain {
                       rollbacks (approvals, onFailure, undo)
                       inspections (preflight, when: Required, recheck)
                       remedies (for a failing shared interrupt),
+                      harm (a change that breaks hosts, with node auto-repair),
                       or scheduling (Rolling, LeastDisruptive, groupBy)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;

@@ -50,6 +50,7 @@ public final class SimulatedSystem {
   private final UserActionExecutor users;
   private final WorkloadController workloads;
   private final HostListener hosts;
+  private final HarmedMachines harmed = new HarmedMachines(this);
 
   SimulatedSystem(
       Scenario scenario,
@@ -136,6 +137,7 @@ public final class SimulatedSystem {
 
   /// Repairs everything once the faults have ended.
   void recover() {
+    harmed.recover();
     users.recover();
     workloads.removeDrainBlockers();
     cluster.podBudgets().deleteAll();
@@ -183,6 +185,7 @@ public final class SimulatedSystem {
       String name, Map<String, String> labels, List<io.fabric8.kubernetes.api.model.Taint> taints) {
     Machine machine = cluster.addMachine(name, labels, taints);
     machine.host().listen((milestone, run) -> hosts.happened(machine.name(), milestone, run));
+    machine.host().listen((milestone, run) -> harmed.ran(machine, milestone, run));
   }
 
   static OperatorSettings settings(Scenario.Settings of, Safeguards safeguards) {

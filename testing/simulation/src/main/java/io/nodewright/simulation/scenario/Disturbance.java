@@ -25,6 +25,12 @@ public sealed interface Disturbance {
   }
 
   record FaultWindow(int id, Duration from, Duration to, Fault fault) implements Disturbance {
+
+    /// Whether the fault is active at this time after the start.
+    public boolean covers(Duration time) {
+      return time.compareTo(from) >= 0 && time.compareTo(to) < 0;
+    }
+
     @Override
     public String toString() {
       return "#%d from %s to %s: %s"

@@ -104,4 +104,20 @@ public sealed interface Fault {
     /// The work container finishes its work, but is killed before it can exit with 0.
     KILLED_AFTER_WORK
   }
+
+  /// A host is harmed if its `config` stage runs with `text` in a file.
+  ///
+  /// @param showsAfter how long after that stage the harm shows
+  /// @param replacedAfter when node auto-repair replaces the machine; zero for never
+  record HarmfulConfig(String text, Harm harm, Duration showsAfter, Duration replacedAfter)
+      implements Fault {}
+
+  /// What a [HarmfulConfig] does to its host.
+  enum Harm {
+    /// The stage's check fails, through a [FailingSteps] of the same scenario.
+    FAILING_STAGE,
+    FAILING_HEALTH_CHECK,
+    DEAD_KUBELET,
+    NO_BOOT
+  }
 }

@@ -42,6 +42,9 @@ final class ReorderingGenerator {
       return base;
     }
     reorder();
+    if (base.has(Fault.HarmfulConfig.class)) {
+      return withAll(base.faultsEnd()); // re-creating the NodeWright would start another rollout
+    }
     for (int i = random.roll(3, "re-creations"); i > 0; i--) {
       all.add(
           new Disturbance.TimedAction(
@@ -55,6 +58,10 @@ final class ReorderingGenerator {
       end = end.plus(LONG_FAULT);
       fault(random.between(Duration.ZERO, Duration.ofSeconds(40), "stall"), end, longFault());
     }
+    return withAll(end);
+  }
+
+  private Scenario withAll(Duration end) {
     all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
     return base.with(all, end);
   }

@@ -41,6 +41,9 @@ public final class ScenarioGenerator {
   /// The same for [ScenarioKind#REMEDIES].
   private static final int REMEDIES = 24;
 
+  /// The same for [ScenarioKind#HARM].
+  private static final int HARM = 16;
+
   /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
 
@@ -71,6 +74,9 @@ public final class ScenarioGenerator {
     }
     if (size == ScenarioSize.SMALL && changes.roll(REMEDIES, "remedies") == 0) {
       return SharedInterruptGenerator.of(seed, size);
+    }
+    if (size == ScenarioSize.SMALL && changes.roll(HARM, "harm") == 0) {
+      return HarmGenerator.of(seed);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0

@@ -26,6 +26,8 @@ public enum ScenarioKind {
   SCHEDULING("scheduling"),
   /// A shared interrupt that one package's config breaks, and a remedy, in a small cluster.
   REMEDIES("remedies"),
+  /// A change that harms every host, with `pauseAt` or `onFailure`, and node auto-repair.
+  HARM("harm"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -75,6 +77,7 @@ public enum ScenarioKind {
       case INSPECTIONS -> InspectionGenerator.of(seed, size(seed));
       case SCHEDULING -> SchedulingGenerator.of(seed, size(seed));
       case REMEDIES -> SharedInterruptGenerator.of(seed, size(seed));
+      case HARM -> HarmGenerator.of(seed);
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -86,7 +89,8 @@ public enum ScenarioKind {
             || this == ROLLBACKS
             || this == INSPECTIONS
             || this == SCHEDULING
-            || this == REMEDIES)
+            || this == REMEDIES
+            || this == HARM)
         && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }

@@ -104,6 +104,9 @@ public sealed interface UserAction {
 
   record WipePolicyStatus(String policy) implements UserAction {}
 
+  /// Widens a NodeWright's selector to all nodes.
+  record SelectAllNodes(String nodeWright) implements UserAction {}
+
   // Commands of the kubectl plugin.
 
   /// The plugin's `package rerun` command. If `stage` is empty, the package starts over.

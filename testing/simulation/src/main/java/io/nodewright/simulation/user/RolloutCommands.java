@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -81,6 +83,31 @@ final class RolloutCommands {
           nodeWright -> annotated(nodeWright, Keys.APPROVED, pending));
     }
     return !pending.isEmpty();
+  }
+
+  /// Dismisses the deleted Nodes of every rollout.
+  void dismissAll() {
+    Set<String> existing =
+        client.list(Kind.NODE).stream()
+            .map(node -> node.getMetadata().getUid())
+            .collect(Collectors.toSet());
+    for (NodeWright each : client.list(Kind.NODEWRIGHT)) {
+      String name = each.getMetadata().getName();
+      String uids =
+          client.list(Kind.CONTROLLER_REVISION).stream()
+              .flatMap(stored -> ControllerRevisions.view(stored).stream())
+              .filter(revision -> revision.nodeWright().equals(name))
+              .flatMap(revision -> revision.state().attempts().entries().keySet().stream())
+              .filter(uid -> !existing.contains(uid))
+              .collect(Collectors.joining(","));
+      if (!uids.isEmpty()) {
+        client.edit(
+            Kind.NODEWRIGHT,
+            name,
+            ObjectPart.OBJECT,
+            nodeWright -> annotated(nodeWright, Keys.DISMISSED, uids));
+      }
+    }
   }
 
   void approveAll() {

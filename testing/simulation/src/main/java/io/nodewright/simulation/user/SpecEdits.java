@@ -214,6 +214,10 @@ final class SpecEdits {
     spec(edit.nodeWright(), from -> NodeWrightSpecs.withScheduling(from, edit.scheduling()));
   }
 
+  void selectAllNodes(String nodeWright) {
+    spec(nodeWright, from -> from.toBuilder().nodeSelectors(null).build());
+  }
+
   void setOrder(UserAction.SetPriorityAndSequencing edit) {
     spec(
         edit.nodeWright(),

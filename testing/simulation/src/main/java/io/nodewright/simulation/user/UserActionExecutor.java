@@ -90,6 +90,7 @@ public final class UserActionExecutor {
   /// Resets rollouts that have stopped since [#recover], and approves those that wait.
   public void recoverAgain() {
     commands.recover();
+    rollouts.dismissAll();
     rollouts.approveAll();
     specs.recover();
   }
@@ -123,6 +124,7 @@ public final class UserActionExecutor {
       case UserAction.Disable(String name, boolean on) -> commands.disable(name, on);
       case UserAction.DeletePolicy(String name) -> specs.deletePolicy(name);
       case UserAction.CreatePolicy(String name) -> specs.createPolicy(name);
+      case UserAction.SelectAllNodes(String name) -> specs.selectAllNodes(name);
       case UserAction.SetScheduling edit -> specs.setScheduling(edit);
       case UserAction.SetPolicy edit -> specs.setPolicy(edit);
       case UserAction.SwitchPolicyOrBudget edit -> specs.followPolicy(edit);

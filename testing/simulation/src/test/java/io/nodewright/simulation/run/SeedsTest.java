@@ -44,6 +44,7 @@ class SeedsTest {
       SCHEDULING,  0,  2,   5
       INSPECTIONS, 0,  2,   5
       REMEDIES,    0,  2,  15
+      HARM,        0,  3,  30
       """;
 
   @Test

@@ -1,0 +1,111 @@
+package io.nodewright.simulation.invariant;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.snapshot.NodeWrightSpec;
+import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
+import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Invariant `V-contained`: a harmful change that nobody has approved reaches no more machines than
+/// the first `pauseAt` step allows and, with `Stop` or `Rollback`, no more than the budget. It
+/// counts every machine that ever existed, from the hosts, and reads none of the operator's
+/// records.
+final class ContainmentInvariant implements Invariant {
+
+  private final Scenario scenario;
+  private final Function<String, Optional<Host>> hosts;
+  private final Map<Host, String> reached = new LinkedHashMap<>();
+
+  /// Machines that were announced for removal while they were Ready. They prove no harm.
+  private final Set<Host> preempted = new HashSet<>();
+
+  /// The configs that hosts ran before the harm began. A new machine has no other to install.
+  private final Set<String> established = new HashSet<>();
+
+  private final Set<Host> serving = new HashSet<>();
+
+  ContainmentInvariant(Scenario scenario, Function<String, Optional<Host>> hosts) {
+    this.scenario = scenario;
+    this.hosts = hosts;
+  }
+
+  @Override
+  public String id() {
+    return "V-contained";
+  }
+
+  @Override
+  public void acted(CheckContext context, UserAction action) {
+    if (action instanceof UserAction.TaintForRemoval(String name)) {
+      Node node = context.state().nodes().get(name);
+      if (node != null && Readiness.isNodeReady(node)) {
+        hosts.apply(name).ifPresent(preempted::add);
+      }
+    }
+  }
+
+  @Override
+  public void ran(
+      CheckContext context,
+      String node,
+      Host.Milestone what,
+      Host.StageRun run,
+      Findings findings) {
+    if (what != Host.Milestone.BEGAN || run.stage() != Stage.CONFIG) {
+      return;
+    }
+    Duration now = Duration.between(scenario.begin(), run.at());
+    for (Disturbance each : scenario.disturbances()) {
+      if (each instanceof Disturbance.FaultWindow window
+          && window.fault() instanceof Fault.HarmfulConfig fault) {
+        Host host = hosts.apply(node).orElseThrow();
+        if (now.compareTo(window.from()) < 0) {
+          established.addAll(run.config().values());
+          scenario.nodes().forEach(plan -> hosts.apply(plan.name()).ifPresent(serving::add));
+        } else if (window.covers(now)
+            && run.config().containsValue(fault.text())
+            && (serving.contains(host) || !established.contains(fault.text()))) {
+          reached.put(host, node);
+          check(context, run.nodeWright(), findings);
+        }
+      }
+    }
+  }
+
+  private void check(CheckContext context, String nodeWright, Findings findings) {
+    NodeWrightSpec spec =
+        Objects.requireNonNull(context.state().nodeWrights().get(nodeWright)).spec();
+    int nodes = scenario.nodes().size();
+    int step =
+        spec.rollout().pauseAt().stream()
+            .mapToInt(each -> each.nodes(nodes))
+            .min()
+            .orElse(Integer.MAX_VALUE);
+    long budget =
+        spec.rollout().onFailure() == RolloutSettings.OnFailure.CONTINUE
+            ? Integer.MAX_VALUE
+            : spec.budget().ceiling(nodes)
+                + preempted.stream().filter(reached::containsKey).count();
+    findings.checked(id());
+    if (reached.size() > Math.min(step, budget)) {
+      findings.violated(
+          id(),
+          context.at(),
+          "a harmful change of %s has reached the machines %s, but may reach only %d"
+              .formatted(nodeWright, reached.values(), Math.min(step, budget)));
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package io.nodewright.simulation.scenario;
+
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.v1alpha1.InterruptionBudget;
+import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.RolloutOptions;
+import io.nodewright.simulation.controller.Workload;
+import io.nodewright.simulation.random.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Generates a scenario in which a NodeWright with `pauseAt` or `onFailure` rolls out a change that
+/// harms every host. The harm always shows within the soak, so no node can pass.
+final class HarmGenerator {
+
+  private static final String NODEWRIGHT = "alpha";
+  private static final String PACKAGE = "aide";
+  private static final String FIRST = "first";
+  private static final int SOAK_SECONDS = 120;
+
+  /// How the harmful config reaches the hosts.
+  private enum Delivery {
+    EDIT,
+    /// The config that they have turns harmful, as a repository does, and they drift.
+    REPAIR,
+    /// The config worked on one staging node, and harms the others.
+    WIDER_SELECTOR
+  }
+
+  private final SeededRandom random;
+  private final Delivery delivery;
+  private final Fault.Harm harm;
+  private final List<Scenario.NodePlan> nodes;
+  private final List<Disturbance> all = new ArrayList<>();
+  private final Duration start;
+  private final Duration end;
+
+  private HarmGenerator(SeededRandom random) {
+    this.random = random;
+    delivery =
+        random.roll(3, "edit") == 0
+            ? Delivery.EDIT
+            : random.pick(List.of(Delivery.values()), "delivery");
+    harm = random.pick(List.of(Fault.Harm.values()), "harm");
+    nodes =
+        IntStream.range(0, 3 + random.roll(2, "nodes"))
+            .mapToObj(i -> new Scenario.NodePlan("n" + i, i == 0 ? "west" : "east"))
+            .toList();
+    start = Duration.ofMinutes(5L * nodes.size());
+    end = start.plusMinutes(20);
+  }
+
+  static Scenario of(long seed) {
+    return new HarmGenerator(new SeededRandom(seed).part("harm")).scenario(seed);
+  }
+
+  private Scenario scenario(long seed) {
+    for (int minute = 1; minute < start.toMinutes(); minute++) {
+      at(Duration.ofMinutes(minute), new UserAction.Approve(NODEWRIGHT));
+    }
+    deliver();
+    for (int i = random.roll(4, "interferences"); i > 0; i--) {
+      interfere(random.part("interference " + i));
+    }
+    all.sort(Comparator.comparing(Disturbance::from).thenComparingInt(Disturbance::id));
+    var policy =
+        new MaintenanceSetup.MaintenancePolicyPlan("all", "", 3, 2, SOAK_SECONDS, true)
+            .varied(random);
+    boolean needsPolicy =
+        harm == Fault.Harm.FAILING_HEALTH_CHECK || harm == Fault.Harm.DEAD_KUBELET;
+    return new Scenario(
+        seed,
+        new Scenario.Settings(
+            1,
+            Duration.ofSeconds(random.pick(List.of(120, 600), "timeout")),
+            Duration.ofMinutes(5),
+            Duration.ofMinutes(5),
+            false),
+        nodes,
+        List.of(),
+        List.of(nodeWright()),
+        List.of(new Workload("web", Workload.Type.REPLICAS, 4, 0, 5, false)),
+        all,
+        end,
+        needsPolicy || random.roll(2, "policy") == 0
+            ? new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of(policy))
+            : MaintenanceSetup.NONE);
+  }
+
+  private NodeWright nodeWright() {
+    PackageDraft draft = PackageDraft.of("1.0.0", "example/" + PACKAGE).configKey("a.conf", FIRST);
+    if (harm == Fault.Harm.NO_BOOT || random.roll(2, "drained") == 0) {
+      draft = draft.interrupt("reboot").configInterrupt("a.conf", "reboot");
+    }
+    if (delivery == Delivery.REPAIR) {
+      draft = draft.recheck("10m", "Repair");
+    }
+    String onFailure = random.pick(List.of("Continue", "Stop", "Rollback"), "on failure");
+    boolean pauses = onFailure.equals("Continue") || random.roll(2, "pauses") == 0;
+    NodeWright nodeWright = new NodeWright();
+    nodeWright.getMetadata().setName(NODEWRIGHT);
+    nodeWright.setSpec(
+        NodeWrightSpecs.of(
+                delivery == Delivery.WIDER_SELECTOR ? "west" : "",
+                0,
+                "",
+                false,
+                100,
+                "node",
+                false,
+                Map.of(PACKAGE, draft.definition()))
+            .toBuilder()
+            .interruptionBudget(new InterruptionBudget(null, 1 + random.roll(2, "budget")))
+            .rollout(
+                new RolloutOptions(
+                    pauses ? List.of(new IntOrString(1 + random.roll(2, "step"))) : List.of(),
+                    onFailure,
+                    null))
+            .build());
+    return nodeWright;
+  }
+
+  private void deliver() {
+    String text = delivery == Delivery.EDIT ? "harmful" : FIRST;
+    fault(
+        new Fault.HarmfulConfig(
+            text,
+            harm,
+            Duration.ofSeconds(random.pick(List.of(0, 10, 50), "shows")),
+            Duration.ofMinutes(random.pick(List.of(0, 3, 8), "replaced"))));
+    if (harm == Fault.Harm.FAILING_STAGE) {
+      fault(
+          new Fault.FailingSteps(
+              NODEWRIGHT, PACKAGE, "config", "", 1_000, Fault.StepFailure.CHECK_FAILS));
+    }
+    switch (delivery) {
+      case EDIT -> at(start, new UserAction.ChangeConfig(NODEWRIGHT, PACKAGE, "a.conf", text));
+      case REPAIR ->
+          nodes.forEach(
+              node -> at(start, new UserAction.EditHost(node.name(), NODEWRIGHT, PACKAGE)));
+      case WIDER_SELECTOR -> at(start, new UserAction.SelectAllNodes(NODEWRIGHT));
+    }
+  }
+
+  private void interfere(SeededRandom draw) {
+    Duration time =
+        draw.between(start, start.plusMinutes(draw.pick(List.of(1, 10), "within")), "at");
+    String node = draw.pick(nodes, "node").name();
+    switch (draw.roll(6, "kind")) {
+      case 0 -> at(time, new UserAction.WipeStatus(NODEWRIGHT));
+      case 1 ->
+          at(
+              time,
+              new UserAction.KillOperator(
+                  draw.between(Duration.ofSeconds(1), Duration.ofMinutes(5), "down")));
+      case 2 ->
+          at(
+              time,
+              new UserAction.LeaderTakeover(
+                  Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ZERO));
+      case 3 -> at(time, new UserAction.BreakWatches(Duration.ofSeconds(5), true));
+      case 4 -> at(time, new UserAction.WipePolicyStatus("all"));
+      default -> { // a spot preemption, with the usual notice
+        at(time, new UserAction.TaintForRemoval(node));
+        at(time.plusSeconds(30), new UserAction.RemoveNode(node));
+      }
+    }
+  }
+
+  private void fault(Fault fault) {
+    all.add(new Disturbance.FaultWindow(Disturbance.nextId(all), start, end, fault));
+  }
+
+  private void at(Duration time, UserAction action) {
+    all.add(new Disturbance.TimedAction(Disturbance.nextId(all), time, action));
+  }
+}
