@@ -14,6 +14,7 @@ import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.rollout.Budget;
+import io.nodewright.engine.rollout.Scheduling;
 import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Since;
@@ -249,5 +250,25 @@ class IdleNodesTest {
         PREFIX + "the operator cannot write a ControllerRevision", published(fleet).message());
     assertEquals(Status.COMPLETE, fleet.killAfter(-1).settle().published("nw").status());
     assertEquals(Optional.empty(), stalled());
+  }
+
+  @Test
+  void aWaitForAnEarlierNodeWrightIsPublishedEvenIfTheNodeIsAlsoQueued() {
+    fleet.maintenance(
+        MaintenancePolicyBuilder.aPolicy("p")
+            .dailyWindowFrom(fleet.now().plus(ofMinutes(45)))
+            .build());
+    fleet
+        .nodeWright(
+            aNodeWright("nw")
+                .with(aPackage("a", "1.0.0").interrupt(Interrupt.Type.REBOOT))
+                .budget(new Budget.Count(1))
+                .scheduling(new Scheduling(true, false, "")))
+        .settle();
+    fleet
+        .nodeWright(aNodeWright("base").priority(1).paused().with(aPackage("b", "1.0.0")))
+        .settle();
+
+    assertEquals(Reason.WAITS_FOR_ORDER, published(fleet.wait(ofMinutes(10)).settle()).reason());
   }
 }

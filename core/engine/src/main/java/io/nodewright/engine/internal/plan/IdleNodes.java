@@ -125,12 +125,15 @@ public final class IdleNodes {
     return node.busy() && context.name().equals(context.snapshot().busyNodes().get(node.name()));
   }
 
-  /// A node that only waits for its turn is not admitted yet, even if it is in a batch.
+  /// A node that only waits for its turn is not admitted yet, even if it is in a batch. The first
+  /// hold decides, because it is the one that is reported.
   private static boolean admitted(NodeContext node, NodeAdmission admission) {
     boolean begun =
         (node.member()
                 && !admission.throttled()
-                && !admission.holds().has(Admission.HoldOption.QUEUE))
+                && admission.holds().all().stream()
+                    .limit(1)
+                    .noneMatch(held -> held.has(Admission.HoldOption.QUEUE)))
             || node.record().cordons();
     return begun && !node.settled();
   }
