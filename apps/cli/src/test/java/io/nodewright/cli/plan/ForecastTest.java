@@ -186,7 +186,7 @@ class ForecastTest {
     for (int i = 0; i < nodes; i++) {
       String node =
           """
-          metadata: {name: n%d, labels: {zone: z%d}}
+          metadata: {name: n%1$d, uid: u%1$d, labels: {zone: z%2$d}}
           spec: {}
           status: {nodeInfo: {bootID: b}, conditions: [{type: Ready, status: "True"}]}
           """
