@@ -111,7 +111,12 @@ class ForecastTest {
   @Test
   void aSoakIsShownWithoutItsSimulatedEnd() {
     ClusterModel cluster = cluster("maxUnavailable: 1, soak: 90m");
-    change(cluster, "first", "rollout: {pauseAt: [1]}", "install");
+    Node soaking = cluster.nodes().object("n0");
+    soaking.getMetadata().getLabels().put("early", "x");
+    cluster.nodes().add(soaking);
+    change(cluster, "early", "nodeSelectors: {matchLabels: {early: x}}", "install");
+    new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
+    change(cluster, "first", "nodeSelectors: {matchLabels: {zone: z1}}", "install");
 
     Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
 
