@@ -117,7 +117,10 @@ public final class TestFleet {
   private Decision last = engine.decide(FleetSnapshot.empty(Fixtures.settings()), "", now);
 
   public TestFleet node(Fixtures.NodeBuilder builder) {
-    NodeView node = builder.build().toBuilder().times(new NodeTimes(now, Instant.EPOCH)).build();
+    NodeView node =
+        builder.build().toBuilder()
+            .teardown(NodeTeardown.NONE.withTimes(new NodeTimes(now, Instant.EPOCH)))
+            .build();
     nodes.put(node.name(), node);
     return this;
   }
@@ -682,11 +685,11 @@ public final class TestFleet {
   private NodeView reporting(NodeView v, boolean ready, NodeTeardown teardown) {
     return v.toBuilder()
         .ready(ready)
-        .teardown(teardown)
-        .times(
-            ready == v.ready()
-                ? v.times()
-                : new NodeTimes(v.times().created(), ready ? Instant.EPOCH : now))
+        .teardown(
+            teardown.withTimes(
+                ready == v.ready()
+                    ? v.times()
+                    : new NodeTimes(v.times().created(), ready ? Instant.EPOCH : now)))
         .build();
   }
 

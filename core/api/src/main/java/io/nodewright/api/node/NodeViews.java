@@ -80,8 +80,8 @@ public final class NodeViews {
         status != null
             && NullDefaults.list(status.getConditions()).stream()
                 .anyMatch(each -> "Ready".equals(each.getType()) && holds(each)),
-        teardown(node),
-        new NodeTimes(time(meta.getCreationTimestamp()), notReadySince(status)));
+        teardown(node)
+            .withTimes(new NodeTimes(time(meta.getCreationTimestamp()), notReadySince(status))));
   }
 
   private static Instant notReadySince(@Nullable NodeStatus status) {

@@ -1,6 +1,5 @@
 package io.nodewright.engine.revision;
 
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
 /// The latest rollout of a revision. A revision is rolled out again when a NodeWright returns to
@@ -15,8 +14,6 @@ import java.time.Instant;
 /// @param baseline as a rollback, this rollout undoes the revisions with a higher `sequence`
 /// @param approved the last `pauseAt` step that was approved; empty for none
 /// @param cause why the operator rolled it back; otherwise empty
-@RecordBuilder
-@RecordBuilder.Options(enableWither = false, interpretNotNulls = true, defaultNotNull = true)
 public record RevisionState(
     int sequence,
     Instant started,
@@ -28,9 +25,8 @@ public record RevisionState(
     int baseline,
     String approved,
     String cause,
-    @RecordBuilder.Initializer(source = AttemptLog.class, value = "NONE") AttemptLog attempts,
-    @RecordBuilder.Initializer(source = RolloutSelector.class, value = "ALL_NODES")
-        RolloutSelector selector) {
+    AttemptLog attempts,
+    RolloutSelector selector) {
 
   /// A rollout to all nodes, without open attempts.
   public RevisionState(

@@ -7,8 +7,14 @@ import java.util.List;
 ///
 /// @param volumesAttached the names in `status.volumesAttached`, sorted
 /// @param volumesInUse `status.volumesInUse`, sorted
+/// @param times how long the Node has existed, and been down
 public record NodeTeardown(
-    boolean deleting, List<String> volumesAttached, List<String> volumesInUse) {
+    boolean deleting, List<String> volumesAttached, List<String> volumesInUse, NodeTimes times) {
+
+  /// The value for a Node with [NodeTimes#UNKNOWN].
+  public NodeTeardown(boolean deleting, List<String> volumesAttached, List<String> volumesInUse) {
+    this(deleting, volumesAttached, volumesInUse, NodeTimes.UNKNOWN);
+  }
 
   /// Not being deleted, and without volumes.
   public static final NodeTeardown NONE = new NodeTeardown(false, List.of(), List.of());
@@ -16,5 +22,9 @@ public record NodeTeardown(
   public NodeTeardown {
     volumesAttached = List.copyOf(volumesAttached);
     volumesInUse = List.copyOf(volumesInUse);
+  }
+
+  public NodeTeardown withTimes(NodeTimes known) {
+    return new NodeTeardown(deleting, volumesAttached, volumesInUse, known);
   }
 }

@@ -39,44 +39,7 @@ public record NodeView(
     SortedMap<String, NodeConditions> conditions,
     NodeMarks marks,
     boolean ready,
-    NodeTeardown teardown,
-    @RecordBuilder.Initializer(source = NodeTimes.class, value = "UNKNOWN") NodeTimes times) {
-
-  /// A node with [NodeTimes#UNKNOWN].
-  public NodeView(
-      String name,
-      String uid,
-      String resourceVersion,
-      SortedMap<String, String> labels,
-      List<Taint> taints,
-      boolean unschedulable,
-      boolean persistentCordon,
-      boolean untouched,
-      boolean ignored,
-      String bootId,
-      SortedMap<String, NodeRecord> records,
-      SortedMap<String, NodeConditions> conditions,
-      NodeMarks marks,
-      boolean ready,
-      NodeTeardown teardown) {
-    this(
-        name,
-        uid,
-        resourceVersion,
-        labels,
-        taints,
-        unschedulable,
-        persistentCordon,
-        untouched,
-        ignored,
-        bootId,
-        records,
-        conditions,
-        marks,
-        ready,
-        teardown,
-        NodeTimes.UNKNOWN);
-  }
+    NodeTeardown teardown) {
 
   /// A node that is not being deleted and has no volumes.
   public NodeView(
@@ -214,6 +177,10 @@ public record NodeView(
     return labels.getOrDefault("kubernetes.io/os", "linux").equals("linux");
   }
 
+  public NodeTimes times() {
+    return teardown.times();
+  }
+
   /// The node's pending health checks and soak time, keyed by MaintenancePolicy name.
   public SortedMap<String, HealthVerification> verifications() {
     return marks.unverified().value();
@@ -274,7 +241,6 @@ public record NodeView(
         && ignored == other.ignored
         && ready == other.ready
         && teardown.equals(other.teardown)
-        && times.equals(other.times)
         && bootId.equals(other.bootId)
         && records.equals(other.records)
         && conditions.equals(other.conditions)
