@@ -24,6 +24,7 @@ import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,5 +271,15 @@ class IdleNodesTest {
         .settle();
 
     assertEquals(Reason.WAITS_FOR_ORDER, published(fleet.wait(ofMinutes(10)).settle()).reason());
+  }
+
+  @Test
+  void aNodeThatADeletionHasReleasedLeavesTheBatch() {
+    fleet.nodes("n2").nodeWright(version("1.0.0")).settle();
+    assertEquals(Set.of("n1", "n2"), fleet.published("nw").nodePriority().keySet());
+
+    fleet.busy("n1", "nw").delete("nw").settle();
+
+    assertEquals(Set.of("n1"), fleet.published("nw").nodePriority().keySet());
   }
 }

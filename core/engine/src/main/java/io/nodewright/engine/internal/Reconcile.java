@@ -43,6 +43,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -158,6 +159,7 @@ public final class Reconcile {
   private PublishedStatus finishDeletion() {
     // Wait for writes in flight: they may add a cordon or Job that would be left behind.
     boolean released = !context.snapshot().busyNodes().containsValue(context.name());
+    Set<String> releasedNodes = new TreeSet<>();
     for (NodeContext node : cleanup.touchedAnywhere(scope).values()) {
       cleanup.releaseNode(node).ifPresent(nodeActions::add);
       List<Verdict> waits = cleanup.blockingJob(node).stream().toList();
@@ -165,6 +167,8 @@ public final class Reconcile {
       if (!cleanup.released(node)) {
         released = false;
         idle.observeRelease(node, waits).ifPresent(verdicts::add);
+      } else if (!node.busy()) {
+        releasedNodes.add(node.name());
       }
     }
     nodeActions.addAll(cleanup.outOfScope(List.of()));
@@ -174,7 +178,7 @@ public final class Reconcile {
       own.add(new Action.RemoveFinalizer(context.view()));
       return context.view().status();
     }
-    return new StatusActions(scope, own).publishDeletion(verdicts.build());
+    return new StatusActions(scope, own).publishDeletion(verdicts.build(), releasedNodes);
   }
 
   private Result result(PublishedStatus derived, NodePlans plans, boolean poll) {

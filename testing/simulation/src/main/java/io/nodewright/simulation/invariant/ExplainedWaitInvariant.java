@@ -120,13 +120,6 @@ final class ExplainedWaitInvariant implements Invariant {
     boolean cordoned =
         NullDefaults.map(node.getMetadata().getAnnotations())
             .containsKey(Keys.cordon(nodeWright.name()));
-    // While a deletion waits for other nodes, its status still lists those that it has released.
-    if (nodeWright.deleting()
-        && !cordoned
-        && !NullDefaults.map(node.getMetadata().getAnnotations())
-            .containsKey(Keys.status(nodeWright.name()))) {
-      return false;
-    }
     return (cordoned
             || nodeWright.status().nodePriority().containsKey(node.getMetadata().getName()))
         && !context.state().complete(nodeWright, node);

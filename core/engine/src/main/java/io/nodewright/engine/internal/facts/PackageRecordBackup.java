@@ -55,7 +55,6 @@ public final class PackageRecordBackup {
     for (JobFacts job : jobs) {
       PackageSpec spec = context.targets().delivered().get(job.key().ref().name());
       if (spec != null && mayInstall(job) && job.ownerUid().equals(context.view().uid())) {
-
         begun.add(installing(spec, job.key().ref()));
       }
     }

@@ -96,6 +96,7 @@ public final class IdleNodes {
   /// again at once, as when a mutating webhook undoes it.
   public Optional<Verdict> observeOwn(List<Action> own) {
     return own.stream()
+        .dropWhile(Action.ConfirmGone.class::isInstance)
         .findFirst()
         .flatMap(IdleCause::ofWriteBeforeStatus)
         .flatMap(cause -> time(cause, context.view().uid(), false));

@@ -22,6 +22,7 @@ import io.nodewright.engine.status.WaitSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -107,9 +108,9 @@ public final class StatusActions {
         condition.message());
   }
 
-  /// Reports why a NodeWright that is being deleted cannot release its nodes. The rest of the
-  /// status stays as it is.
-  public PublishedStatus publishDeletion(List<Verdict> verdicts) {
+  /// Reports why a NodeWright that is being deleted cannot release its nodes, and takes the
+  /// `released` ones out of the batch. The rest of the status stays as it is.
+  public PublishedStatus publishDeletion(List<Verdict> verdicts, Set<String> released) {
     PublishedStatus before = context.view().status();
     Conditions conditions =
         new Conditions(before.conditions(), context.view().generation(), context.now());
@@ -126,13 +127,25 @@ public final class StatusActions {
                     wait.message() + "; " + wait.remedy()));
     List<WaitSummary> waits = HeldNodes.of(before).summarize(verdicts, context.now());
     HeldNodes.setCondition(conditions, waits);
-    PublishedStatus status = before.toBuilder().conditions(conditions.all()).waits(waits).build();
+    PublishedStatus reported = before.toBuilder().conditions(conditions.all()).waits(waits).build();
+    PublishedStatus status =
+        reported.toBuilder()
+            .nodePriority(without(before.nodePriority(), released))
+            .nodeOrder(without(before.nodeOrder(), released))
+            .build();
     StatusChange change = new StatusChange(before, status);
     if (change.any()) {
-      own.add(new Action.WriteStatus(context.view(), status, true));
+      boolean urgent = new StatusChange(before, reported).any();
+      own.add(new Action.WriteStatus(context.view(), status, urgent));
       warn(change);
     }
     return status;
+  }
+
+  private static <T> SortedMap<String, T> without(SortedMap<String, T> byNode, Set<String> nodes) {
+    SortedMap<String, T> rest = new TreeMap<>(byNode);
+    rest.keySet().removeAll(nodes);
+    return rest;
   }
 
   /// Reports a write that keeps the status from being written, in place of all other actions. The
