@@ -6,6 +6,7 @@ import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.Scheduling;
@@ -113,5 +114,24 @@ class HeldEditTest {
 
   private static Fixtures.NodeWrightBuilder later() {
     return aNodeWright("later").priority(20).with(aPackage("b", "1.0.0"));
+  }
+
+  @Test
+  void aCordonedNodeWithProtectedPodsDoesNotGoFirst() {
+    fleet.nodes("n3", "n4").runToCompletion();
+    fleet.pods().add(aPod("db").on("n4").label("job", "training")).guardedBy("db", "needs 1 pod");
+    fleet.nodeWright(aNodeWright("later").with(aPackage("b", "1.0.0").restarting("b")));
+    assertEquals("cordoned by later", fleet.runToCompletion().cordon("n4"));
+    fleet.edit(
+        "base",
+        base("two")
+            .with(aPackage("a", "1.0.0").config("k", "two").onChange("k", Interrupt.Type.REBOOT))
+            .budget(new Budget.Count(1))
+            .protecting("job", "training"));
+
+    fleet.deleteNode("n1").runToCompletion();
+
+    assertEquals(Status.COMPLETE, fleet.status("n2", "base"));
+    assertEquals(Status.COMPLETE, fleet.status("n3", "base"));
   }
 }

@@ -11,10 +11,12 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.RolloutRecord;
+import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -225,6 +227,19 @@ class NodeOrdersTest {
 
     fleet.loseConfigMaps().restartOperator().runToCompletion();
 
+    assertEquals(0, orders("p", Stage.CONFIG).lastIndexOf(0));
+  }
+
+  @Test
+  void anEditThatAnEarlierReleaseBeganGetsNoSecondZeroAfterALostStatus() {
+    fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two")).settle();
+    fleet.ignore("n2", true).ignore("n3", true).runToCompletion();
+    Stream.of("n1", "n2", "n3").forEach(node -> fleet.remove(node, "nw", NodeEdit.Key.ROLLOUT));
+    fleet.restoreConfigMap("nw", new PackageRef("p", "1.0.0"), fleet.delivered("nw", "p|1.0.0"));
+
+    fleet.ignore("n2", false).ignore("n3", false).loseStatus("nw").restartOperator();
+
+    assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
     assertEquals(0, orders("p", Stage.CONFIG).lastIndexOf(0));
   }
 }

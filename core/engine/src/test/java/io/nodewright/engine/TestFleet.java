@@ -928,7 +928,10 @@ public final class TestFleet {
                   owner.uid(),
                   false,
                   false,
-                  dataOf(owner.name() + "-" + spec.ref().key()).orElse(spec.configMap())));
+                  dataOf(owner.name() + "-" + spec.ref().key()).orElse(spec.configMap()),
+                  Optional.ofNullable(configMaps.get(owner.name() + "-" + spec.ref().key()))
+                      .map(ConfigMapView::firstNode)
+                      .orElse(FirstNodeClaim.unclaimed(spec))));
       case Action.OpenConfigGate(ConfigMapView seen) -> replace(seen, seen.data(), true);
       case Action.ReplaceConfigMap(ConfigMapView seen, NodeWrightView _, var spec) ->
           replace(seen, spec.configMap(), false);

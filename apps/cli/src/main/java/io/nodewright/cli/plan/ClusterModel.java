@@ -153,10 +153,12 @@ record ClusterModel(
     String name = Names.packageConfigMap(owner.name(), spec.ref());
     SortedMap<String, String> data =
         configMaps.find(name).map(ConfigMapView::data).orElse(spec.configMap());
+    FirstNodeClaim claim =
+        configMaps.find(name).map(ConfigMapView::firstNode).orElse(FirstNodeClaim.unclaimed(spec));
     configMaps.put(
         name,
         new ConfigMapView(
-            owner.name(), spec.ref(), name, name, "", owner.uid(), false, false, data));
+            owner.name(), spec.ref(), name, name, "", owner.uid(), false, false, data, claim));
   }
 
   private void updateConfigMap(

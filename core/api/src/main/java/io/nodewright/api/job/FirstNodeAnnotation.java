@@ -6,6 +6,7 @@ import java.time.Instant;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Encodes the `first-node` annotation of a package's ConfigMap, which reserves
 /// `SKYHOOK_NODE_ORDER` 0 for one node.
@@ -21,28 +22,27 @@ final class FirstNodeAnnotation {
     try {
       JsonNode json = JSON.readTree(text);
       String node = json.path("node").stringValue("");
-      return node.isEmpty()
-          ? FirstNodeClaim.NONE
-          : new FirstNodeClaim(
-              json.path("rollout").intValue(0),
-              node,
-              json.path("uid").stringValue(""),
-              Times.parse(json.path("claimed").stringValue("")).orElse(Instant.EPOCH),
-              json.path("started").booleanValue(false),
-              json.path("config").stringValue(""));
+      return new FirstNodeClaim(
+          node.isEmpty() ? 0 : json.path("rollout").intValue(0),
+          node,
+          json.path("uid").stringValue(""),
+          Times.parse(json.path("claimed").stringValue("")).orElse(Instant.EPOCH),
+          json.path("started").booleanValue(false),
+          json.path("config").stringValue(""));
     } catch (JacksonException _) {
       return FirstNodeClaim.NONE;
     }
   }
 
   static String write(FirstNodeClaim claim) {
-    return JSON.writeValueAsString(
-        JSON.createObjectNode()
-            .put("rollout", claim.rollout())
-            .put("node", claim.node())
-            .put("uid", claim.nodeUid())
-            .put("claimed", Times.text(claim.claimed()))
-            .put("started", claim.started())
-            .put("config", claim.configHash()));
+    ObjectNode json = JSON.createObjectNode();
+    if (!claim.node().isEmpty()) {
+      json.put("rollout", claim.rollout())
+          .put("node", claim.node())
+          .put("uid", claim.nodeUid())
+          .put("claimed", Times.text(claim.claimed()))
+          .put("started", claim.started());
+    }
+    return json.put("config", claim.configHash()).toString();
   }
 }

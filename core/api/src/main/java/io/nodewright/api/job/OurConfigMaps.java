@@ -8,6 +8,7 @@ import io.nodewright.api.Names;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.Map;
 import java.util.SortedMap;
@@ -35,9 +36,14 @@ public final class OurConfigMaps {
         .withLabels(Map.of(Keys.NAME, owner.name()))
         .withAnnotations(
             Map.of(
-                Keys.NAME, owner.name(),
-                Keys.PACKAGE_NAME, spec.name(),
-                Keys.PACKAGE_VERSION, spec.ref().version()))
+                Keys.NAME,
+                owner.name(),
+                Keys.PACKAGE_NAME,
+                spec.name(),
+                Keys.PACKAGE_VERSION,
+                spec.ref().version(),
+                Keys.FIRST_NODE,
+                FirstNodeAnnotation.write(FirstNodeClaim.unclaimed(spec))))
         .withOwnerReferences(new Owner(owner.name(), owner.uid()).reference())
         .endMetadata()
         .withData(spec.configMap())

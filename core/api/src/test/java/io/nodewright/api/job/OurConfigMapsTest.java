@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -34,10 +35,18 @@ class OurConfigMapsTest {
     assertEquals(Map.of(P + "name", "gpu-tuning"), map.getMetadata().getLabels());
     assertEquals(
         Map.of(
-            P + "name", "gpu-tuning",
-            P + "Package.Name", "tuning",
-            P + "Package.Version", "1.2.3"),
+            P + "name",
+            "gpu-tuning",
+            P + "Package.Name",
+            "tuning",
+            P + "Package.Version",
+            "1.2.3",
+            P + "first-node",
+            "{\"config\":\"" + aStage().spec().checksum().hash() + "\"}"),
         map.getMetadata().getAnnotations());
+    assertEquals(
+        FirstNodeClaim.unclaimed(aStage().spec()),
+        ConfigMapViews.ofPackage(map).orElseThrow().firstNode());
     assertEquals(StageFixture.UID, map.getMetadata().getOwnerReferences().getFirst().getUid());
   }
 

@@ -1,5 +1,6 @@
 package io.nodewright.engine.snapshot;
 
+import io.nodewright.engine.lifecycle.PackageSpec;
 import java.time.Instant;
 
 /// A node's claim to be first in a package's rollout (`SKYHOOK_NODE_ORDER` 0). All claims are
@@ -19,6 +20,12 @@ public record FirstNodeClaim(
 
   /// No node has made a claim.
   public static final FirstNodeClaim NONE = new FirstNodeClaim(0, "", "", Instant.EPOCH, false);
+
+  /// What a new ConfigMap holds. Unlike [#NONE], it shows that no earlier operator version has
+  /// delivered an edit through that ConfigMap.
+  public static FirstNodeClaim unclaimed(PackageSpec spec) {
+    return new FirstNodeClaim(0, "", "", Instant.EPOCH, false, spec.checksum().hash());
+  }
 
   /// Whether this node, by name and UID, made the claim.
   public boolean isOf(NodeView view) {

@@ -123,8 +123,8 @@ final class PackageOrderAssigner {
   }
 
   /// Whether some nodes need the delivered config, and the others did not get it from this
-  /// NodeWright, as after it was deleted and created again. An earlier operator version would have
-  /// counted them in the status, or still be working on them.
+  /// NodeWright, as after it was deleted and created again. An edit that an earlier operator
+  /// version began shows in its ConfigMap or, if that was lost, in the status or an open stage.
   private boolean editNotBegun() {
     List<NodeRecord> selected =
         context.snapshot().nodes().values().stream()
@@ -133,7 +133,8 @@ final class PackageOrderAssigner {
             .toList();
     long numbered =
         selected.stream().filter(each -> !each.rollout().value().orders().isEmpty()).count();
-    return selected.stream().anyMatch(this::hasOtherConfig)
+    return !claim.configHash().isEmpty()
+        && selected.stream().anyMatch(this::hasOtherConfig)
         && context.view().status().nodeOrderOffset() <= numbered
         && selected.stream()
             .filter(each -> !hasOtherConfig(each))
