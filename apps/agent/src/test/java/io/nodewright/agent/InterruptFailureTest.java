@@ -172,4 +172,14 @@ class InterruptFailureTest {
     assertEquals(List.of("service_restart_0.complete"), host.names(InterruptTest.MARKERS));
     assertEquals(List.of("systemctl daemon-reload"), host.calls());
   }
+
+  @Test
+  void aRollbackSkipsAMissingUnitButNotOneThatFails() throws IOException {
+    host.hostProgram("systemctl", "case ${2-} in a) exit 5 ;; b.service) exit 1 ;; esac");
+    host.env.put("NODEWRIGHT_ROLLBACK", "true");
+
+    assertEquals(1, host.interrupt(InterruptTest.TWO_SERVICES).exit());
+
+    assertEquals("systemctl restart b.service", host.calls().getLast());
+  }
 }

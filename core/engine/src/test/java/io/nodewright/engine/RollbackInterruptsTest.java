@@ -3,9 +3,11 @@ package io.nodewright.engine;
 import static io.nodewright.engine.Fixtures.aPackage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.nodewright.engine.action.Action;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,5 +115,25 @@ class RollbackInterruptsTest extends RevisionFixture {
     assertEquals(List.of("uninstall app:2.0.0", "reboot"), ran("n1"));
     assertEquals("reboot", ran("n2").getLast());
     assertEquals(List.of("uninstall app:1.0.0"), ran("n4"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"app, false", "typo, true"})
+  void onlyAUnitThatTheSpecNoLongerNamesMayBeMissing(String unit, boolean expected) {
+    install(spec(aPackage("app", "1.0.0").restarting("app")));
+    edit(spec(aPackage("app", "2.0.0").restarting(unit))).runToCompletion();
+
+    undo(spec(aPackage("app", "1.0.0").restarting("app"))).runToCompletion();
+
+    assertEquals(
+        List.of(expected),
+        fleet.allActions().stream()
+            .flatMap(
+                action ->
+                    action instanceof Action.CreateInterruptJob(var job)
+                        ? Stream.of(job.undoes())
+                        : Stream.empty())
+            .distinct()
+            .toList());
   }
 }

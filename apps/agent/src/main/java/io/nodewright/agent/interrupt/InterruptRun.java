@@ -24,6 +24,8 @@ public record InterruptRun(
     StopSignal stop) {
 
   static final String DONE_BEFORE = "interrupt already done for this resource id";
+  private static final String ROLLBACK = "NODEWRIGHT_ROLLBACK";
+  private static final StepOutcome NO_SUCH_UNIT = new StepOutcome.Exited(5);
 
   public void run() throws AgentFailure {
     markers.sweep();
@@ -72,7 +74,10 @@ public record InterruptRun(
       throws AgentFailure {
     refuseAfterStopSignal(stop, command);
     StepOutcome outcome = commands.run(command, log);
-    if (!(outcome instanceof StepOutcome.Exited(int code) && code == 0)) {
+    if (outcome.equals(NO_SUCH_UNIT) && "true".equals(context.stepEnvironment().get(ROLLBACK))) {
+      messages.warn(
+          "skipped \"%s\" in a rollback: there is no such unit".formatted(command.line()));
+    } else if (!(outcome instanceof StepOutcome.Exited(int code) && code == 0)) {
       throw commands.failure(command, outcome, log);
     }
     markers.setComplete(n, command.line());

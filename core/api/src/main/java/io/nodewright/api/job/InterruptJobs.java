@@ -13,6 +13,7 @@ import io.nodewright.api.Names;
 import io.nodewright.api.value.Durations;
 import io.nodewright.engine.action.InterruptJob;
 import io.nodewright.engine.lifecycle.JobKey;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -119,6 +120,10 @@ public final class InterruptJobs {
             variables.copyDir(),
             InterruptArgument.write(wanted.interrupt()))
         .withEnv(variables.all())
+        .addAllToEnv(
+            wanted.undoes()
+                ? List.of(AgentVariables.variable(JobLayout.ROLLBACK, Keys.TRUE))
+                : List.of())
         .withNewSecurityContext()
         .withPrivileged(true)
         .endSecurityContext()

@@ -33,7 +33,7 @@ public final class JobLayout {
   /// Makes the agent rerun steps flagged as done.
   static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
 
-  /// Tells steps that their stage belongs to a rollback.
+  /// Tells steps that their stage belongs to a rollback, and an interrupt to skip missing units.
   static final String ROLLBACK = "NODEWRIGHT_ROLLBACK";
 
   /// The comma-separated names of the variables whose values the agent masks.

@@ -79,6 +79,11 @@ public record InterruptJob(
     pulledImages = ByName.copyOf(pulledImages);
   }
 
+  /// Whether it restarts units for a version that is being removed, so that one may not exist.
+  public boolean undoes() {
+    return host.undo() != PackageSpec.Undo.NONE;
+  }
+
   public InterruptJobBuilder toBuilder() {
     return InterruptJobBuilder.builder(this);
   }

@@ -17,9 +17,13 @@ import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.snapshot.RolloutRecord;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One node as seen by one NodeWright's reconcile. Derived facts are computed on first use.
@@ -83,6 +87,16 @@ public final class NodeContext {
         && (!context.mayHaveProtectedPods(name()) || settled())
         && !(context.settings().reapplyOnReboot() && !rollout().bootId().equals(node.bootId()))
         && context.taintRules().step(node()) instanceof TaintStep.Leave;
+  }
+
+  /// The longest timeout of the packages. Zero, which means none, results only if all have that.
+  public Duration stageTimeout(Collection<PackageRef> refs) {
+    Duration standard = context.settings().stageTimeout();
+    return refs.stream()
+        .flatMap(ref -> Stream.ofNullable(packages().get(ref.name())))
+        .map(spec -> spec.stageTimeout().or(standard))
+        .max(Comparator.naturalOrder())
+        .orElse(standard);
   }
 
   /// Whether the revision's stored attempt log lists the node.

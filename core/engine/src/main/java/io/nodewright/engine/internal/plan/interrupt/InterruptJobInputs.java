@@ -9,14 +9,10 @@ import io.nodewright.engine.interrupt.InterruptId;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
-import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.ResourceId;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.snapshot.NodeWrightView;
-import java.time.Duration;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,24 +36,31 @@ record InterruptJobInputs(
         .covers(group.covers())
         .nodeWrightUid(context.view().uid())
         .generation(context.view().generation())
-        .host(host)
+        .host(
+            host.toBuilder()
+                .undo(restartsUndeclaredUnit() ? PackageSpec.Undo.REPLACE : PackageSpec.Undo.NONE)
+                .build())
         .nodeOrder(nodeOrder)
         .allowance(reboots ? -1 : context.settings().backoffLimit())
-        .deadline(deadline(node, group.covers()))
+        .deadline(node.stageTimeout(group.covers()))
         .additionalTolerations(context.view().spec().additionalTolerations())
         .resourceId(id())
         .pulledImages(node.inspections(host).pulledImages())
         .build();
   }
 
-  /// The longest timeout of the packages. Zero, which means none, results only if all have that.
-  static Duration deadline(NodeContext node, Collection<PackageRef> packages) {
-    Duration standard = node.context().settings().stageTimeout();
-    return packages.stream()
-        .flatMap(ref -> Stream.ofNullable(node.packages().get(ref.name())))
-        .map(spec -> spec.stageTimeout().or(standard))
-        .max(Comparator.naturalOrder())
-        .orElse(standard);
+  /// A unit that only a rolled-back version names may never have existed, or be uninstalled by now.
+  private boolean restartsUndeclaredUnit() {
+    return !node.context().view().spec().packages().values().stream()
+        .flatMap(
+            spec ->
+                Stream.<Interrupt>concat(
+                    Stream.of(spec.interrupt()), spec.configInterrupts().values().stream()))
+        .flatMap(
+            each ->
+                each instanceof Interrupt.Of(_, var services) ? services.stream() : Stream.empty())
+        .toList()
+        .containsAll(group.interrupt().services());
   }
 
   private String id() {

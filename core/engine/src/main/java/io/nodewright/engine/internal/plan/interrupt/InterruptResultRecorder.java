@@ -158,6 +158,6 @@ public final class InterruptResultRecorder {
 
   /// The Job's deadline, taken from the current spec because the snapshot does not include it.
   private Duration deadline(JobFacts job) {
-    return InterruptJobInputs.deadline(node, job.packages());
+    return node.stageTimeout(job.packages());
   }
 }
