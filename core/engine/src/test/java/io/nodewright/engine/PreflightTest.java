@@ -204,4 +204,31 @@ class PreflightTest extends InspectionFixture {
                     action instanceof Action.CreateStageJob(var job)
                         && !job.pulledImages().containsKey(job.spec().pulledImage())));
   }
+
+  @Test
+  void aWrongTagIsAStallAfterTwoMinutes() {
+
+    fleet.nodeWright(spec(app("1.0.0")).preflight()).settle();
+    fleet
+        .waiting("n1", "app", "ImagePullBackOff")
+        .waiting("n2", "app", "ImagePullBackOff")
+        .settle();
+    assertEquals("", message("Stalled"));
+
+    fleet.wait(Duration.ofMinutes(2)).settle();
+
+    assertContains(message("Stalled"), "ImagePullBackOff");
+  }
+
+  @Test
+  void aFailureOnOneNodeIsAStallOnlyOnceTheOthersAreComplete() {
+    invalidOn(List.of("n1"));
+    fleet.nodeWright(spec(app("1.0.0")).preflight().pauseAt("1"));
+    runFor(Duration.ofMinutes(3));
+    assertEquals("", message("Stalled"));
+
+    approve().runToCompletion();
+
+    assertContains(message("Stalled"), "a.conf is missing");
+  }
 }

@@ -13,6 +13,7 @@ import io.nodewright.engine.status.Condition;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.PublishedStatus;
 import io.nodewright.engine.status.Status;
+import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Wait for a NodeWright, or some of its nodes, to reach a status.",
       "The status complete refers to the current spec. Progress and the time left go to stderr.",
-      "Exits with 1 at once if the rollout has stopped or was rolled back."
+      "Exits with 1 at once if the rollout has stopped, was rolled back, or keeps failing its preflight."
     },
     customSynopsis = "${ROOT-COMMAND-NAME} wait <nodewright> [flags]",
     footer = {
@@ -93,6 +94,7 @@ final class WaitCommand implements Callable<Integer> {
       }
       if (status == Status.COMPLETE) {
         failIfStopped(now);
+        failIfPreflightsFail(now);
       }
       String progress = progress(now);
       if (!progress.equals(lastProgress)) {
@@ -139,6 +141,15 @@ final class WaitCommand implements Callable<Integer> {
 
   private static void failIfRolledBack(NodeWrightView nodeWright) {
     current(nodeWright, RolloutStatus.ROLLED_BACK)
+        .ifPresent(
+            each -> {
+              throw new Failure(each.message());
+            });
+  }
+
+  private static void failIfPreflightsFail(NodeWrightView nodeWright) {
+    current(nodeWright, "Stalled")
+        .filter(each -> each.reason().equals(Verdict.Reason.PREFLIGHT_FAILED.word()))
         .ifPresent(
             each -> {
               throw new Failure(each.message());

@@ -13,12 +13,17 @@ import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// Checks that keep a node from being cordoned until inspections show that its packages can run
 /// there.
 public final class PreflightChecks {
+  /// Lets the retries outlast a short registry outage.
+  private static final Duration STALLS_AFTER = Duration.ofMinutes(2);
+
   private PreflightChecks() {}
 
   public static boolean apply(ReconcileContext context) {
@@ -57,6 +62,19 @@ public final class PreflightChecks {
             && PendingInspections.preflights(node).isEmpty());
   }
 
+  /// Whether a package has been unable to run on the node for so long that a person should look.
+  public static boolean keepsFailing(NodeContext node) {
+    return PendingInspections.failures(node).stream()
+        .limit(1)
+        .anyMatch(each -> stallsAt(each).isEmpty());
+  }
+
+  /// Empty once that time has passed.
+  private static Optional<Instant> stallsAt(PendingInspection failure) {
+    return Optional.of(failure.last().since().plus(STALLS_AFTER))
+        .filter(failure.node().context().now()::isBefore);
+  }
+
   private static Admission held(PendingInspection failure, Effect effect) {
     Held held =
         new Held(
@@ -66,7 +84,7 @@ public final class PreflightChecks {
                 .formatted(failure.spec().ref().shown(), failure.last().message()),
             "fix the cause or the spec; the operator retries automatically",
             new Since.At(failure.last().since()),
-            Instant.MAX);
+            stallsAt(failure).orElse(Instant.MAX));
     return DisruptiveWork.begun(failure.node()) ? held : held.with(HoldOption.RELEASE_CORDON);
   }
 

@@ -1,6 +1,8 @@
 package io.nodewright.engine.internal.report;
 
 import io.nodewright.engine.configgate.ConfigBounds;
+import io.nodewright.engine.internal.admission.PreflightChecks;
+import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
@@ -96,6 +98,9 @@ final class NodeWrightReadiness {
     if (onlyOverdueNodesRun(nodes, step, lasting)) {
       return Optional.of(new Stall(Reason.OVERDUE.word(), held));
     }
+    if (stopped.isEmpty() && !held.isEmpty() && onlyFailedPreflightsRemain(step)) {
+      return Optional.of(new Stall(Reason.PREFLIGHT_FAILED.word(), held));
+    }
     if (status == Status.IN_PROGRESS
         || held.isEmpty()
         || configDelivery.delivering()
@@ -109,6 +114,23 @@ final class NodeWrightReadiness {
     return status == Status.ERRORING
         ? Optional.of(new Stall("NodesFailed", held))
         : Optional.empty();
+  }
+
+  private boolean onlyFailedPreflightsRemain(RolloutStep step) {
+    if (!PreflightChecks.apply(context)
+        || !step.admitted().isEmpty()
+        || configDelivery.delivering()) {
+      return false;
+    }
+    List<NodeContext> next =
+        scope.nodes().values().stream()
+            .filter(
+                node ->
+                    step.running().isEmpty()
+                        ? !node.settled() && !node.ignored()
+                        : step.running().contains(node.name()))
+            .toList();
+    return !next.isEmpty() && next.stream().allMatch(PreflightChecks::keepsFailing);
   }
 
   private static boolean onlyOverdueNodesRun(
