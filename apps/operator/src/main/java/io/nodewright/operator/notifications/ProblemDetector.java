@@ -60,6 +60,10 @@ final class ProblemDetector {
     if (status.present()) {
       remembered.replaceAll((_, ended) -> ended.equals(ONGOING) ? now : ended);
       Stream.concat(stalls(), drift().stream()).forEach(this::observe);
+      status
+          .trueCondition(RolloutStatus.STOPPED)
+          .filter(_ -> !rollout.suspended())
+          .ifPresent(this::observeStop);
     }
   }
 
@@ -86,6 +90,18 @@ final class ProblemDetector {
     }
   }
 
+  /// A stop is news even if its cause was reported while the rollout still ran.
+  private void observeStop(Condition stopped) {
+    String key = status.rollout().revisionId() + "/stopped";
+    if (remembered.put(key, ONGOING) == null
+        && due.stream().noneMatch(each -> each.content().type() == Notification.Type.STALLED)) {
+      Content content =
+          new Content(
+              Notification.Type.STALLED, RolloutStatus.STOPPED, stopped.message(), explain());
+      due.add(rollout.notification(key + "/" + now, status.rollout().revision(), content, now));
+    }
+  }
+
   /// Whether a stall only reports the effect of a failure on other nodes, such as an exhausted
   /// budget.
   private static boolean isConsequence(Content problem) {
@@ -107,6 +123,7 @@ final class ProblemDetector {
     Optional<Content> stalled =
         status
             .trueCondition("Stalled")
+            .or(() -> status.trueCondition(RolloutStatus.STOPPED))
             .filter(condition -> !condition.reason().equals(RolloutStatus.ROLLED_BACK))
             .map(this::stall);
     return Stream.concat(

@@ -252,4 +252,16 @@ class OutboxTest {
             .toList());
     assertEquals(outbox, outbox.observe(rollout.observed(), CHAT, rollout.now.plusSeconds(1)));
   }
+
+  @Test
+  void aStopIsReportedOnceEvenWhileOtherNodesFinish() {
+    rollout.waits(Reason.DRAIN_BLOCKED, "a");
+    rollout.pass(Duration.ofMinutes(10));
+    assertQueues("stalled " + Reason.DRAIN_BLOCKED.word());
+
+    rollout.condition("RolloutStopped", "NodeFailed");
+
+    assertQueues("stalled RolloutStopped");
+    assertQueues();
+  }
 }
