@@ -9,7 +9,9 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Version;
+import io.nodewright.engine.revision.PackageEdits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +45,7 @@ final class NodeWrightWarnings {
     warnings.statusSelector();
     warnings.rollbackTo();
     warnings.eachPackage(warnings::library);
+    write.packagesAfter().values().forEach(warnings::untestedEdit);
     return warnings.found;
   }
 
@@ -177,13 +180,30 @@ final class NodeWrightWarnings {
       return;
     }
     String version = NullDefaults.text(now.version());
-    if (!version.isBlank()
+    // After a rollback, nodes keep the record of a version that they no longer run.
+    if (version.equals(before.version())
+        && !version.isBlank()
         && !name.contains("|")
         && !write.context().recorded().nodesComplete(new PackageRef(name, version)).isEmpty()) {
       add(
           "W9",
           name,
           "the interrupt does not run on nodes where the package is complete; to run it there: package rerun --stage interrupt");
+    }
+  }
+
+  private void untestedEdit(PackageSpec now) {
+    PackageSpec before = write.packagesBefore().get(now.name());
+    if (before != null
+        && PackageEdits.runsNothing(before, now)
+        && !(before.env().equals(now.env()) && before.pulledImage().equals(now.pulledImage()))
+        && write.hasSafeguard()
+        && !write.rollsBack()
+        && !write.context().recorded().nodesComplete(now.ref()).isEmpty()) {
+      add(
+          "W15",
+          now.name(),
+          "an edit to env or the image runs nothing on nodes where the package is complete, so they do not test it; change version or configMap too");
     }
   }
 

@@ -52,6 +52,11 @@ final class NodeWrightWrite {
     return NullDefaults.map(after.getMetadata().getAnnotations()).containsKey(Keys.MIRRORED_FROM);
   }
 
+  /// Whether the new spec has `pauseAt` or `onFailure`.
+  boolean hasSafeguard() {
+    return NodeWrightViews.of(after).spec().rollout().mayHalt();
+  }
+
   /// The ID of the new spec's revision.
   String revisionId() {
     return RevisionId.of(packagesAfter);

@@ -135,6 +135,22 @@ final class WarningAdmissionCases {
   private void interrupts() {
     addRow(
         "W9",
+        "retrying a version that was rolled back",
+        foo(ENABLED),
+        "foo|2.0.0",
+        at("2.0.0", ENABLED + ", interrupt: {type: reboot}"),
+        "");
+    String env = foo(ENABLED + ", env: [{name: A, value: b}]");
+    addRow(
+        "W15",
+        "an env edit under pauseAt",
+        foo(ENABLED),
+        "foo|1.0.0",
+        env + ", rollout: {pauseAt: [1]}",
+        "runs nothing");
+    addRow("W15", "an env edit without a safeguard", foo(ENABLED), "foo|1.0.0", env, "");
+    addRow(
+        "W9",
         "adding an interrupt to a package that is complete on a node",
         foo(ENABLED),
         "foo|1.0.0",

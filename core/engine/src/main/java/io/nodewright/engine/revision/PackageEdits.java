@@ -12,13 +12,14 @@ public final class PackageEdits {
   /// Whether a node that has completed `before` has nothing to run for `after`.
   public static boolean runsNothing(
       SortedMap<String, PackageSpec> before, SortedMap<String, PackageSpec> after) {
-    return all(
-        before,
-        after,
-        (was, is) ->
-            was.ref().equals(is.ref())
-                && was.checksum().hash().equals(is.checksum().hash())
-                && was.uninstallApply() == is.uninstallApply());
+    return all(before, after, PackageEdits::runsNothing);
+  }
+
+  /// The same for one package.
+  public static boolean runsNothing(PackageSpec before, PackageSpec after) {
+    return before.ref().equals(after.ref())
+        && before.checksum().hash().equals(after.checksum().hash())
+        && before.uninstallApply() == after.uninstallApply();
   }
 
   /// Whether both do the same to a host, and differ at most in settings such as timeouts.
