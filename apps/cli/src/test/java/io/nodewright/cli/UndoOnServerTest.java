@@ -94,16 +94,19 @@ record UndoOnServerTest(PlanCluster cluster) {
   }
 
   @Test
-  void undoNamesTheOtherNodeWrightsInItsPlan() {
+  void undoLeavesOutUnrelatedWorkAndSaysThatAPauseHoldsIt() {
     cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("1.0.0")));
     cluster.rollOut("undone", PlanCluster.nodeWright("undone", "1", PACKAGES.formatted("2.0.0")));
-    assertFalse(succeeds("rollout undo undone --dry-run").contains("other NodeWrights"));
 
     cluster.sandbox.apply(
         PlanCluster.nodeWright(
             "pending", "2 3", "rollout: {pauseAt: [1]}", PACKAGES.formatted("1.0.0")));
 
-    assertContains(succeeds("rollout undo undone --dry-run"), "other NodeWrights: pending.");
+    assertFalse(succeeds("rollout undo undone --dry-run").contains("pending"));
+
+    succeeds("pause undone --yes");
+    assertContains(succeeds("rollout undo undone --yes"), "only after kubectl nodewright resume");
+    succeeds("resume undone --yes");
   }
 
   @Test

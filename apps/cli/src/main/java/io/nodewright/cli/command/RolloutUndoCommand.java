@@ -132,7 +132,7 @@ final class RolloutUndoCommand implements Callable<Integer> {
             List.of(),
             List.of());
     try {
-      Plan plan = Planner.plan(session.api(), session.operators(), input, Instant.now());
+      Plan plan = Planner.planOwnWork(session.api(), session.operators(), input, Instant.now());
       lines.addAll(PlanText.lines(plan, session.format()));
     } catch (ApiFailure e) {
       lines.add("The plan cannot be shown: " + e.line()); // do not block an urgent undo

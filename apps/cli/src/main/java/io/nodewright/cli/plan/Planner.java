@@ -72,18 +72,24 @@ public final class Planner {
   /// @throws Failure if the input is rejected, or Nodes or NodeWrights cannot be read
   public static Plan plan(
       ApiClient api, OperatorDiscovery operators, PlanInput input, Instant now) {
-    return new Planner(api, operators, input).plan(now);
+    return new Planner(api, operators, input).plan(now, true);
   }
 
-  private Plan plan(Instant now) {
+  /// Like [#plan], without the pending work of NodeWrights that the input does not wait for.
+  public static Plan planOwnWork(
+      ApiClient api, OperatorDiscovery operators, PlanInput input, Instant now) {
+    return new Planner(api, operators, input).plan(now, false);
+  }
+
+  private Plan plan(Instant now, boolean withUnrelated) {
     InputReview review = new InputReview(cluster, scope, notices);
     review.beforeForecast(now);
     Forecast.Result forecast = new Forecast(cluster, now).run();
     review.afterForecast(forecast);
-    return report(forecast, now);
+    return report(forecast, now, withUnrelated);
   }
 
-  private Plan report(Forecast.Result forecast, Instant now) {
+  private Plan report(Forecast.Result forecast, Instant now, boolean withUnrelated) {
     RelatedBlockers related = new RelatedBlockers(cluster, scope, forecast);
     List<Plan.Rollout> rollouts = new ArrayList<>();
     List<Plan.WaitCause> blockers = new ArrayList<>();
@@ -95,7 +101,8 @@ public final class Planner {
       NodeWrightView view = log.nodeWright();
       List<Plan.WaitCause> all = blockers(log, forecast, related, level);
       List<Plan.WaitCause> own = all.stream().filter(each -> related.includes(view, each)).toList();
-      if (!scope.concerns(view) && !log.ranStages() && own.isEmpty()) {
+      boolean hasWork = log.ranStages() && (withUnrelated || related.awaits(view));
+      if (!scope.concerns(view) && !hasWork && own.isEmpty()) {
         continue;
       }
       if (policyUnreadable(view)) {
@@ -113,7 +120,7 @@ public final class Planner {
       drift.addAll(log.drift());
     }
     return new Plan(
-        summary(changes, rollouts, forecast),
+        summary(changes, rollouts, forecast, withUnrelated),
         scope.resources(),
         rollouts,
         blockers,
@@ -191,11 +198,15 @@ public final class Planner {
   }
 
   private static Plan.Summary summary(
-      boolean changes, List<Plan.Rollout> rollouts, Forecast.Result forecast) {
+      boolean changes,
+      List<Plan.Rollout> rollouts,
+      Forecast.Result forecast,
+      boolean withUnrelated) {
     List<Plan.Group> groups = rollouts.stream().flatMap(each -> each.groups().stream()).toList();
+    int nodes = (int) groups.stream().flatMap(each -> each.nodes().stream()).distinct().count();
     return new Plan.Summary(
         changes,
-        (int) groups.stream().flatMap(each -> each.nodes().stream()).distinct().count(),
+        nodes,
         rollouts.stream()
             .filter(each -> !each.scheduling().rolling())
             .mapToInt(each -> each.batches().size())
@@ -204,7 +215,7 @@ public final class Planner {
         interrupts(groups, Interrupt.Type.SERVICE)
             + interrupts(groups, Interrupt.Type.RESTART_ALL_SERVICES),
         rollouts.stream().mapToInt(each -> each.evictions().size()).sum(),
-        forecast.maxNodesDown(),
+        withUnrelated ? forecast.maxNodesDown() : Math.min(nodes, forecast.maxNodesDown()),
         forecast.rollouts().stream().anyMatch(RolloutLog::assumedInterrupt));
   }
 
