@@ -262,6 +262,16 @@ public final class Fixtures {
       return this;
     }
 
+    public NodeWrightBuilder excluding(String key) {
+      selector =
+          new LabelSelector(
+              new TreeMap<>(),
+              List.of(
+                  new LabelSelector.Requirement(
+                      key, LabelSelector.Operator.DOES_NOT_EXIST, List.of())));
+      return this;
+    }
+
     public NodeWrightBuilder budget(Budget wanted) {
       budget = wanted;
       return this;

@@ -126,4 +126,19 @@ class NodeLabelsTest {
 
     assertEquals("blocked", fleet.view("n1").labels().get(NodeLabels.STATUS));
   }
+
+  @Test
+  void aDisabledNodeWrightThatNeverRanDoesNotLoseTheNodeToTheBootstrappedLabel() {
+    TestFleet fleet =
+        twoNodeWrights()
+            .edit(
+                "b",
+                aNodeWright("b")
+                    .excluding(NodeLabels.BOOTSTRAPPED)
+                    .disabled()
+                    .with(aPackage("q", "1.0.0")))
+            .runToCompletion();
+
+    assertEquals(Map.of(NodeLabels.STATUS, "complete"), fleet.view("n1").labels());
+  }
 }

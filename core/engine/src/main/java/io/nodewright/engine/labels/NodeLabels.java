@@ -2,6 +2,7 @@ package io.nodewright.engine.labels;
 
 import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.gate.RuntimeTaint;
+import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.snapshot.FleetSnapshot;
 import io.nodewright.engine.snapshot.NodeRecord;
@@ -59,7 +60,8 @@ public final class NodeLabels {
     }
     if (status.equals(Optional.of(Status.COMPLETE))
         && !"true".equals(node.labels().get(BOOTSTRAPPED))
-        && !awaitsTaintRemoval(snapshot, node)) {
+        && !awaitsTaintRemoval(snapshot, node)
+        && snapshot.nodeWrights().values().stream().noneMatch(each -> wouldLose(each, node))) {
       labels.put(BOOTSTRAPPED, "true");
     }
     return labels.isEmpty() ? Optional.empty() : Optional.of(new NodeEdit.Relabel(labels, now));
@@ -93,6 +95,18 @@ public final class NodeLabels {
         && snapshot.nodeWrights().values().stream()
             .anyMatch(
                 each -> each.spec().runtimeRequired() && !each.disabled() && selects(each, node));
+  }
+
+  /// Whether [#BOOTSTRAPPED] would take the node from a disabled NodeWright that has yet to run.
+  private static boolean wouldLose(NodeWrightView nodeWright, NodeView node) {
+    if (!nodeWright.disabled() || nodeWright.deleting() || !selects(nodeWright, node)) {
+      return false;
+    }
+    Map<String, String> labeled = new TreeMap<>(node.labels());
+    labeled.put(BOOTSTRAPPED, "true");
+    return !nodeWright.spec().nodeSelector().matches(labeled)
+        && !PackageProgress.nodeComplete(
+            node.record(nodeWright.name()).state(), nodeWright.spec().packages(), false, Map.of());
   }
 
   private static boolean selects(NodeWrightView nodeWright, NodeView node) {
