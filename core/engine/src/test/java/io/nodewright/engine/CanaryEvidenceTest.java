@@ -181,4 +181,84 @@ class CanaryEvidenceTest extends RevisionFixture {
     assertEquals(List.of("n1"), reached());
     assertEquals("PauseAt", fleet.condition("nw", "AwaitingApproval").orElseThrow().reason());
   }
+
+  private void interruptTheSoak(OnFailure onFailure) {
+    editUnderPolicy(spec(live("bad")).onFailure(onFailure));
+    fleet
+        .nodeWright(
+            aNodeWright("other").with(aPackage("b", "1.0.0").interrupt(Interrupt.Type.REBOOT)))
+        .settle();
+    assertEquals("apply", fleet.running("n1", "b"));
+  }
+
+  @Test
+  void aSoakStartsOverAfterTheWorkOfAnotherNodeWright() {
+    interruptTheSoak(OnFailure.STOP);
+
+    fleet.wait(SOAK).settle();
+    assertEquals(List.of("n1"), reached());
+    fleet.runToCompletion();
+    assertEquals(List.of("n1"), reached());
+
+    fleet.wait(SOAK).runToCompletion();
+    assertEquals(List.of("n1", "n2"), reached());
+  }
+
+  @Test
+  void aCheckThatFailsInSuchASoakRollsBackTheEarlierChange() {
+    interruptTheSoak(OnFailure.ROLLBACK);
+
+    sicken("n1").runToCompletion().wait(Duration.ofMinutes(10)).runToCompletion();
+
+    assertEquals(Map.of("a", "good"), fleet.configOfJob("n1", "app", Stage.CONFIG));
+  }
+
+  @Test
+  void ignoringAnUnhealthyCanaryDoesNotMakeItHealthy() {
+    editUnderPolicy(spec(live("bad")).pauseAt("1"));
+    fleet.wait(SOAK).settle();
+
+    sicken("n1").ignore("n1", true).settle();
+
+    assertEquals(
+        "CanaryUnhealthy", fleet.condition("nw", "AwaitingApproval").orElseThrow().reason());
+  }
+
+  @Test
+  void relabeledNodesWaitAtAStepThatWasNeverApprovedButNewOnesDoNot() {
+    fleet.relabel("n1", "pool", "a");
+    install(spec(live("a")).pauseAt("1").selecting("pool", "a"));
+
+    fleet.nodes("n5").relabel("n5", "pool", "a").relabel("n2", "pool", "a").runToCompletion();
+    assertEquals(List.of("n5"), reached());
+
+    approve().runToCompletion().relabel("n3", "pool", "a").runToCompletion();
+    assertEquals(List.of("n5", "n2", "n3"), reached());
+  }
+
+  @Test
+  void aDeletionRunsTheUnapprovedRebootOnlyOnTheCanary() {
+    install(spec(aPackage("app", "1.0.0").uninstall(true, false)));
+    edit(spec(app("2.0.0")).pauseAt("1")).runToCompletion().allActions().clear();
+
+    fleet.delete("nw").runToCompletion();
+
+    assertEquals(List.of("uninstall app:2.0.0", "reboot"), ran("n1"));
+    assertEquals(List.of("uninstall app:1.0.0"), ran("n2"));
+  }
+
+  @Test
+  void aDeletionRunsARebootThatOnlyTheInstalledVersionDeclared() {
+    install(spec(app("1.0.0")));
+    edit(spec(aPackage("app", "2.0.0").uninstall(true, false)).pauseAt("1"))
+        .runToCompletion()
+        .allActions()
+        .clear();
+
+    fleet.delete("nw").runNodeToCompletion("n1");
+    assertEquals(List.of("n2"), fleet.cordoned());
+
+    fleet.runToCompletion();
+    assertEquals(List.of("uninstall app:1.0.0", "reboot"), ran("n2"));
+  }
 }

@@ -12,6 +12,7 @@ import io.nodewright.engine.estimate.Estimate;
 import io.nodewright.engine.estimate.Estimator;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.revision.RevisionAnnotations;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -133,5 +134,15 @@ class EstimatorTest extends MaintenancePolicyFixture {
   private Estimate estimate(List<Verdict> waits) {
     return Estimator.estimate(
         fleet.snapshot(), "nw", waits, fleet.now(), new Random(1)::nextDouble);
+  }
+
+  @Test
+  void aSafeguardAddsTheSoakOfEachNode() {
+    fleet.maintenance(aPolicy("p").unlimited().soak(HOUR).build());
+    fleet.nodeWright(oneByOne().onFailure(RolloutSettings.OnFailure.STOP));
+
+    runForFortyMinutes("n1");
+
+    assertAbout(Duration.ofHours(6));
   }
 }

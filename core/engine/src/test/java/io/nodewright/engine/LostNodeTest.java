@@ -4,6 +4,7 @@ import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.nodewright.engine.action.Action;
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
@@ -216,5 +217,50 @@ class LostNodeTest extends RevisionFixture {
     kill("n1").deleteNode("n1").settle();
 
     assertEquals("", message("RolloutStopped"));
+  }
+
+  @Test
+  void aLargeBatchWhoseDrainsEndApartSharesWrites() {
+    List<String> nodes = IntStream.range(10, 40).mapToObj(i -> "n" + i).toList();
+    nodes.forEach(node -> fleet.nodes(node).pods().add(aPod(node).on(node).deletedAt(fleet.now())));
+    fleet
+        .nodeWright(spec(app("1.0.0")).budget(new Budget.Unset()).onFailure(OnFailure.STOP))
+        .settle()
+        .allActions()
+        .clear();
+
+    for (String node : nodes.subList(0, 15)) {
+      fleet.pods().gone(node);
+      fleet.settle();
+    }
+    fleet.wait(Duration.ofSeconds(5)).settle();
+
+    assertEquals(nodes.subList(0, 15), reached());
+    assertEquals(1, revisionWrites());
+  }
+
+  @Test
+  void nothingIsDrainedWhileTheLogIsFull() {
+    IntStream.range(0, 8).forEach(i -> fleet.nodes("m" + i + "x".repeat(16_000)));
+
+    fleet
+        .maxStarts(1)
+        .nodeWright(spec(app("1.0.0")).budget(new Budget.Unset()).onFailure(OnFailure.STOP))
+        .settle();
+
+    assertEquals(reached().size(), fleet.cordoned().size());
+    assertEquals("WAITS_FOR_BATCH", fleet.waitReason("n4", "app"));
+    assertEquals("12/12", fleet.runToCompletion().published("nw").completeNodes());
+  }
+
+  @Test
+  void aRebootSaysThatItsNodeIsDown() {
+    upgrade(OnFailure.STOP);
+    fleet.complete("n1", "app").settle().complete("n1", "app").settle();
+    fleet.interruptPod("n1", "app", 0, new Attempt.ContainerState.Running(), "");
+
+    assertEquals(
+        "the node is NotReady, and interrupt reboot is running",
+        kill("n1").waitMessage("n1", "app"));
   }
 }

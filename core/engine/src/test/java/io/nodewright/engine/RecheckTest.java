@@ -2,6 +2,7 @@ package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aNodeWright;
 import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -410,5 +411,29 @@ class RecheckTest extends InspectionFixture {
     assertEquals("[truncated]", stored("n1").latest(Inspection.RECHECK).message().strip());
     assertEquals(PackageInspections.NONE, stored("n2"));
     assertContains(message("Drifted"), "no room for the result");
+  }
+
+  @Test
+  void theApprovalOfAnOpenRoundDoesNotCoverLaterDrift() {
+    install(spec(checked().repairing()));
+    edit(
+        spec(checked().repairing())
+            .pauseAt("1")
+            .budget(new Budget.Unset())
+            .protecting("job", "training"));
+    fleet.pods().add(aPod("trainer").on("n2").label("job", "training"));
+    report("drifted", "n1");
+    runFor(Duration.ofMinutes(1));
+    verify("n1").runToCompletion();
+    report("drifted", "n2");
+    verify("n2").runToCompletion();
+    approve();
+    runFor(HOUR.multipliedBy(3));
+    fleet.allActions().clear();
+
+    report("drifted", "n3", "n4");
+    runFor(HOUR.multipliedBy(2));
+
+    assertTrue(reached().size() <= 1, reached()::toString);
   }
 }

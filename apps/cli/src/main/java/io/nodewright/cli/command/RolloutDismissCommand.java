@@ -43,10 +43,7 @@ final class RolloutDismissCommand implements Callable<Integer> {
     NodeWrightView nodeWright = session.nodeWrights().manifest(name).view();
     SortedMap<String, AttemptLog.Entry> gone =
         new TreeMap<>(session.revisions().of(nodeWright).revisions().attempts().entries());
-    gone.values()
-        .removeIf(
-            each ->
-                each.state() != AttemptLog.State.LOST && each.state() != AttemptLog.State.REMOVED);
+    gone.values().removeIf(each -> !isGone(each, nodeWright));
     if (gone.isEmpty()) {
       throw new Failure(
           "no deleted node holds nodewright \"%s\"; to continue without a node that still exists, run kubectl nodewright node ignore"
@@ -66,5 +63,19 @@ final class RolloutDismissCommand implements Callable<Integer> {
     report.changed(name);
     session.finish(report, "rollout dismiss", name);
     return 0;
+  }
+
+  /// The removal of a node that is still selected may yet be called off.
+  private boolean isGone(AttemptLog.Entry entry, NodeWrightView nodeWright) {
+    return entry.state() == AttemptLog.State.LOST
+        || (entry.state() == AttemptLog.State.REMOVED
+            && session
+                .nodes()
+                .find(entry.node())
+                .filter(
+                    node ->
+                        node.hasStateOf(nodeWright.name())
+                            && nodeWright.spec().nodeSelector().matches(node.labels()))
+                .isEmpty());
   }
 }

@@ -2,10 +2,8 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.revision.AttemptLog;
-import io.nodewright.engine.revision.PackageEdits;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RevisionId;
-import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeView;
@@ -26,7 +24,7 @@ final class NextApproval {
   private final String revision;
   private final long mayJoin;
   private final int limit;
-  private final Set<String> equivalents = new HashSet<>();
+  private final Set<String> equivalents;
   private final Set<String> begun = new HashSet<>();
 
   /// @param mayJoin the most nodes that one reconcile can admit
@@ -37,13 +35,9 @@ final class NextApproval {
     this.revision = RevisionId.of(view.spec().packages());
     this.mayJoin = mayJoin;
     this.limit = limit(view, selected);
-    for (RevisionView each :
-        Revisions.of(cluster.revisions().all().values(), nodeWright, view.uid()).all()) {
-      if (PackageEdits.runsNothing(each.packages(), view.spec().packages())) {
-        equivalents.add(each.id());
-      }
-    }
-    equivalents.add(revision);
+    this.equivalents =
+        Revisions.of(cluster.revisions().all().values(), nodeWright, view.uid())
+            .equivalents(view.spec().packages());
   }
 
   /// Whether the step could affect the next reconcile. Every call must include the nodes that have

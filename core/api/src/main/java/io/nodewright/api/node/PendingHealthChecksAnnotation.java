@@ -7,6 +7,7 @@ import io.nodewright.engine.snapshot.NodeMarks;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.ParsedAnnotation;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ final class PendingHealthChecksAnnotation {
     JsonNode reboot = json.path("reboot");
     String state = json.path("state").stringValue("");
     return new HealthVerification(
-        json.path("nodeWrights").valueStream().map(name -> name.stringValue("")).toList(),
+        names(json.path("nodeWrights")),
         Stream.of(HealthVerification.State.values())
             .filter(each -> each.word().equals(state))
             .findFirst()
@@ -57,7 +58,12 @@ final class PendingHealthChecksAnnotation {
         new HealthVerification.PolicySettings(
             json.path("keepCordon").booleanValue(false),
             json.path("holdBatch").booleanValue(false),
-            json.path("live").booleanValue(false)));
+            json.path("live").booleanValue(false)),
+        names(json.path("soaking")));
+  }
+
+  private static List<String> names(JsonNode json) {
+    return json.valueStream().map(name -> name.stringValue("")).toList();
   }
 
   private static Instant time(JsonNode json) {
@@ -93,5 +99,6 @@ final class PendingHealthChecksAnnotation {
     if (verification.terms().live()) {
       json.put("live", true);
     }
+    verification.soaking().forEach(name -> json.withArrayProperty("soaking").add(name));
   }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.api.resource;
 
+import io.nodewright.api.value.Selectors;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.revision.AttemptLog;
 import io.nodewright.engine.revision.RevisionState;
@@ -64,7 +65,7 @@ final class RevisionStateAnnotation {
       writeAttempts(state.attempts(), json.putObject("attempts"));
     }
     if (!state.selector().selector().empty()) {
-      json.set("selector", JSON.valueToTree(state.selector().selector()));
+      json.set("selector", JSON.valueToTree(Selectors.write(state.selector().selector())));
     }
     if (state.selector().widened()) {
       json.put("widened", true);
@@ -82,7 +83,9 @@ final class RevisionStateAnnotation {
   private static LabelSelector selector(JsonNode json) {
     try {
       return json.isObject()
-          ? JSON.treeToValue(json, LabelSelector.class)
+          ? Selectors.parse(
+                  JSON.treeToValue(json, io.fabric8.kubernetes.api.model.LabelSelector.class))
+              .orElse(LabelSelector.EVERYTHING)
           : LabelSelector.EVERYTHING;
     } catch (JacksonException _) {
       return LabelSelector.EVERYTHING;

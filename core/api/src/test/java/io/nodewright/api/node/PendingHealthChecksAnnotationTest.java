@@ -27,7 +27,8 @@ class PendingHealthChecksAnnotationTest {
                         time,
                         "gpus: \"0\"",
                         new HealthVerification.Reboot("boot", time, true),
-                        new HealthVerification.PolicySettings(true, true)),
+                        new HealthVerification.PolicySettings(true, true, true),
+                        List.of("c")),
                 "all",
                     new HealthVerification(
                         List.of("a"),

@@ -1,6 +1,7 @@
 package io.nodewright.engine.estimate;
 
 import io.nodewright.engine.drain.DrainStart;
+import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -55,6 +56,7 @@ final class RemainingWork {
   private final SortedMap<String, NodeView> pending = new TreeMap<>();
   private final List<NodeRun> completed;
   private final boolean disruptive;
+  private final boolean onTrial;
   private final List<PolicyLimits> policies;
   private final List<Compartment> compartments = new ArrayList<>();
   private final List<RunningNode> running = new ArrayList<>();
@@ -99,6 +101,9 @@ final class RemainingWork {
     }
     revision = RevisionId.of(view.spec().packages());
     revisions = snapshot.revisionsOf(view);
+    onTrial =
+        CurrentRevision.guarded(view)
+            && !CurrentRevision.restoring(revisions.rollout(revision, now), view.rollback());
     // Ignore runs from before this rollout. After a rollback, nodes that the failed rollout never
     // reached still have runs from the first rollout of this revision.
     runsSince =
@@ -158,11 +163,8 @@ final class RemainingWork {
             .approvedStep(revision, view.annotations().approved())
             .map(step -> step.nodes(selected.size()))
             .orElse(0);
-    RevisionState state = revisions.rollout(revision, now);
-    boolean restores = view.rollback().active() && state.completed() > 0;
-    return !restores
-        && !view.rollback().automatic()
-        && state.result() != RevisionState.Result.COMPLETE
+    return onTrial
+        && revisions.rollout(revision, now).result() != RevisionState.Result.COMPLETE
         && view.spec().rollout().pauseAt().stream()
             .mapToInt(step -> step.nodes(selected.size()))
             .anyMatch(nodes -> nodes > approved && nodes >= started && nodes < selected.size());
@@ -304,7 +306,7 @@ final class RemainingWork {
   }
 
   private double soak(NodeView node) {
-    if (!view.spec().rollout().mayHalt() || view.deleting() || view.rollback().active()) {
+    if (!onTrial) {
       return 0;
     }
     return snapshot.maintenancePolicies().values().stream()

@@ -132,7 +132,11 @@ public final class Reconcile {
     own.addAll(orders.confirmClaims(configDelivery));
 
     attempts =
-        Optional.of(new AttemptLogUpdate(scope, plans.mayStart(), shared.attempts().waiting()));
+        Optional.of(
+            new AttemptLogUpdate(
+                scope,
+                context.guarded() ? plans.mayStart() : Set.of(),
+                shared.attempts().waiting()));
     StatusReport report =
         new StatusReport(scope, planner.order(), plans, batches, configDelivery, drift);
     return result(

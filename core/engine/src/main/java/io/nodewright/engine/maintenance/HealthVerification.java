@@ -3,6 +3,7 @@ package io.nodewright.engine.maintenance;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// The health checks and soak that a node must pass for one MaintenancePolicy after work on it. It
 /// is stored on the Node before that work starts, and removed after the soak.
@@ -13,16 +14,31 @@ import java.util.TreeSet;
 /// @param failure the last failed check; kept while further work tries to fix the node
 /// @param reboot the last reboot during the work being verified
 /// @param terms the policy's settings, copied for readers that cannot list policies
+/// @param soaking the NodeWrights with `pauseAt` or `onFailure` whose soak this work interrupted.
+///   They stay complete on the node, but it has yet to pass for them.
 public record HealthVerification(
     List<String> nodeWrights,
     State state,
     Instant since,
     String failure,
     Reboot reboot,
-    PolicySettings terms) {
+    PolicySettings terms,
+    List<String> soaking) {
 
   public HealthVerification {
     nodeWrights = List.copyOf(new TreeSet<>(nodeWrights));
+    soaking = new TreeSet<>(soaking).stream().filter(Predicate.not(nodeWrights::contains)).toList();
+  }
+
+  /// The verification of work that interrupted no soak.
+  public HealthVerification(
+      List<String> nodeWrights,
+      State state,
+      Instant since,
+      String failure,
+      Reboot reboot,
+      PolicySettings terms) {
+    this(nodeWrights, state, since, failure, reboot, terms, List.of());
   }
 
   /// The result so far, from best to worst.
@@ -91,6 +107,16 @@ public record HealthVerification(
   }
 
   public HealthVerification withReboot(Reboot last) {
-    return new HealthVerification(nodeWrights, state, since, failure, last, terms);
+    return new HealthVerification(nodeWrights, state, since, failure, last, terms, soaking);
+  }
+
+  /// A copy that enters the state `next` at `time`, with no failure.
+  public HealthVerification restartedAs(State next, Instant time) {
+    return new HealthVerification(nodeWrights, next, time, "", reboot, terms, soaking);
+  }
+
+  /// Whether the result counts for the NodeWright's change.
+  public boolean covers(String nodeWright) {
+    return nodeWrights.contains(nodeWright) || soaking.contains(nodeWright);
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -89,6 +90,15 @@ public record Revisions(List<RevisionView> all) {
         .baseline(baseline)
         .attempts(attempts())
         .build();
+  }
+
+  /// The IDs of the revisions after which `packages` has nothing to run, its own included.
+  public SortedSet<String> equivalents(SortedMap<String, PackageSpec> packages) {
+    SortedSet<String> ids = new TreeSet<>(List.of(RevisionId.of(packages)));
+    all.stream()
+        .filter(each -> PackageEdits.runsNothing(each.packages(), packages))
+        .forEach(each -> ids.add(each.id()));
+    return ids;
   }
 
   /// The attempt log of the latest rollout.

@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.admission.FailureThresholdCheck;
 import io.nodewright.engine.internal.admission.NodeQueue;
 import io.nodewright.engine.internal.admission.PreflightChecks;
 import io.nodewright.engine.internal.control.ApprovalCheck;
+import io.nodewright.engine.internal.control.AttemptLogLimit;
 import io.nodewright.engine.internal.control.NodeAttempts;
 import io.nodewright.engine.internal.control.OnFailureCheck;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
@@ -67,6 +68,9 @@ public final class AdmissionChecks {
     all.addAll(ApprovalCheck.of(scope, List.copyOf(all)));
     Optional.ofNullable(context.snapshot().refusals().get(RevisionView.refusalKey(context.name())))
         .ifPresent(refusal -> all.add(attemptCanBeStored(context, refusal)));
+    if (context.guarded()) {
+      all.add(new AttemptLogLimit(scope));
+    }
     if (context.view().spec().rollout().preflight()) {
       all.add(PreflightChecks::finished);
     }

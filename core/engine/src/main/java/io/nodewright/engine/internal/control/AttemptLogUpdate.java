@@ -24,10 +24,10 @@ import java.util.TreeSet;
 /// Computes the [AttemptLog] to store, from the stored one and the nodes as they are now.
 public final class AttemptLogUpdate {
 
-  /// Half of what the annotations of an object may take.
-  private static final int MAX_CHARS = 128 * 1024;
+  /// The least time between two writes for a batch in which [#MANY] nodes are still draining.
+  private static final Duration GATHER = Duration.ofSeconds(5);
 
-  private static final int QUOTES_PER_ENTRY = 6;
+  private static final int MANY = 10;
 
   /// How long nodes that have passed may stay listed, so that a batch leaves the log together.
   private static final Duration FLUSH_AFTER = Duration.ofSeconds(30);
@@ -56,7 +56,7 @@ public final class AttemptLogUpdate {
           scope.openRepairRound().isEmpty() && stored.canaries().round().isAfter(Instant.EPOCH);
       keepAbsent(step.isPresent() || betweenRepairs);
       scope.nodes().values().stream().filter(NodeContext::logged).forEach(this::keepIfOpen);
-      add(waiting);
+      add(gathering(waiting) ? Set.of() : waiting);
       next =
           paced(
               step.map(this::canaries)
@@ -107,14 +107,35 @@ public final class AttemptLogUpdate {
     }
   }
 
+  private boolean gathering(Set<String> waiting) {
+    Instant due = stored.updated().plus(GATHER);
+    boolean gathering =
+        !waiting.isEmpty()
+            && context.now().isBefore(due)
+            && !context.now().isBefore(stored.updated())
+            && scope.nodes().values().stream()
+                    .filter(
+                        node ->
+                            node.record().cordons()
+                                && !node.logged()
+                                && mayStart.contains(node.name())
+                                && !waiting.contains(node.name()))
+                    .count()
+                >= MANY;
+    if (gathering) {
+      wakeAt(due);
+    }
+    return gathering;
+  }
+
   private void add(Set<String> waiting) {
-    int chars = chars(entries);
+    int chars = AttemptLogLimit.chars(entries);
     for (NodeContext node : scope.nodes().values()) {
-      if (chars < MAX_CHARS
+      if (chars < AttemptLogLimit.MAX_CHARS
           && !node.logged()
           && (waiting.contains(node.name()) || openButUnlisted(node))) {
         put(node);
-        chars += chars(node.node().uid(), node.name());
+        chars += AttemptLogLimit.chars(node);
       }
     }
   }
@@ -177,7 +198,8 @@ public final class AttemptLogUpdate {
         round,
         CanaryProgress.passedAndGone(scope, round)
             + CanaryProgress.passed(scope, round, entries.keySet()),
-        step.holdsNodes(scope));
+        // A fault long after a revision completed must not roll it back.
+        step.holdsNodes(scope) && (step.ofRepairs() || !context.revision().complete()));
   }
 
   private AttemptLog paced(Canaries canaries) {
@@ -208,21 +230,6 @@ public final class AttemptLogUpdate {
     if (time.isAfter(context.now()) && time.isBefore(changesAt)) {
       changesAt = time;
     }
-  }
-
-  /// Whether the log has no room for another node.
-  public static boolean full(AttemptLog log) {
-    return chars(log.entries()) >= MAX_CHARS;
-  }
-
-  private static int chars(SortedMap<String, Entry> entries) {
-    return entries.entrySet().stream()
-        .mapToInt(each -> chars(each.getKey(), each.getValue().node()))
-        .sum();
-  }
-
-  private static int chars(String uid, String node) {
-    return uid.length() + node.length() + QUOTES_PER_ENTRY;
   }
 
   AttemptLog next() {

@@ -50,7 +50,7 @@ record CanaryProgress(
     }
     Optional<Instant> round = scope.openRepairRound();
     if (revision.complete() || context.restoring()) {
-      return round.flatMap(start -> next(scope, start));
+      return ofRelabeledNodes(scope).or(() -> round.flatMap(start -> next(scope, start)));
     }
     // One failed node can keep a revision incomplete indefinitely. Once no node waits at the
     // revision's own steps, report the steps of any later round of repairs instead.
@@ -59,6 +59,16 @@ record CanaryProgress(
         round.filter(revision.state().started()::isBefore).isPresent()
             && rollout.filter(step -> step.holdsNodes(scope)).isEmpty();
     return repairsOnly ? next(scope, round.orElseThrow()) : rollout;
+  }
+
+  /// A revision can complete on a few nodes without reaching its steps. Those steps then apply to
+  /// the serving nodes that a label adds.
+  private static Optional<CanaryProgress> ofRelabeledNodes(Scope scope) {
+    ReconcileContext context = scope.context();
+    return !context.revision().restores(context.view().rollback())
+            && scope.nodes().values().stream().anyMatch(NodeAttempts::relabeled)
+        ? next(scope, Instant.EPOCH)
+        : Optional.empty();
   }
 
   boolean holdsNodes(Scope scope) {
@@ -198,9 +208,10 @@ record CanaryProgress(
 
   /// Whether the node has yet to begin work that the step limits.
   boolean limits(NodeContext node) {
+    CurrentRevision revision = node.context().revision();
     return !node.stagesEnded()
         && !isCanary(node, repairRound)
-        && !(node.context().revision().state().selector().widened()
+        && !((revision.complete() || revision.state().selector().widened())
             && NodeAttempts.joinsProvenRevision(node))
         && (!ofRepairs()
             || node.packages().values().stream().anyMatch(spec -> spec.inspection().repairDue()));
@@ -241,7 +252,7 @@ record CanaryProgress(
     }
     if (unhealthy.isEmpty()) {
       return passedAndGone == 0 && healthy().isEmpty()
-          ? "every canary was removed before it had proved healthy"
+          ? "every canary was removed or ignored without having proved healthy"
           : "";
     }
     List<String> others = unhealthy.stream().skip(1).map(NodeAttempt::node).toList();

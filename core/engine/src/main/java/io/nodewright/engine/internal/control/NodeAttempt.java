@@ -14,7 +14,7 @@ record NodeAttempt(String node, State state, String problem) {
     FAILED,
     /// The Node vanished, or stayed down, before it passed.
     LOST,
-    /// The node was healthy when it was removed or deselected, but had not passed.
+    /// The node has not passed. It is ignored, or was healthy when it was removed or deselected.
     REMOVED
   }
 

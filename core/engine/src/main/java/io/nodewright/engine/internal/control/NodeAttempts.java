@@ -30,8 +30,12 @@ public final class NodeAttempts {
     if (!run.startedStage()) {
       return new NodeAttempt(node.name(), State.NOT_BEGUN, "");
     }
+    String symptom = symptom(node);
+    if (node.ignored() && (!symptom.isEmpty() || node.health().pending())) {
+      return new NodeAttempt(node.name(), State.REMOVED, "");
+    }
     boolean open = run.running() || node.health().holdsBatch();
-    return new NodeAttempt(node.name(), open ? State.BEGUN : State.PASSED, symptom(node));
+    return new NodeAttempt(node.name(), open ? State.BEGUN : State.PASSED, symptom);
   }
 
   /// The node's last run that changed its host, if that was for the current change; otherwise
@@ -68,9 +72,7 @@ public final class NodeAttempts {
   }
 
   private static String symptom(NodeContext node) {
-    if (node.ignored()) {
-      return "";
-    }
+
     return down(node)
         ? "node %s is NotReady".formatted(node.name())
         : node.node().verifications().entrySet().stream()
@@ -110,6 +112,17 @@ public final class NodeAttempts {
   /// Whether a Job has to wait until the revision's stored [AttemptLog] lists the node.
   public static boolean awaitsLog(NodeContext node) {
     return node.context().guarded() && !node.logged() && !joinsProvenRevision(node);
+  }
+
+  /// Whether the node is not new, but has yet to run anything of this NodeWright.
+  static boolean relabeled(NodeContext node) {
+    return !node.stagesEnded()
+        && !node.ignored()
+        && node.unreadable().isEmpty()
+        && node.entries().isEmpty()
+        && node.cleared().isEmpty()
+        && node.rollout().history().runs().stream().noneMatch(NodeRun::startedStage)
+        && !joinsProvenRevision(node);
   }
 
   /// Whether a new node is installing a revision that has completed before. That is no test of the

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,6 +70,11 @@ public record NodeFailure(
                 ofCheck(node, policy, each).ifPresent(failures::add);
               }
             });
+    if (node.logged() && !leaving && node.stagesEnded()) {
+      node.health()
+          .inherited()
+          .forEach((policy, each) -> ofCheck(node, policy, each).ifPresent(failures::add));
+    }
     return failures;
   }
 
@@ -91,7 +95,8 @@ public record NodeFailure(
             List.of(
                 node.node().times().notReadySince(), node.rollout().history().last().started()));
     Optional<JobFacts> job = node.ownJobs().stream().filter(JobFacts::unfinished).findFirst();
-    Duration timeout = job.map(each -> timeout(node, each)).orElse(NodeHealth.FAILING_GRACE);
+    Duration timeout =
+        job.map(each -> node.stageTimeout(each.packages())).orElse(NodeHealth.FAILING_GRACE);
     return new NodeFailure(
         node.name(),
         Kind.UNREACHABLE,
@@ -106,15 +111,6 @@ public record NodeFailure(
                     .orElse("after its host changed")),
         since,
         timeout.isPositive() ? since.plus(timeout) : Instant.MAX);
-  }
-
-  private static Duration timeout(NodeContext node, JobFacts job) {
-    Duration standard = node.context().settings().stageTimeout();
-    return job.packages().stream()
-        .flatMap(ref -> Stream.ofNullable(node.packages().get(ref.name())))
-        .map(spec -> spec.stageTimeout().or(standard))
-        .max(Comparator.naturalOrder())
-        .orElse(standard);
   }
 
   /// The node's failures that count now.

@@ -46,13 +46,11 @@ public record CurrentRevision(
         });
     String deliveredId = RevisionId.of(delivered);
     RevisionState state = stored.rollout(id, now);
-    SortedSet<String> equivalents = new TreeSet<>(List.of(deliveredId));
+
     if (!guarded(view)) {
-      return new CurrentRevision(id, deliveredId, state, stored, equivalents, AttemptLog.NONE);
+      return new CurrentRevision(
+          id, deliveredId, state, stored, new TreeSet<>(List.of(deliveredId)), AttemptLog.NONE);
     }
-    stored.all().stream()
-        .filter(each -> PackageEdits.runsNothing(each.packages(), delivered))
-        .forEach(each -> equivalents.add(each.id()));
     String logged = state.attempts().revisionId();
     boolean applies =
         logged.equals(deliveredId)
@@ -68,11 +66,11 @@ public record CurrentRevision(
         deliveredId,
         widened ? widened(state, view, now) : state,
         stored,
-        equivalents,
+        stored.equivalents(delivered),
         applies ? state.attempts() : AttemptLog.NONE);
   }
 
-  static boolean guarded(NodeWrightView view) {
+  public static boolean guarded(NodeWrightView view) {
     return view.spec().rollout().mayHalt() && !view.deleting();
   }
 
@@ -127,7 +125,7 @@ public record CurrentRevision(
   }
 
   /// Whether that return is still under way. Its annotation can stay for long afterwards.
-  static boolean restoring(RevisionState state, Rollback rollback) {
+  public static boolean restoring(RevisionState state, Rollback rollback) {
     return restores(state, rollback)
         && state.result() != RevisionState.Result.COMPLETE
         && !state.selector().widened();

@@ -22,21 +22,27 @@ public final class NodeHealth {
   /// How long a NodeWright's deletion waits for checks that never ran. Longer than a reboot takes.
   private static final Duration PENDING_TIMEOUT = Duration.ofHours(1);
 
-  private static final NodeHealth NONE = new NodeHealth(ByName.empty(), Instant.MIN, false);
+  private static final NodeHealth NONE =
+      new NodeHealth(ByName.empty(), ByName.empty(), false, false);
 
   /// The checks that have yet to pass, by policy name.
   private final SortedMap<String, HealthVerification> awaited;
 
-  /// Until when the batch waits although no check is pending: [Instant#MIN] if it does not, and
-  /// [Instant#MAX] if only a change of the Node ends the wait.
-  private final Instant heldUntil;
+  private final SortedMap<String, HealthVerification> inherited;
+
+  /// Whether the batch waits although no check is pending.
+  private final boolean held;
 
   private final boolean deleting;
 
   private NodeHealth(
-      SortedMap<String, HealthVerification> awaited, Instant heldUntil, boolean deleting) {
+      SortedMap<String, HealthVerification> awaited,
+      SortedMap<String, HealthVerification> inherited,
+      boolean held,
+      boolean deleting) {
     this.awaited = awaited;
-    this.heldUntil = heldUntil;
+    this.inherited = inherited;
+    this.held = held;
     this.deleting = deleting;
   }
 
@@ -60,33 +66,18 @@ public final class NodeHealth {
                     each.state() == State.PASSED
                         && (onTrial || (each.terms().holdBatch() && !each.terms().live()))
                         && each.nodeWrights().contains(context.name()));
-    if (deleting || node.ignored() || !(soaking || onTrial)) {
-      return new NodeHealth(awaited, Instant.MIN, deleting);
-    }
-    return new NodeHealth(
-        awaited,
-        soaking || awaitsReady(context, node) ? Instant.MAX : soakEnds(context, node),
-        false);
+    SortedMap<String, HealthVerification> inherited = new TreeMap<>(node.verifications());
+    inherited
+        .values()
+        .removeIf(each -> !context.guarded() || !each.soaking().contains(context.name()));
+    boolean held = soaking || (onTrial && (!inherited.isEmpty() || awaitsReady(context, node)));
+    return new NodeHealth(awaited, inherited, held && !deleting && !node.ignored(), deleting);
   }
 
   /// A new node need not be Ready, because a later NodeWright may install its network plugin.
   public static boolean awaitsReady(ReconcileContext context, NodeView node) {
     return !node.ready()
         && (!PolicyExemption.candidate(node, context.settings()) || NodeSignals.unreachable(node));
-  }
-
-  /// The end of a soak whose verification the work of another NodeWright has replaced.
-  private static Instant soakEnds(ReconcileContext context, NodeView node) {
-    if (node.verifications().values().stream().anyMatch(HealthVerification::failing)) {
-      return Instant.MAX;
-    }
-    Instant checked = node.record(context.name()).rollout().value().history().last().updated();
-    return context.snapshot().maintenancePolicies().values().stream()
-        .filter(policy -> node.verifications().containsKey(policy.name()))
-        .map(policy -> checked.plus(policy.spec().soak()))
-        .filter(context.now()::isBefore)
-        .max(Comparator.naturalOrder())
-        .orElse(Instant.MIN);
   }
 
   /// When a NodeWright that is being deleted stops waiting for these checks.
@@ -105,11 +96,13 @@ public final class NodeHealth {
 
   /// Whether the latest result is a failure, even if a fix has started since.
   public boolean unhealthy() {
-    return any(each -> !each.failure().isEmpty());
+    Predicate<HealthVerification> failed = each -> !each.failure().isEmpty();
+    return any(failed) || (!inherited.isEmpty() && inherited.values().stream().anyMatch(failed));
   }
 
   public boolean timedOut() {
-    return any(each -> each.state() == State.TIMED_OUT);
+    Predicate<HealthVerification> timedOut = each -> each.state() == State.TIMED_OUT;
+    return any(timedOut) || (held && inherited.values().stream().anyMatch(timedOut));
   }
 
   /// Whether a policy keeps the node cordoned after its last stage, until the checks pass.
@@ -119,7 +112,7 @@ public final class NodeHealth {
 
   /// Whether the batch must wait for the node's checks, or for the soak time after they pass.
   public boolean holdsBatch() {
-    return pending() || heldUntil.isAfter(Instant.MIN);
+    return pending() || held;
   }
 
   private boolean any(Predicate<HealthVerification> test) {
@@ -130,12 +123,13 @@ public final class NodeHealth {
     return Collections.unmodifiableSortedMap(awaited);
   }
 
-  /// The next time at which a soak ends, or a deletion stops waiting for a check; [Instant#MAX] for
-  /// never.
+  /// The verifications of other NodeWrights' work that has interrupted this one's soak, by policy.
+  public SortedMap<String, HealthVerification> inherited() {
+    return Collections.unmodifiableSortedMap(inherited);
+  }
+
+  /// When a deletion next stops waiting for a check; [Instant#MAX] for never.
   public Instant changesAt() {
-    if (heldUntil.isAfter(Instant.MIN)) {
-      return heldUntil;
-    }
     return deleting
         ? awaited.values().stream()
             .map(NodeHealth::abandonedAt)

@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.facts;
 
 import io.nodewright.engine.lifecycle.InstalledVersion;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.PackageProgress;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -22,13 +23,16 @@ import java.util.TreeMap;
 /// @param configData the data of each package version that has a ConfigMap
 /// @param inheritedKeys the changed config keys of each package, which earlier versions of the
 ///   operator kept only in the status
+/// @param earlierInterrupts in a deletion under `pauseAt`, those of the last completed revision.
+///   Nobody has approved the spec's for the nodes that still run it.
 public record PackageTargets(
     SortedMap<String, PackageSpec> wanted,
     SortedMap<String, PackageSpec> delivered,
     SortedMap<PackageRef, SortedMap<String, String>> configData,
     SortedMap<String, List<String>> inheritedKeys,
     boolean deleting,
-    Rollback rollback) {
+    Rollback rollback,
+    SortedMap<PackageRef, Interrupt> earlierInterrupts) {
 
   public static PackageTargets of(FleetSnapshot snapshot, NodeWrightView view) {
     SortedMap<PackageRef, SortedMap<String, String>> data = new TreeMap<>();
@@ -47,7 +51,26 @@ public record PackageTargets(
       }
     }
     return new PackageTargets(
-        wanted, delivered, data, inheritedKeys(view), view.deleting(), view.rollback());
+        wanted,
+        delivered,
+        data,
+        inheritedKeys(view),
+        view.deleting(),
+        view.rollback(),
+        earlierInterrupts(snapshot, view));
+  }
+
+  private static SortedMap<PackageRef, Interrupt> earlierInterrupts(
+      FleetSnapshot snapshot, NodeWrightView view) {
+    SortedMap<PackageRef, Interrupt> interrupts = new TreeMap<>();
+    if (view.deleting()
+        && !view.spec().rollout().pauseAt().isEmpty()
+        && !view.rollback().undoes()) {
+      snapshot.revisionsOf(view).lastCompleted().stream()
+          .flatMap(each -> each.packages().values().stream())
+          .forEach(spec -> interrupts.put(spec.ref(), spec.interrupt()));
+    }
+    return interrupts;
   }
 
   /// Whether Jobs may mount the ConfigMap. The ConfigMap of an earlier package version may lack an
@@ -80,7 +103,11 @@ public record PackageTargets(
 
   /// The package with the version, image and config that were installed, for an uninstall.
   PackageSpec asInstalled(PackageSpec spec, InstalledVersion version) {
-    return withStoredConfig(spec.at(version));
+    PackageSpec installed = spec.at(version);
+    return withStoredConfig(
+        installed.toBuilder()
+            .interrupt(earlierInterrupts.getOrDefault(installed.ref(), spec.interrupt()))
+            .build());
   }
 
   /// The uninstall that a rollback to `spec` must run first on a host that has `version`, if any.

@@ -91,7 +91,7 @@ public final class ReconcileContext {
         return true;
       }
     }
-    return false;
+    return targets.earlierInterrupts().values().stream().anyMatch(Interrupt.Of.class::isInstance);
   }
 
   public FleetSnapshot snapshot() {

@@ -100,7 +100,7 @@ public final class LiveChecks {
       return;
     }
     List<ReconcileContext> waiting =
-        guarded.stream().filter(each -> stored.nodeWrights().contains(each.name())).toList();
+        guarded.stream().filter(each -> stored.covers(each.name())).toList();
     HealthVerification next = verifier.advance(node, stored);
     // An alert does not say which node is at fault, so it only keeps this one from passing.
     if (!next.failing()
@@ -109,7 +109,8 @@ public final class LiveChecks {
       next =
           stored.state() == HealthVerification.State.PENDING
               ? stored
-              : pending(stored.nodeWrights());
+              : next.restartedAs(
+                  HealthVerification.State.PENDING, now.truncatedTo(ChronoUnit.SECONDS));
     }
     if (waiting.isEmpty() || verifier.finished(next) || policy.override().activeAt(now)) {
       changes.put(node.name(), Optional.empty());

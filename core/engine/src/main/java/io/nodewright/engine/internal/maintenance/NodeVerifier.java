@@ -41,7 +41,8 @@ record NodeVerifier(MaintenancePolicyView policy, HealthFacts health, Instant no
         failure,
         stored.reboot(),
         // Keep the stored settings if the policy is invalid: some fields may not have parsed.
-        policy.problems().isEmpty() ? terms : stored.terms());
+        policy.problems().isEmpty() ? terms : stored.terms(),
+        stored.soaking());
   }
 
   boolean finished(HealthVerification verification) {

@@ -1,6 +1,6 @@
 package io.nodewright.engine.internal.plan.job;
 
-import io.nodewright.engine.internal.control.AttemptLogUpdate;
+import io.nodewright.engine.internal.control.AttemptLogLimit;
 import io.nodewright.engine.internal.control.NodeAttempts;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeSignals;
@@ -23,7 +23,7 @@ public final class AttemptGate {
 
   public AttemptGate(ReconcileContext context) {
     this.context = context;
-    this.full = AttemptLogUpdate.full(context.revision().attempts());
+    this.full = AttemptLogLimit.full(context.revision().attempts());
   }
 
   /// Whether a Job that is otherwise ready may start. If not, the reason is reported to `waits`.
@@ -50,11 +50,7 @@ public final class AttemptGate {
 
   private Verdict unstored(NodeContext node) {
     return full
-        ? verdict(
-            node,
-            Reason.WAITS_FOR_BATCH,
-            "waiting for other nodes to pass, because the rollout can track no more at once",
-            "")
+        ? verdict(node, Reason.WAITS_FOR_BATCH, AttemptLogLimit.CAUSE, "")
         : verdict(
             node, Reason.WAITS_FOR_WRITE, "recording the attempt in the ControllerRevision", "");
   }

@@ -46,7 +46,10 @@ public final class NotReadyWait {
   /// Adds to the wait reason `usual` that the node is NotReady, if that is what delays the Job.
   static Verdict or(Verdict usual, NodeContext node, JobFacts job) {
     boolean due = dueAt(node, job).filter(at -> !at.isAfter(node.context().now())).isPresent();
-    if (!due && (node.node().ready() || usual.reason() != Reason.POD_PENDING)) {
+    boolean mayBeDelayed =
+        usual.reason() == Reason.POD_PENDING
+            || (usual.reason() == Reason.RUNNING && job.key().stage().isInterrupt());
+    if (!due && (node.node().ready() || !mayBeDelayed)) {
       return usual;
     }
     return new BlockingJob(job)

@@ -9,7 +9,9 @@ import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.HealthVerification.State;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Texts;
 import io.nodewright.engine.status.Verdict.Reason;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -107,8 +109,7 @@ public final class HealthCheckPlanner {
                     && each.state() == State.PASSED
                     && each.nodeWrights().contains(node.context().name())
                     && node.stagesEnded()
-                ? new HealthVerification(
-                    each.nodeWrights(), State.PASSED, now, "", each.reboot(), each.terms())
+                ? each.restartedAs(State.PASSED, now)
                 : each);
     return all;
   }
@@ -125,7 +126,13 @@ public final class HealthCheckPlanner {
             : HealthVerification.PolicySettings.of(policy.spec());
     if (stored == null || stored.state() == State.PASSED) {
       return new HealthVerification(
-          List.of(name), State.PENDING, now, "", HealthVerification.Reboot.NONE, terms);
+          List.of(name),
+          State.PENDING,
+          now,
+          "",
+          HealthVerification.Reboot.NONE,
+          terms,
+          stored == null ? List.of() : soaking(node, stored));
     }
     // Reset the verification only for new work. The reset changes the annotation, so that an
     // in-flight patch with a health result from before that work fails its precondition.
@@ -138,28 +145,49 @@ public final class HealthCheckPlanner {
             now,
             stored.failure(),
             stored.reboot(),
-            stored.terms().live() ? terms : stored.terms());
+            stored.terms().live() ? terms : stored.terms(),
+            stored.soaking());
+  }
+
+  private static List<String> soaking(NodeContext node, HealthVerification passed) {
+    return node.context().snapshot().nodeWrights().values().stream()
+        .filter(each -> each.spec().rollout().mayHalt() && passed.covers(each.name()))
+        .map(NodeWrightView::name)
+        .toList();
   }
 
   /// Reports the worst health check result as the wait reason of a node whose stages have ended.
   public static void report(NodeContext node, NodePlanBuilder work) {
     if (node.logged() && node.health().holdsBatch() && !node.health().pending()) {
-      boolean healthy =
-          node.node().ready()
-              && node.node().verifications().values().stream()
-                  .noneMatch(HealthVerification::failing);
-      work.report(
-          "",
-          healthy ? Reason.HEALTH_CHECK_PENDING : Reason.HEALTH_CHECK_FAILING,
-          healthy
-              ? "the rollout waits until the node has soaked"
-              : "the node is NotReady or fails a health check after the change",
-          new Since.Unknown(),
-          healthy ? "" : "repair the node, or correct the spec");
+      reportSoak(node, work);
     }
     node.health().awaited().entrySet().stream()
         .max(Comparator.comparing(each -> each.getValue().state()))
         .ifPresent(worst -> report(node, work, worst.getKey(), worst.getValue()));
+  }
+
+  private static void reportSoak(NodeContext node, NodePlanBuilder work) {
+    Optional<String> others =
+        node.health().inherited().values().stream()
+            .filter(each -> each.state() == State.PENDING)
+            .map(each -> Texts.some(each.nodeWrights()))
+            .findFirst();
+    if (others.isPresent() || (node.node().ready() && !node.health().unhealthy())) {
+      work.report(
+          "",
+          Reason.HEALTH_CHECK_PENDING,
+          "the rollout waits until the node has soaked"
+              + others.map(" after the work of NodeWright "::concat).orElse(""),
+          new Since.Unknown(),
+          others.map("see NodeWright "::concat).orElse(""));
+    } else {
+      work.report(
+          "",
+          Reason.HEALTH_CHECK_FAILING,
+          "the node is NotReady or fails a health check after the change",
+          new Since.Unknown(),
+          "repair the node, or correct the spec");
+    }
   }
 
   private static void report(
