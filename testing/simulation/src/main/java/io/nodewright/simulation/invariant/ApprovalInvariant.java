@@ -1,8 +1,10 @@
 package io.nodewright.simulation.invariant;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.nodewright.api.Keys;
+import io.nodewright.api.job.ConfigMapViews;
 import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
@@ -11,6 +13,7 @@ import io.nodewright.engine.revision.Approval;
 import io.nodewright.engine.revision.NodeRun;
 import io.nodewright.engine.revision.RevisionId;
 import io.nodewright.engine.revision.RevisionState;
+import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -33,17 +36,22 @@ final class ApprovalInvariant implements Invariant {
   /// The nodes that each revision has ever reached, by NodeWright UID and revision ID.
   private final Map<List<String>, Set<String>> reached = new HashMap<>();
 
+  /// The IDs of the revisions that have completed. `V-revision` checks that against the hosts.
+  private final Set<String> completed = new HashSet<>();
+
   private static final class Rollout {
     private final String id;
     private final Instant since;
     private final Set<String> exempt = new HashSet<>();
     private final Set<String> started = new TreeSet<>();
+    private Instant delivered;
     private int limit;
     private boolean over;
 
     Rollout(String id, Instant since) {
       this.id = id;
       this.since = since;
+      this.delivered = since;
     }
   }
 
@@ -62,19 +70,30 @@ final class ApprovalInvariant implements Invariant {
                   (_, old) ->
                       old != null && old.id.equals(id) ? old : new Rollout(id, context.at()))
               .over |=
-          view.rollback().active() || view.deleting();
+          view.rollback().automatic()
+              || (view.rollback().active() && completed.contains(id))
+              || view.deleting();
     } else if (change.after() instanceof ControllerRevision revision) {
       ControllerRevisions.view(revision)
           .filter(each -> each.state().result() == RevisionState.Result.COMPLETE)
-          .ifPresent(
-              each ->
-                  Optional.ofNullable(rollouts.get(each.ownerUid()))
-                      .filter(rollout -> rollout.id.equals(each.id()))
-                      .ifPresent(rollout -> rollout.over = true));
+          .ifPresent(this::completed);
+    } else if (change.after() instanceof ConfigMap map
+        && ConfigMapViews.ofPackage(map).isPresent()
+        && !(change.before() instanceof ConfigMap old && old.getData().equals(map.getData()))) {
+      Optional.ofNullable(context.state().nodeWrights().get(ClusterState.nodeWrightOf(map)))
+          .map(view -> rollouts.get(view.uid()))
+          .ifPresent(rollout -> rollout.delivered = context.at());
     } else if (change.kind() == Kind.NODE) {
       context.state().nodeWrights().values().forEach(view -> nodeChanged(context, change, view));
     }
     context.createdJob(change).ifPresent(job -> created(context, job, findings));
+  }
+
+  private void completed(RevisionView revision) {
+    completed.add(revision.id());
+    Optional.ofNullable(rollouts.get(revision.ownerUid()))
+        .filter(rollout -> rollout.id.equals(revision.id()))
+        .ifPresent(rollout -> rollout.over = true);
   }
 
   /// Stops counting a node that is deleted, deselected or ignored, since another may replace it.
@@ -131,6 +150,10 @@ final class ApprovalInvariant implements Invariant {
     List<NodeRun> runs = ClusterState.rollout(node, view.name()).history().runs();
     boolean leftCordoned =
         UncordonInvariant.cordoned(node)
+            && context
+                .state()
+                .failures()
+                .mayHaveBeenCordonedBy(node.getMetadata().getName(), rollout.delivered)
             && runs.size() > 1
             && runs.get(runs.size() - 2).result() != NodeRun.Result.COMPLETE;
     boolean earlierConfig =

@@ -4,11 +4,8 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
 import io.nodewright.api.maintenance.MaintenancePolicies;
-import io.nodewright.api.node.NodeViews;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
-import io.nodewright.engine.drain.DrainSettings;
-import io.nodewright.engine.drain.DrainStart;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -35,13 +32,6 @@ final class BatchSizeInvariant implements Invariant {
 
   /// The longest wait before the operator rechecks a Job name that an unrelated Job has taken.
   private static final Duration NAME_RECHECK_INTERVAL = Duration.ofSeconds(30);
-
-  private final Duration clockOff;
-
-  /// @param clockOff the largest skew of the operator's clock in this run
-  BatchSizeInvariant(Duration clockOff) {
-    this.clockOff = clockOff;
-  }
 
   @Override
   public String id() {
@@ -130,7 +120,7 @@ final class BatchSizeInvariant implements Invariant {
   /// Whether the operator must have seen the node as neither complete nor failed.
   private boolean isUnprocessed(CheckContext context, NodeWrightView view, Node node) {
     return context.known(TrackedFlag.incomplete(view.name(), node.getMetadata().getName()))
-        && !drainTimedOut(context, view, node)
+        && !mayHaveTimedOut(context, view, node)
         && context.state().entries(node, view.name()).values().stream()
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
   }
@@ -146,9 +136,9 @@ final class BatchSizeInvariant implements Invariant {
     ClusterState state = context.state();
     String name = node.getMetadata().getName();
     return context.mayHaveWorked(view.name(), name)
-        || new NodeViews()
-            .of(node).verifications().values().stream()
-                .anyMatch(each -> each.awaitedBy(view.name()))
+        || (state.begun().everOn(view.name(), name)
+            && ObservedFailures.verifications(node).values().stream()
+                .anyMatch(each -> each.covers(view.name())))
         || NullDefaults.map(node.getMetadata().getAnnotations())
             .containsKey(Keys.cordon(view.name()))
         || state.jobs().stream()
@@ -180,7 +170,8 @@ final class BatchSizeInvariant implements Invariant {
             || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
             || FailedInspectionInvariant.blocks(view, node)
-            || mayAwaitMaintenance(state, view, node);
+            || (mayAwaitMaintenance(state, view, node)
+                && !state.runsUnderCordon(view.name(), node));
     boolean failedPermanently =
         state.entries(node, view.name()).values().stream()
             .anyMatch(
@@ -196,7 +187,7 @@ final class BatchSizeInvariant implements Invariant {
                                         && job.key().ref().equals(entry.ref())));
     return !out
         && !failedPermanently
-        && !drainTimedOut(context, view, node)
+        && !mayHaveTimedOut(context, view, node)
         && !deletionFinished(state, view, node)
         && !PriorityOrderInvariant.mayBeBlocked(context, view, node)
         && context.known(TrackedFlag.incomplete(view.name(), name));
@@ -250,22 +241,10 @@ final class BatchSizeInvariant implements Invariant {
         .isBefore(context.decidedAt().minus(context.liveReadLag()));
   }
 
-  /// Whether the node's drain may have timed out. The operator counts a timeout as a failure before
-  /// the node's status shows it, and the operator's clock may run ahead.
-  private boolean drainTimedOut(CheckContext context, NodeWrightView view, Node node) {
-    Map<String, String> annotations = NullDefaults.map(node.getMetadata().getAnnotations());
-    String began = annotations.get(Keys.drainStart(view.name()));
-    if (began == null) {
-      return false;
-    }
-    DrainSettings drain = view.spec().drain();
-    boolean over =
-        drain.bounded()
-            && DrainStart.read(began)
-                .map(then -> then.plus(drain.timeout()).minus(clockOff))
-                .filter(end -> !end.isAfter(context.decidedAt()))
-                .isPresent();
-    return over || "erroring".equals(annotations.get(Keys.status(view.name())));
+  private static boolean mayHaveTimedOut(CheckContext context, NodeWrightView view, Node node) {
+    ObservedFailures failures = context.state().failures();
+    return failures.drainMayHaveTimedOut(view, node, context.at())
+        || failures.checkMayHaveTimedOut(node.getMetadata().getName(), context.at());
   }
 
   /// Whether the node has an unfinished stage, which keeps it in its batch even when NotReady.

@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterState {
 
   private final ApiServer server;
-  private final NodesWithWorkInProgress begun = new NodesWithWorkInProgress();
+  private final ObservedFailures failures;
+  private final NodesWithWorkInProgress begun;
   private final Map<TrackedFlag, Instant> since = new HashMap<>();
   private final Map<TrackedFlag, Instant> ceased = new HashMap<>();
   private final Map<RecordKey, PackageRecord> userWritten = new HashMap<>();
@@ -57,11 +58,14 @@ public final class ClusterState {
   private List<PackageRecordChange> entryChanges = List.of();
 
   /// Starts empty. Pass every stored change to [#apply].
-  public ClusterState(ApiServer server) {
+  ClusterState(ApiServer server, ObservedFailures failures) {
     this.server = server;
+    this.failures = failures;
+    this.begun = new NodesWithWorkInProgress(failures);
   }
 
   public void apply(Change<?> change) {
+    failures.apply(change);
     begun.apply(this, change);
     if (CheckContext.setsGoal(change)) {
       boolean counts =
@@ -88,6 +92,10 @@ public final class ClusterState {
   /// When the condition last became false; [Instant#MIN] if it never has.
   Instant ceased(TrackedFlag fact) {
     return ceased.getOrDefault(fact, Instant.MIN);
+  }
+
+  ObservedFailures failures() {
+    return failures;
   }
 
   NodesWithWorkInProgress begun() {
@@ -130,6 +138,20 @@ public final class ClusterState {
   /// The stage and interrupt Jobs, in no particular order.
   Collection<JobFacts> jobs() {
     return jobs.values().stream().filter(job -> !job.key().inspects()).toList();
+  }
+
+  /// Whether the NodeWright has cordoned the node, and has an active Job there.
+  boolean runsUnderCordon(String nodeWright, Node node) {
+    return UncordonInvariant.cordoned(node)
+        && NullDefaults.map(node.getMetadata().getAnnotations())
+            .containsKey(Keys.cordon(nodeWright))
+        && jobs().stream()
+            .anyMatch(
+                job ->
+                    job.active()
+                        && !job.deleting()
+                        && job.key().nodeWright().equals(nodeWright)
+                        && job.key().node().equals(node.getMetadata().getName()));
   }
 
   Collection<JobFacts> jobsAndInspections() {

@@ -2,6 +2,9 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.nodewright.api.v1alpha1.DefaultCompartment;
+import io.nodewright.api.v1alpha1.PolicyStrategy;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
@@ -11,18 +14,21 @@ import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Invariant `V-contained`: a harmful change that nobody has approved reaches no more machines than
-/// the first `pauseAt` step allows and, with `Stop` or `Rollback`, no more than the budget. It
-/// counts every machine that ever existed, from the hosts, and reads none of the operator's
-/// records.
+/// Invariant `V-contained`: a harmful change reaches no more machines than the approved `pauseAt`
+/// step allows and, with `Stop` or `Rollback`, no more than the budget or the batches that a
+/// `failureThreshold` tolerates. It counts every machine that ever existed, from the hosts, and
+/// reads none of the operator's records.
 final class ContainmentInvariant implements Invariant {
 
   private final Scenario scenario;
@@ -36,6 +42,7 @@ final class ContainmentInvariant implements Invariant {
   private final Set<String> established = new HashSet<>();
 
   private final Set<Host> serving = new HashSet<>();
+  private final List<Instant> approvals = new ArrayList<>();
 
   ContainmentInvariant(Scenario scenario, Function<String, Optional<Host>> hosts) {
     this.scenario = scenario;
@@ -49,7 +56,9 @@ final class ContainmentInvariant implements Invariant {
 
   @Override
   public void acted(CheckContext context, UserAction action) {
-    if (action instanceof UserAction.TaintForRemoval(String name)) {
+    if (action instanceof UserAction.Approve) {
+      approvals.add(context.at());
+    } else if (action instanceof UserAction.TaintForRemoval(String name)) {
       Node node = context.state().nodes().get(name);
       if (node != null && Readiness.isNodeReady(node)) {
         hosts.apply(name).ifPresent(preempted::add);
@@ -79,25 +88,27 @@ final class ContainmentInvariant implements Invariant {
             && run.config().containsValue(fault.text())
             && (serving.contains(host) || !established.contains(fault.text()))) {
           reached.put(host, node);
-          check(context, run.nodeWright(), findings);
+          check(context, run.nodeWright(), scenario.begin().plus(window.from()), findings);
         }
       }
     }
   }
 
-  private void check(CheckContext context, String nodeWright, Findings findings) {
+  private void check(CheckContext context, String nodeWright, Instant began, Findings findings) {
     NodeWrightSpec spec =
         Objects.requireNonNull(context.state().nodeWrights().get(nodeWright)).spec();
     int nodes = scenario.nodes().size();
     int step =
         spec.rollout().pauseAt().stream()
             .mapToInt(each -> each.nodes(nodes))
-            .min()
+            .sorted()
+            .skip(approvals.stream().filter(began::isBefore).count())
+            .findFirst()
             .orElse(Integer.MAX_VALUE);
     long budget =
         spec.rollout().onFailure() == RolloutSettings.OnFailure.CONTINUE
             ? Integer.MAX_VALUE
-            : spec.budget().ceiling(nodes)
+            : tolerated().orElse(spec.budget().ceiling(nodes))
                 + preempted.stream().filter(reached::containsKey).count();
     findings.checked(id());
     if (reached.size() > Math.min(step, budget)) {
@@ -107,5 +118,18 @@ final class ContainmentInvariant implements Invariant {
           "a harmful change of %s has reached the machines %s, but may reach only %d"
               .formatted(nodeWright, reached.values(), Math.min(step, budget)));
     }
+  }
+
+  /// Harmful scenarios use only a fixed strategy.
+  private Optional<Integer> tolerated() {
+    return scenario.policies().stream()
+        .findFirst()
+        .map(policy -> policy.getSpec().defaults())
+        .map(DefaultCompartment::strategy)
+        .map(PolicyStrategy::fixed)
+        .map(
+            fixed ->
+                NullDefaults.number(fixed.initialBatch(), 1)
+                    * NullDefaults.number(fixed.failureThreshold(), 1));
   }
 }

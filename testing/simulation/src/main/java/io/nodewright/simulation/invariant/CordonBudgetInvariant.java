@@ -67,7 +67,7 @@ final class CordonBudgetInvariant implements Invariant {
             .filter(
                 node ->
                     compartments.failureThreshold(compartment) == 0
-                        || !mayHaveFailed(state, view, node))
+                        || !mayHaveFailed(context, view, node))
             .map(CordonBudgetInvariant::name)
             .toList();
     int size = compartments.size(compartment, population.size(), 0);
@@ -81,8 +81,10 @@ final class CordonBudgetInvariant implements Invariant {
     }
   }
 
-  private static boolean mayHaveFailed(ClusterState state, NodeWrightView view, Node node) {
-    return (view.spec().drain().bounded() && annotated(node, Keys.drainStart(view.name())))
+  private static boolean mayHaveFailed(CheckContext context, NodeWrightView view, Node node) {
+    ClusterState state = context.state();
+    return state.failures().drainMayHaveTimedOut(view, node, context.at())
+        || state.failures().checkMayHaveTimedOut(name(node), context.at())
         || state.entries(node, view.name()).values().stream()
             .anyMatch(entry -> entry.state() == StageState.ERRORING);
   }

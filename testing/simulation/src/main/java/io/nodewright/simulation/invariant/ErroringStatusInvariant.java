@@ -5,6 +5,7 @@ import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.operator.ClientNames;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
@@ -39,9 +40,11 @@ final class ErroringStatusInvariant implements Invariant {
       return;
     }
     findings.checked(id());
+    ObservedFailures failures = context.state().failures();
+    NodeWrightView view = context.state().nodeWrights().get(nodeWright.get());
     boolean timedOut =
-        now.getOrDefault(Keys.UNVERIFIED, "").contains("TimedOut")
-            || now.containsKey(Keys.drainStart(nodeWright.get()))
+        failures.checkMayHaveTimedOut(change.name(), context.at())
+            || (view != null && failures.drainMayHaveTimedOut(view, after, context.at()))
             || context.state().entries(after, nodeWright.get()).values().stream()
                 .filter(entry -> entry.state() == StageState.ERRORING)
                 .anyMatch(

@@ -40,14 +40,17 @@ public final class Invariants {
     this.origin = origin;
     this.lag = LagBounds.of(scenario);
     this.liveReadLag = LagBounds.liveRead(scenario);
-    this.state = new ClusterState(server);
+    this.state = new ClusterState(server, new ObservedFailures(scenario));
     this.findings = findings;
     this.audit = new HostAudit(state, hosts, scenario.settings().reapplyOnReboot());
     JobCreationDelays delays = new JobCreationDelays(scenario);
     WindowSchedule windows = new WindowSchedule(scenario);
     this.all =
         List.of(
-            new BatchSizeInvariant(LagBounds.clock(scenario)),
+            new BatchSizeInvariant(),
+            new BatchResultInvariant(),
+            new RevisionResultInvariant(hosts),
+            new HealthResultInvariant(exempt),
             new BatchMembershipInvariant(),
             new CordonBudgetInvariant(),
             new MaintenancePolicyInvariant(scenario, windows, exempt),

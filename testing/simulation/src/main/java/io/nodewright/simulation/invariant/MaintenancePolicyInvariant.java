@@ -5,8 +5,11 @@ import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
+import io.nodewright.simulation.scenario.Disturbance;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.Scenario;
+import io.nodewright.simulation.scenario.UserAction;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.time.Duration;
@@ -30,8 +33,9 @@ final class MaintenancePolicyInvariant implements Invariant {
   private final WindowSchedule windows;
   private final RecoveringNodes returned;
   private final NotYetInServiceNodes exempt;
+  private final boolean undisturbed;
 
-  /// Nodes that were deleted while they had a `Working` slot, by policy and node.
+  /// Nodes that were deleted during an interrupt, by policy and node.
   private final Map<List<String>, DeletedNode> vanished = new HashMap<>();
 
   private record DeletedNode(String zone, Instant at) {}
@@ -44,6 +48,9 @@ final class MaintenancePolicyInvariant implements Invariant {
     this.exempt = exempt;
     maintenance = scenario.maintenance();
     this.windows = windows;
+    undisturbed =
+        LagBounds.healthy(LagBounds.liveRead(scenario))
+            && scenario.disturbances().stream().noneMatch(MaintenancePolicyInvariant::delaysSlots);
     returned = new RecoveringNodes(LagBounds.clock(scenario));
   }
 
@@ -112,8 +119,8 @@ final class MaintenancePolicyInvariant implements Invariant {
     NodeAvailability facts = NodeAvailability.of(node);
     for (MaintenancePolicy policy : context.state().server().list(Kind.MAINTENANCE_POLICY)) {
       MaintenanceSlot slot = MaintenancePolicies.view(policy).status().slots().get(name);
-      if (slot != null
-          && slot.phase() == MaintenanceSlot.Phase.WORKING
+      boolean working = slot != null && slot.phase() == MaintenanceSlot.Phase.WORKING;
+      if ((working || mustHaveSlot(context, policy, node))
           && facts.cordonedByUs()
           && !facts.ignored()
           && known(context, name)
@@ -128,6 +135,35 @@ final class MaintenancePolicyInvariant implements Invariant {
             new DeletedNode(facts.zone(), context.at()));
       }
     }
+  }
+
+  /// Whether the operator has had time to store a slot for the node's interrupt.
+  private boolean mustHaveSlot(CheckContext context, MaintenancePolicy policy, Node node) {
+    String name = node.getMetadata().getName();
+    return undisturbed
+        && !exempt.contains(name)
+        && MaintenancePolicies.view(policy)
+            .spec()
+            .nodeSelector()
+            .matches(node.getMetadata().getLabels())
+        && context.state().jobs().stream()
+            .anyMatch(
+                job ->
+                    job.unfinished()
+                        && job.key().node().equals(name)
+                        && job.created().plusSeconds(3).isBefore(context.at()));
+  }
+
+  private static boolean delaysSlots(Disturbance disturbance) {
+    return switch (disturbance) {
+      case Disturbance.FaultWindow window ->
+          window.fault() instanceof Fault.Conflicts
+              || window.fault() instanceof Fault.LostResponses;
+      case Disturbance.TimedAction(_, _, var action) ->
+          action instanceof UserAction.KillOperator
+              || action instanceof UserAction.LeaderTakeover
+              || action instanceof UserAction.WipePolicyStatus;
+    };
   }
 
   private void checkQuorum(String cordoned, CheckContext context, Findings findings) {

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
-import io.nodewright.simulation.node.LabelHealthCheck;
 import io.nodewright.simulation.server.Change;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,7 +16,11 @@ final class NodesWithWorkInProgress {
 
   private final Set<NodeWrightOnNode> underCordon = new HashSet<>();
   private final Set<NodeWrightOnNode> workedOn = new HashSet<>();
-  private final Set<String> failed = new HashSet<>();
+  private final ObservedFailures failures;
+
+  NodesWithWorkInProgress(ObservedFailures failures) {
+    this.failures = failures;
+  }
 
   /// Call this before the change is applied to the cluster state.
   void apply(ClusterState state, Change<?> change) {
@@ -30,10 +33,6 @@ final class NodesWithWorkInProgress {
     }
     if (!(change.after() instanceof Node after)) {
       return;
-    }
-    if (LabelHealthCheck.fails(after)
-        || (!NodeAvailability.of(after).ready() && !NodeAvailability.of(after).cordonedByUs())) {
-      failed.add(change.name());
     }
     if (change.before() instanceof Node before && CheckContext.byOperator(change)) {
       underCordon.removeIf(
@@ -71,8 +70,12 @@ final class NodesWithWorkInProgress {
   /// Whether the node may have failed a health check after the NodeWright's work.
   boolean failedAfter(String nodeWright, Node node) {
     String name = node.getMetadata().getName();
-    return workedOn.contains(new NodeWrightOnNode(nodeWright, name))
-        && failed.contains(name)
+    return everOn(nodeWright, name)
+        && failures.mayBeUnhealthy(name)
         && NullDefaults.map(node.getMetadata().getAnnotations()).containsKey(Keys.UNVERIFIED);
+  }
+
+  boolean everOn(String nodeWright, String node) {
+    return workedOn.contains(new NodeWrightOnNode(nodeWright, node));
   }
 }

@@ -134,6 +134,8 @@ final class PriorityOrderInvariant implements Invariant {
   private static boolean passesApproval(
       CheckContext context, NodeWrightView other, NodeWrightView subject, Node node) {
     return !other.status().rollout().pendingApproval().isEmpty()
+        && !other.spec().rollout().pauseAt().isEmpty()
+        && !context.state().runsUnderCordon(other.name(), node)
         && (context.mayRollBack(subject.name())
             || context.state().begun().on(subject.name(), node));
   }

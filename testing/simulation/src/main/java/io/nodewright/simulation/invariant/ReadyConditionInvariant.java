@@ -49,18 +49,7 @@ final class ReadyConditionInvariant implements Invariant {
       CheckContext context, NodeWrightView view, Node node, Host host, Findings findings) {
     findings.checked(id());
     for (PackageSpec spec : view.spec().packages().values()) {
-      Host.InstalledFiles found =
-          host.installed().get(new Host.PackageInstallKey(view.name(), spec.name()));
-      // For an uninstall, check only the record. Invariant `V-running` checks the host's files.
-      boolean done =
-          ClusterState.uninstallRequested(view, spec)
-              ? !ClusterState.recorded(spec, context.state().entries(node, view.name()))
-              : found != null
-                  && found.version().equals(spec.ref().version())
-                  && found.configured().equals(spec.ref().version())
-                  && (found.config().equals(spec.configMap())
-                      || configUnknown(context.state(), view, spec, node));
-      if (!done) {
+      if (!done(context.state(), view, spec, node, host)) {
         findings.violated(
             id(),
             context.at(),
@@ -71,9 +60,21 @@ final class ReadyConditionInvariant implements Invariant {
                     spec.ref(),
                     spec.configMap(),
                     node.getMetadata().getName(),
-                    found));
+                    host.installed(new Host.PackageInstallKey(view.name(), spec.name()))));
       }
     }
+  }
+
+  /// For an uninstall, this checks only the record. Invariant `V-running` checks the host's files.
+  static boolean done(
+      ClusterState state, NodeWrightView view, PackageSpec spec, Node node, Host host) {
+    Host.InstalledFiles found =
+        host.installed(new Host.PackageInstallKey(view.name(), spec.name()));
+    return ClusterState.uninstallRequested(view, spec)
+        ? !ClusterState.recorded(spec, state.entries(node, view.name()))
+        : found.version().equals(spec.ref().version())
+            && found.configured().equals(spec.ref().version())
+            && (found.config().equals(spec.configMap()) || configUnknown(state, view, spec, node));
   }
 
   /// Whether the operator cannot know the host's config, because a user wrote the record.

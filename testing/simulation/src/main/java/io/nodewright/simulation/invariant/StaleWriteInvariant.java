@@ -72,7 +72,7 @@ final class StaleWriteInvariant implements Invariant {
     keys.addAll(now.keySet());
     for (String key : keys) {
       // Skip UNVERIFIED and BOOTSTRAPPED_AT: no reconcile writes them, so the time at which the
-      // write was decided is unknown.
+      // write was decided is unknown. V-health-result checks the former.
       if (Objects.equals(old.get(key), now.get(key))
           || !key.startsWith(Keys.PREFIX)
           || key.equals(Keys.UNVERIFIED)

@@ -65,9 +65,10 @@ final class MutantApi implements KubeApi {
   @Override
   public <T extends HasMetadata> T patch(Ref<T> ref, PatchType type, String body) {
     boolean node = ref.type() == Node.class;
+    String sent = off(Safeguard.WORKING_SLOTS) ? body.replace("\"Working\"", "\"Claimed\"") : body;
 
     try {
-      T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, body) : body);
+      T patched = api.patch(ref, type, type == PatchType.JSON ? withoutTests(ref, sent) : sent);
       if (node && off(Safeguard.READ_YOUR_WRITES)) {
         // Give the response an old resourceVersion, so that the cache discards it and stays stale.
         patched = Kind.<T>of(ref.type()).copy(patched);

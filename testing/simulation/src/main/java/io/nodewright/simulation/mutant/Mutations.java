@@ -27,10 +27,12 @@ final class Mutations {
   private final RolloutMutations rollouts;
   private final RecordMutations records;
   private final InspectionMutations inspections;
+  private final EvidenceMutations evidence;
   private final Safeguards safeguards;
 
   Mutations(Safeguards safeguards) {
     this.safeguards = safeguards;
+    this.evidence = new EvidenceMutations(safeguards);
     this.drains = new DrainMutations(safeguards);
     this.rollouts = new RolloutMutations(safeguards);
     this.records = new RecordMutations(safeguards);
@@ -41,13 +43,17 @@ final class Mutations {
       FleetSnapshot all, String nodeWright, Instant now, DecisionCache memory, int maxStarts) {
     FleetSnapshot seen =
         records.seen(
-            rollouts.seen(drains.seen(inspections.seen(all, nodeWright)), nodeWright), nodeWright);
+            rollouts.seen(
+                drains.seen(inspections.seen(evidence.seen(all, nodeWright), nodeWright)),
+                nodeWright),
+            nodeWright);
     if (!safeguards.on(Safeguard.SLOT_KEPT)) {
       seen = BudgetAndReadyMutations.freeingSlots(seen);
     }
     Decision decision =
         inspections.decision(
             drains.decision(engine.decide(seen, nodeWright, now, memory, maxStarts)));
+    decision = evidence.decision(seen, decision);
     if (!safeguards.on(Safeguard.MEMBERSHIP_BEFORE_WORK)) {
       decision = withoutWaitingForMembership(seen, decision, now);
     }

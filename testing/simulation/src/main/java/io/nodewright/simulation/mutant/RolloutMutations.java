@@ -97,12 +97,8 @@ final class RolloutMutations {
 
   private static CompartmentStatus withoutStop(CompartmentStatus each) {
     BatchState batch = each.batch();
-    return new CompartmentStatus(
-        each.matched(),
-        each.ceiling(),
-        each.inProgress(),
-        each.completed(),
-        each.progressPercent(),
+    return copy(
+        each,
         new BatchState(
             batch.currentBatch(),
             batch.consecutiveFailures(),
@@ -117,6 +113,16 @@ final class RolloutMutations {
   private static NodeWrightSpec allAtOnce(NodeWrightSpec spec) {
     return copy(
         spec, new Budget.Unset(), "", spec.sequencing(), spec.runtimeRequired(), spec.packages());
+  }
+
+  static CompartmentStatus copy(CompartmentStatus each, BatchState batch) {
+    return new CompartmentStatus(
+        each.matched(),
+        each.ceiling(),
+        each.inProgress(),
+        each.completed(),
+        each.progressPercent(),
+        batch);
   }
 
   static NodeWrightSpec copy(

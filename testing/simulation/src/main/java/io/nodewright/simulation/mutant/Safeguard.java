@@ -114,6 +114,26 @@ public enum Safeguard {
   REPAIR_ALL_STEPS("repair-all-steps"),
   /// `pauseAt` applies to repairs.
   REPAIR_APPROVAL("repair-approval"),
+  /// `pauseAt` and `onFailure` apply to the rollout of a revision.
+  ROLLOUT_CONTROL("rollout-control"),
+  /// A deleted Node's attempt still counts.
+  ATTEMPT_LOG("attempt-log"),
+  /// A drain fails only after its timeout.
+  DRAIN_CLOCK("drain-clock"),
+  /// A health check times out only if it has failed.
+  HEALTH_CLOCK("health-clock"),
+  /// A node passes its health checks only after its last stage.
+  CHECK_AFTER_WORK("check-after-work"),
+  /// The status has the true size of the last batch.
+  LAST_BATCH_SIZE("last-batch-size"),
+  /// A failed batch counts towards the `failureThreshold`.
+  FAILED_BATCHES("failed-batches"),
+  /// A revision is `Complete` only once the nodes have it.
+  REVISION_RESULT("revision-result"),
+  /// Only a failure starts a rollback.
+  ROLLBACK_CAUSE("rollback-cause"),
+  /// A Node that is deleted during its interrupt keeps its slot.
+  WORKING_SLOTS("working-slots"),
   /// A response that the watch has overtaken does not restore a deleted Job.
   OVERTAKEN_RESPONSES("overtaken-responses"),
   /// A node that makes no progress gets a published wait.

@@ -1,8 +1,14 @@
 package io.nodewright.simulation.scenario;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.v1alpha1.DefaultCompartment;
+import io.nodewright.api.v1alpha1.DeploymentPolicy;
+import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
+import io.nodewright.api.v1alpha1.FixedStrategy;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWright;
+import io.nodewright.api.v1alpha1.PolicyBudget;
+import io.nodewright.api.v1alpha1.PolicyStrategy;
 import io.nodewright.api.v1alpha1.RolloutOptions;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.random.SeededRandom;
@@ -38,6 +44,7 @@ final class HarmGenerator {
   private final List<Disturbance> all = new ArrayList<>();
   private final Duration start;
   private final Duration end;
+  private final boolean threshold;
 
   private HarmGenerator(SeededRandom random) {
     this.random = random;
@@ -52,6 +59,7 @@ final class HarmGenerator {
             .toList();
     start = Duration.ofMinutes(5L * nodes.size());
     end = start.plusMinutes(20);
+    threshold = random.roll(4, "threshold") == 0;
   }
 
   static Scenario of(long seed) {
@@ -63,6 +71,9 @@ final class HarmGenerator {
       at(Duration.ofMinutes(minute), new UserAction.Approve(NODEWRIGHT));
     }
     deliver();
+    if (delivery != Delivery.REPAIR && random.roll(3, "forced") == 0) {
+      at(start.plusMinutes(12), new UserAction.Approve(NODEWRIGHT));
+    }
     for (int i = random.roll(4, "interferences"); i > 0; i--) {
       interfere(random.part("interference " + i));
     }
@@ -81,7 +92,7 @@ final class HarmGenerator {
             Duration.ofMinutes(5),
             false),
         nodes,
-        List.of(),
+        threshold ? List.of(deploymentPolicy()) : List.of(),
         List.of(nodeWright()),
         List.of(new Workload("web", Workload.Type.REPLICAS, 4, 0, 5, false)),
         all,
@@ -89,6 +100,19 @@ final class HarmGenerator {
         needsPolicy || random.roll(2, "policy") == 0
             ? new MaintenanceSetup(MaintenanceCalendar.ORDINARY, List.of(policy))
             : MaintenanceSetup.NONE);
+  }
+
+  private DeploymentPolicy deploymentPolicy() {
+    FixedStrategy fixed = new FixedStrategy(1, 100, 1 + random.roll(2, "failures"), 100);
+    DeploymentPolicy policy = new DeploymentPolicy();
+    policy.getMetadata().setName(NODEWRIGHT);
+    policy.setSpec(
+        new DeploymentPolicySpec(
+            new DefaultCompartment(
+                new PolicyBudget(null, 3), new PolicyStrategy(fixed, null, null)),
+            List.of(),
+            true));
+    return policy;
   }
 
   private NodeWright nodeWright() {
@@ -114,10 +138,16 @@ final class HarmGenerator {
                 false,
                 Map.of(PACKAGE, draft.definition()))
             .toBuilder()
-            .interruptionBudget(new InterruptionBudget(null, 1 + random.roll(2, "budget")))
+            .interruptionBudget(
+                threshold ? null : new InterruptionBudget(null, 1 + random.roll(2, "budget")))
+            .deploymentPolicy(threshold ? NODEWRIGHT : null)
             .rollout(
                 new RolloutOptions(
-                    pauses ? List.of(new IntOrString(1 + random.roll(2, "step"))) : List.of(),
+                    pauses
+                        ? IntStream.rangeClosed(1 + random.roll(2, "step"), 2)
+                            .mapToObj(IntOrString::new)
+                            .toList()
+                        : List.of(),
                     onFailure,
                     null))
             .build());

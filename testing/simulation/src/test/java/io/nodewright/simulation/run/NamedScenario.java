@@ -178,6 +178,10 @@ enum NamedScenario {
           .at(60, new UserAction.Taint("n0", true))
           .at(70, new UserAction.AddPackage("alpha", "aide"))),
   CONFIG_EDITED(nodes(2).at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
+  CONFIG_EDITED_WHILE_THE_OPERATOR_IS_DOWN(
+      nodes(2)
+          .at(29, new UserAction.KillOperator(ofSeconds(5)))
+          .at(30, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
   CONFIG_EDITED_DURING_A_ROLLOUT(
       nodes(3).budget(1).at(13, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "second"))),
   CONFIG_EDIT_REQUIRES_A_REBOOT(
@@ -240,6 +244,9 @@ enum NamedScenario {
   UNHEALTHY_CONFIG_IS_ROLLED_BACK(RollbackScenarios.configFailsAHealthCheck("Rollback")),
   INTERMEDIATE_VERSION_IS_UNDONE(RollbackScenarios.canaryBootedAnIntermediateVersion()),
   STATUS_LOST_DURING_A_STOPPED_ROLLBACK(RollbackScenarios.statusLostDuringAStoppedRollback()),
+  ONE_BATCH_PER_NODE(nodes(3).canaryPolicy()),
+  CANARY_AWAITS_APPROVAL(nodes(4).budget(1).rollout("Stop", 1)),
+  DEAD_CANARY_IS_REPLACED(RollbackScenarios.editPreventsBooting()),
   STATUS_LOST_AROUND_AN_APPROVAL(RollbackScenarios.statusLostAroundAnApproval());
 
   @SuppressWarnings("ImmutableEnumChecker") // only read after construction

@@ -5,6 +5,7 @@ import static io.nodewright.simulation.run.ScenarioBuilder.nodes;
 import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.UserAction;
+import java.time.Duration;
 
 /// The [NamedScenario]s in which a change fails, and the nodes return to the first revision.
 final class RollbackScenarios {
@@ -77,5 +78,19 @@ final class RollbackScenarios {
             new Fault.FailingSteps("alpha", "aide", "", "n2", 1_000, Fault.StepFailure.CHECK_FAILS))
         .at(100, new UserAction.ChangeVersion("alpha", "aide", "2.0.0"))
         .at(400, new UserAction.WipeStatus("alpha"));
+  }
+
+  /// Auto-repair replaces each machine a minute after the edit has reached it.
+  static ScenarioBuilder editPreventsBooting() {
+    return nodes(3)
+        .budget(1)
+        .rollout("Stop")
+        .aide(draft -> draft.configInterrupt("a.conf", "reboot"))
+        .faultsEndAt(400)
+        .from(
+            100,
+            new Fault.HarmfulConfig(
+                "bad", Fault.Harm.NO_BOOT, Duration.ZERO, Duration.ofMinutes(1)))
+        .at(100, new UserAction.ChangeConfig("alpha", "aide", "a.conf", "bad"));
   }
 }
