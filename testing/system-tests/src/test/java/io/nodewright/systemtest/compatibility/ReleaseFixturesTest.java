@@ -18,12 +18,17 @@ class ReleaseFixturesTest {
   @ParameterizedTest(name = "the fixtures of {0} contain no private key")
   @EnumSource
   void containNoPrivateKey(Release release) throws IOException {
-    try (Stream<Path> files = Files.list(release.fixtures())) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(release.fixtures())) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertNoKey(Files.readAllBytes(file), file.toString());
+        if (file.endsWith(StoredState.OBJECTS)) {
+          assertNoKeyInSecrets(new JsonMapper().readTree(file));
+        }
       }
     }
-    JsonNode recording = new JsonMapper().readTree(release.fixtures().resolve(StoredState.OBJECTS));
+  }
+
+  private static void assertNoKeyInSecrets(JsonNode recording) {
     for (JsonNode object : recording.required("objects")) {
       if (object.path("kind").asString().equals("Secret")) {
         for (var entry : object.path("data").properties()) {

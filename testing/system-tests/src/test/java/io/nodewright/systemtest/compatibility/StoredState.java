@@ -68,7 +68,7 @@ final class StoredState {
 
   private StoredState() {}
 
-  static void record(Sandbox sandbox, Release release) throws IOException {
+  static void record(Sandbox sandbox, Path fixtures) throws IOException {
     ObjectNode recording = JSON.createObjectNode().put("recordedAt", Instant.now().toString());
     ObjectNode objects = recording.putObject("objects");
     for (Resource resource : RESOURCES) {
@@ -89,20 +89,20 @@ final class StoredState {
       }
     }
     WebhookSecret.removeKey(objects.required(WEBHOOK_SECRET));
-    Files.createDirectories(release.fixtures());
-    Files.writeString(release.fixtures().resolve(OBJECTS), recording.toPrettyString() + "\n");
+    Files.createDirectories(fixtures);
+    Files.writeString(fixtures.resolve(OBJECTS), recording.toPrettyString() + "\n");
     ObjectNode hosts = JSON.createObjectNode();
     for (int i = 0; i < sandbox.options().nodes(); i++) {
       recordHost(sandbox.node("node-" + i), hosts.putObject("node-" + i));
     }
-    Files.writeString(release.fixtures().resolve(HOSTS), hosts.toPrettyString() + "\n");
+    Files.writeString(fixtures.resolve(HOSTS), hosts.toPrettyString() + "\n");
   }
 
   /// Writes the objects directly to etcd. The API would assign new UIDs, drop the status, and apply
   /// today's defaults and validation, none of which happens to stored objects in an upgrade.
-  static void load(Sandbox sandbox, Release release)
+  static void load(Sandbox sandbox, Path fixtures)
       throws IOException, InterruptedException, GeneralSecurityException {
-    JsonNode recording = JSON.readTree(release.fixtures().resolve(OBJECTS));
+    JsonNode recording = JSON.readTree(fixtures.resolve(OBJECTS));
     Duration age =
         Duration.between(Instant.parse(recording.path("recordedAt").asString()), Instant.now())
             .truncatedTo(ChronoUnit.SECONDS);
@@ -126,7 +126,7 @@ final class StoredState {
         assertEquals(200, response.statusCode(), response.body());
       }
     }
-    JsonNode hosts = JSON.readTree(release.fixtures().resolve(HOSTS));
+    JsonNode hosts = JSON.readTree(fixtures.resolve(HOSTS));
     for (var host : adapt(hosts, recording, age, sandbox).properties()) {
       for (var file : host.getValue().properties()) {
         Path path = sandbox.node(host.getKey()).file(file.getKey());

@@ -65,7 +65,7 @@ class UpgradeTest {
       rollout.awaitBlocked(Instant.EPOCH);
     }
     if (release.recording()) {
-      StoredState.record(sandbox, release);
+      StoredState.record(sandbox, release.fixtures());
     }
 
     assertTakesOver(ChartRelease.install(sandbox, List.of()));
@@ -74,7 +74,7 @@ class UpgradeTest {
   @Test
   void fromRecordedState() throws Exception {
     ChartRelease chart = ChartRelease.install(sandbox, List.of());
-    StoredState.load(sandbox, release);
+    StoredState.load(sandbox, release.fixtures());
 
     assertTakesOver(chart);
   }

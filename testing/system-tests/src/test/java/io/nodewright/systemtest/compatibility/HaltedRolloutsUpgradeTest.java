@@ -1,0 +1,83 @@
+package io.nodewright.systemtest.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.nodewright.sandbox.ChartRelease;
+import io.nodewright.sandbox.OperatorProcess;
+import io.nodewright.sandbox.Sandbox;
+import io.nodewright.sandbox.SandboxOptions;
+import io.nodewright.sandbox.TestFolder;
+import io.nodewright.systemtest.rollout.RolloutDisruptionRecorder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Release 82773312 keeps no attempt log. An upgrade from it during a pending approval or a
+/// rollback must rerun nothing, and start no further node.
+@Tag("slow")
+@Tag("sandbox")
+class HaltedRolloutsUpgradeTest {
+
+  private static final Path FIXTURES = Release.THIRD.fixtures().resolve("halted");
+
+  private final TestFolder folder = new TestFolder();
+  private final Sandbox sandbox =
+      Sandbox.start(SandboxOptions.in(folder.path()).withNodes(4).withAudit());
+  private final BlockedRollout rollouts = new HaltedRollouts(sandbox);
+
+  HaltedRolloutsUpgradeTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    sandbox.close();
+    folder.close();
+  }
+
+  @Test
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
+  void fromTheRunningRelease() throws Exception {
+    ReleaseBuild previous = ReleaseBuild.provide(Release.THIRD);
+    ChartRelease installed =
+        ChartRelease.install(
+            sandbox,
+            previous.root().resolve("chart"),
+            List.of(
+                "controllerManager.manager.agent.repository=nodewright.local/previous-agent",
+                "controllerManager.manager.env.jobBackoffLimit=0"));
+    sandbox.images().addAgent(installed.agentImage(), previous.classPath("agent"));
+    try (OperatorProcess _ = installed.startOperator(previous.classPath("operator"))) {
+      rollouts.start();
+      rollouts.awaitBlocked(Instant.EPOCH);
+    }
+    if (Release.THIRD.recording()) {
+      StoredState.record(sandbox, FIXTURES);
+    }
+
+    assertTakesOver(ChartRelease.install(sandbox, List.of()));
+  }
+
+  @Test
+  void fromRecordedState() throws Exception {
+    ChartRelease chart = ChartRelease.install(sandbox, List.of());
+    StoredState.load(sandbox, FIXTURES);
+
+    assertTakesOver(chart);
+  }
+
+  private void assertTakesOver(ChartRelease chart) throws IOException {
+    Instant upgraded = Instant.now();
+    try (RolloutDisruptionRecorder watch =
+            new RolloutDisruptionRecorder(sandbox.client(), "storage");
+        OperatorProcess _ = chart.startOperator()) {
+      rollouts.awaitBlocked(upgraded);
+      rollouts.finish();
+      assertEquals(rollouts.maxUnavailable(), watch.maxCordoned(), "nodes cordoned at once");
+    }
+  }
+}
