@@ -242,4 +242,18 @@ class NodeOrdersTest {
     assertEquals(Status.COMPLETE, fleet.runToCompletion().published("nw").status());
     assertEquals(0, orders("p", Stage.CONFIG).lastIndexOf(0));
   }
+
+  @Test
+  void anEditThroughAnAdoptedConfigMapOfAnEarlierReleaseStartsFromZero() {
+    fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two")).settle();
+    fleet.ignore("n2", true).ignore("n3", true).runToCompletion();
+    var delivered = fleet.delivered("nw", "p|1.0.0");
+    fleet.delete("nw").runToCompletion().ignore("n2", false).ignore("n3", false);
+
+    fleet.restoreConfigMap("nw", new PackageRef("p", "1.0.0"), delivered);
+    fleet.nodeWright(configured("one")).runToCompletion();
+
+    assertEquals(Map.of("k", "one"), fleet.configOfJob("n1", "p", Stage.CONFIG));
+    assertEquals(0, orders("p", Stage.CONFIG).getFirst());
+  }
 }

@@ -933,8 +933,8 @@ public final class TestFleet {
                       .map(ConfigMapView::firstNode)
                       .orElse(FirstNodeClaim.unclaimed(spec))));
       case Action.OpenConfigGate(ConfigMapView seen) -> replace(seen, seen.data(), true);
-      case Action.ReplaceConfigMap(ConfigMapView seen, NodeWrightView _, var spec) ->
-          replace(seen, spec.configMap(), false);
+      case Action.ReplaceConfigMap edit ->
+          replace(edit.seen(), edit.spec().configMap(), false, edit.firstNode());
       case Action.ClaimFirstNode(ConfigMapView seen, FirstNodeClaim claim) ->
           replace(seen, seen.data(), seen.gateOpen(), claim);
       case Action.OrphanConfigMap(ConfigMapView seen) ->

@@ -101,8 +101,8 @@ record ClusterModel(
             updateConfigMap(map, true, map.data(), map.firstNode());
         case Action.ClaimFirstNode(var map, var claim) ->
             updateConfigMap(map, map.gateOpen(), map.data(), claim);
-        case Action.ReplaceConfigMap(var map, _, var spec) ->
-            updateConfigMap(map, false, spec.configMap(), map.firstNode());
+        case Action.ReplaceConfigMap edit ->
+            updateConfigMap(edit.seen(), false, edit.spec().configMap(), edit.firstNode());
         case Action.DeleteConfigMap(var map) -> configMaps.remove(map.name());
         case Action.AddFinalizer(var view) -> nodeWrights.addFinalizer(view);
         case Action.RemoveFinalizer(var view) -> nodeWrights.remove(view);

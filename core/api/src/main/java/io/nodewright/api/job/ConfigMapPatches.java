@@ -34,15 +34,19 @@ public final class ConfigMapPatches {
   /// observed resourceVersion.
   public static String replace(Action.ReplaceConfigMap action) {
     ConfigMapView seen = action.seen();
-    Map<String, String> data = action.spec().configMap();
-    return seen.gateOpen()
-        ? Patches.replacing(
-            seen.uid(),
-            seen.resourceVersion(),
+    return Patches.replacing(
+        seen.uid(),
+        seen.resourceVersion(),
+        Map.of(
             "/data",
-            data,
-            "/metadata/annotations/" + Keys.CONFIG_GATE.replace("/", "~1"))
-        : Patches.replacing(seen.uid(), seen.resourceVersion(), "/data", data);
+            action.spec().configMap(),
+            pointer(Keys.FIRST_NODE),
+            FirstNodeAnnotation.write(action.firstNode())),
+        seen.gateOpen() ? List.of(pointer(Keys.CONFIG_GATE)) : List.of());
+  }
+
+  private static String pointer(String annotation) {
+    return "/metadata/annotations/" + annotation.replace("/", "~1");
   }
 
   /// A merge patch that makes `owner` the owner of an orphaned ConfigMap, conditional on its

@@ -1,8 +1,10 @@
 package io.nodewright.api.value;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,23 +36,26 @@ public final class Patches {
   ///
   /// @param pointer the JSON pointer of the value
   public static String replacing(String uid, String resourceVersion, String pointer, Object value) {
-    return JSON.writeValueAsString(
-        List.of(
-            operation("test", "/metadata/uid", uid),
-            operation("test", "/metadata/resourceVersion", resourceVersion),
-            operation("add", pointer, value)));
+    return replacing(uid, resourceVersion, Map.of(pointer, value), List.of());
   }
 
   /// Like [#replacing(String, String, String, Object)], and also removes the value at the pointer
   /// `removed`, which must exist.
   public static String replacing(
       String uid, String resourceVersion, String pointer, Object value, String removed) {
-    return JSON.writeValueAsString(
-        List.of(
-            operation("test", "/metadata/uid", uid),
-            operation("test", "/metadata/resourceVersion", resourceVersion),
-            operation("add", pointer, value),
-            Map.of("op", "remove", "path", removed)));
+    return replacing(uid, resourceVersion, Map.of(pointer, value), List.of(removed));
+  }
+
+  /// The same for several pointers.
+  public static String replacing(
+      String uid, String resourceVersion, Map<String, Object> values, List<String> removed) {
+    List<Map<String, Object>> operations = new ArrayList<>();
+    operations.add(operation("test", "/metadata/uid", uid));
+    operations.add(operation("test", "/metadata/resourceVersion", resourceVersion));
+    new TreeMap<>(values)
+        .forEach((pointer, value) -> operations.add(operation("add", pointer, value)));
+    removed.forEach(pointer -> operations.add(Map.of("op", "remove", "path", pointer)));
+    return JSON.writeValueAsString(operations);
   }
 
   private static Map<String, Object> operation(String op, String pointer, Object value) {

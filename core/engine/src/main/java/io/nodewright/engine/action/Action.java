@@ -191,7 +191,15 @@ public sealed interface Action {
   /// Replaces the data of a package's ConfigMap, and removes any annotation left by
   /// [OpenConfigGate]. Precondition: its resourceVersion.
   record ReplaceConfigMap(ConfigMapView seen, NodeWrightView owner, PackageSpec spec)
-      implements Action {}
+      implements Action {
+
+    /// The claim to store with the data. That of an earlier operator version ends with its edit.
+    public FirstNodeClaim firstNode() {
+      return seen.firstNode().configHash().isEmpty()
+          ? FirstNodeClaim.unclaimed(spec)
+          : seen.firstNode();
+    }
+  }
 
   /// Removes the owner reference of a package's ConfigMap, so that it is not garbage collected.
   /// Precondition: its resourceVersion.

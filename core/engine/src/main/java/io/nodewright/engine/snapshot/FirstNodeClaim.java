@@ -21,8 +21,8 @@ public record FirstNodeClaim(
   /// No node has made a claim.
   public static final FirstNodeClaim NONE = new FirstNodeClaim(0, "", "", Instant.EPOCH, false);
 
-  /// What a new ConfigMap holds. Unlike [#NONE], it shows that no earlier operator version has
-  /// delivered an edit through that ConfigMap.
+  /// What a new ConfigMap holds. Unlike [#NONE], it shows that the data was not delivered by an
+  /// earlier operator version.
   public static FirstNodeClaim unclaimed(PackageSpec spec) {
     return new FirstNodeClaim(0, "", "", Instant.EPOCH, false, spec.checksum().hash());
   }
