@@ -275,10 +275,10 @@ class IdleNodesTest {
 
   @Test
   void aNodeThatADeletionHasReleasedLeavesTheBatch() {
-    fleet.nodes("n2").nodeWright(version("1.0.0")).settle();
-    assertEquals(Set.of("n1", "n2"), fleet.published("nw").nodePriority().keySet());
+    fleet.nodes("n2", "n3").nodeWright(version("1.0.0")).settle();
+    assertEquals(Set.of("n1", "n2", "n3"), fleet.published("nw").nodePriority().keySet());
 
-    fleet.busy("n1", "nw").delete("nw").settle();
+    fleet.busy("n1", "nw").deleteNode("n3").delete("nw").settle();
 
     assertEquals(Set.of("n1"), fleet.published("nw").nodePriority().keySet());
   }

@@ -163,7 +163,7 @@ public final class Reconcile {
   private PublishedStatus finishDeletion() {
     // Wait for writes in flight: they may add a cordon or Job that would be left behind.
     boolean released = !context.snapshot().busyNodes().containsValue(context.name());
-    Set<String> releasedNodes = new TreeSet<>();
+    Set<String> remaining = new TreeSet<>(context.snapshot().busyNodes().keySet());
     for (NodeContext node : cleanup.touchedAnywhere(scope).values()) {
       cleanup.releaseNode(node).ifPresent(nodeActions::add);
       List<Verdict> waits = cleanup.blockingJob(node).stream().toList();
@@ -171,8 +171,7 @@ public final class Reconcile {
       if (!cleanup.released(node)) {
         released = false;
         idle.observeRelease(node, waits).ifPresent(verdicts::add);
-      } else if (!node.busy()) {
-        releasedNodes.add(node.name());
+        remaining.add(node.name());
       }
     }
     nodeActions.addAll(cleanup.outOfScope(List.of()));
@@ -182,7 +181,7 @@ public final class Reconcile {
       own.add(new Action.RemoveFinalizer(context.view()));
       return context.view().status();
     }
-    return new StatusActions(scope, own).publishDeletion(verdicts.build(), releasedNodes);
+    return new StatusActions(scope, own).publishDeletion(verdicts.build(), remaining);
   }
 
   private Result result(PublishedStatus derived, NodePlans plans, boolean poll) {

@@ -108,9 +108,9 @@ public final class StatusActions {
         condition.message());
   }
 
-  /// Reports why a NodeWright that is being deleted cannot release its nodes, and takes the
-  /// `released` ones out of the batch. The rest of the status stays as it is.
-  public PublishedStatus publishDeletion(List<Verdict> verdicts, Set<String> released) {
+  /// Reports why a NodeWright that is being deleted cannot release its nodes, and leaves only the
+  /// `remaining` ones in the batch. The rest of the status stays as it is.
+  public PublishedStatus publishDeletion(List<Verdict> verdicts, Set<String> remaining) {
     PublishedStatus before = context.view().status();
     Conditions conditions =
         new Conditions(before.conditions(), context.view().generation(), context.now());
@@ -130,8 +130,8 @@ public final class StatusActions {
     PublishedStatus reported = before.toBuilder().conditions(conditions.all()).waits(waits).build();
     PublishedStatus status =
         reported.toBuilder()
-            .nodePriority(without(before.nodePriority(), released))
-            .nodeOrder(without(before.nodeOrder(), released))
+            .nodePriority(only(before.nodePriority(), remaining))
+            .nodeOrder(only(before.nodeOrder(), remaining))
             .build();
     StatusChange change = new StatusChange(before, status);
     if (change.any()) {
@@ -142,9 +142,9 @@ public final class StatusActions {
     return status;
   }
 
-  private static <T> SortedMap<String, T> without(SortedMap<String, T> byNode, Set<String> nodes) {
+  private static <T> SortedMap<String, T> only(SortedMap<String, T> byNode, Set<String> nodes) {
     SortedMap<String, T> rest = new TreeMap<>(byNode);
-    rest.keySet().removeAll(nodes);
+    rest.keySet().retainAll(nodes);
     return rest;
   }
 
