@@ -174,9 +174,9 @@ class InterruptFailureTest {
   }
 
   @Test
-  void aRollbackSkipsAMissingUnitButNotOneThatFails() throws IOException {
-    host.hostProgram("systemctl", "case ${2-} in a) exit 5 ;; b.service) exit 1 ;; esac");
-    host.env.put("NODEWRIGHT_ROLLBACK", "true");
+  void onlyAnOptionalUnitMayBeMissing() throws IOException {
+    host.hostProgram("systemctl", "[[ $1 != restart ]] || exit 5");
+    host.env.put("NODEWRIGHT_OPTIONAL_UNITS", "x a");
 
     assertEquals(1, host.interrupt(InterruptTest.TWO_SERVICES).exit());
 

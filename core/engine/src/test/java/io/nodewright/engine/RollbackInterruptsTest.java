@@ -118,8 +118,8 @@ class RollbackInterruptsTest extends RevisionFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"app, false", "typo, true"})
-  void onlyAUnitThatTheSpecNoLongerNamesMayBeMissing(String unit, boolean expected) {
+  @CsvSource({"app, ''", "typo, typo"})
+  void onlyAUnitThatTheSpecNoLongerNamesMayBeMissing(String unit, String expected) {
     install(spec(aPackage("app", "1.0.0").restarting("app")));
     edit(spec(aPackage("app", "2.0.0").restarting(unit))).runToCompletion();
 
@@ -131,7 +131,7 @@ class RollbackInterruptsTest extends RevisionFixture {
             .flatMap(
                 action ->
                     action instanceof Action.CreateInterruptJob(var job)
-                        ? Stream.of(job.undoes())
+                        ? Stream.of(String.join(" ", job.optionalUnits()))
                         : Stream.empty())
             .distinct()
             .toList());

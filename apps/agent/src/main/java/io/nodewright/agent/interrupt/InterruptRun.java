@@ -12,6 +12,7 @@ import io.nodewright.agent.step.StepContext;
 import io.nodewright.agent.step.StepOutcome;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Performs an interrupt once per `SKYHOOK_RESOURCE_ID`. Commands that have a completion marker are
 /// skipped, so a killed run resumes at the first command without one.
@@ -24,7 +25,7 @@ public record InterruptRun(
     StopSignal stop) {
 
   static final String DONE_BEFORE = "interrupt already done for this resource id";
-  private static final String ROLLBACK = "NODEWRIGHT_ROLLBACK";
+  private static final String OPTIONAL_UNITS = "NODEWRIGHT_OPTIONAL_UNITS";
   private static final StepOutcome NO_SUCH_UNIT = new StepOutcome.Exited(5);
 
   public void run() throws AgentFailure {
@@ -74,13 +75,18 @@ public record InterruptRun(
       throws AgentFailure {
     refuseAfterStopSignal(stop, command);
     StepOutcome outcome = commands.run(command, log);
-    if (outcome.equals(NO_SUCH_UNIT) && "true".equals(context.stepEnvironment().get(ROLLBACK))) {
-      messages.warn(
-          "skipped \"%s\" in a rollback: there is no such unit".formatted(command.line()));
+    if (outcome.equals(NO_SUCH_UNIT) && optional(command)) {
+      messages.warn("skipped \"%s\" : there is no such unit".formatted(command.line()));
     } else if (!(outcome instanceof StepOutcome.Exited(int code) && code == 0)) {
       throw commands.failure(command, outcome, log);
     }
     markers.setComplete(n, command.line());
+  }
+
+  private boolean optional(HostCommand command) {
+    return Stream.of(context.stepEnvironment().getOrDefault(OPTIONAL_UNITS, "").split(" ", -1))
+        .map(HostCommand::restartOf)
+        .anyMatch(command::equals);
   }
 
   static void close(StepLog log, String type) throws AgentFailure {

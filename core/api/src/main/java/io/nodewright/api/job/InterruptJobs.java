@@ -121,9 +121,11 @@ public final class InterruptJobs {
             InterruptArgument.write(wanted.interrupt()))
         .withEnv(variables.all())
         .addAllToEnv(
-            wanted.undoes()
-                ? List.of(AgentVariables.variable(JobLayout.ROLLBACK, Keys.TRUE))
-                : List.of())
+            wanted.optionalUnits().isEmpty()
+                ? List.of()
+                : List.of(
+                    AgentVariables.variable(
+                        JobLayout.OPTIONAL_UNITS, String.join(" ", wanted.optionalUnits()))))
         .withNewSecurityContext()
         .withPrivileged(true)
         .endSecurityContext()

@@ -33,14 +33,18 @@ public final class JobLayout {
   /// Makes the agent rerun steps flagged as done.
   static final String ALWAYS_RUN = "OVERLAY_ALWAYS_RUN_STEP";
 
-  /// Tells steps that their stage belongs to a rollback, and an interrupt to skip missing units.
+  /// Tells steps that their stage belongs to a rollback.
   static final String ROLLBACK = "NODEWRIGHT_ROLLBACK";
+
+  /// The space-separated units that an interrupt skips if they do not exist.
+  static final String OPTIONAL_UNITS = "NODEWRIGHT_OPTIONAL_UNITS";
 
   /// The comma-separated names of the variables whose values the agent masks.
   static final String SECRET_ENV = "NODEWRIGHT_SECRET_ENV";
 
   /// The variables that follow [#OPERATOR_VARIABLES] in the Jobs that need them.
-  static final List<String> OPTIONAL_VARIABLES = List.of(ALWAYS_RUN, ROLLBACK, SECRET_ENV);
+  static final List<String> OPTIONAL_VARIABLES =
+      List.of(ALWAYS_RUN, ROLLBACK, OPTIONAL_UNITS, SECRET_ENV);
 
   public static final String INTERRUPT_CONTAINER = InterruptEvidence.CONTAINER;
 

@@ -79,9 +79,25 @@ public record InterruptJob(
     pulledImages = ByName.copyOf(pulledImages);
   }
 
-  /// Whether it restarts units for a version that is being removed, so that one may not exist.
-  public boolean undoes() {
-    return host.undo() != PackageSpec.Undo.NONE;
+  /// The units that are skipped if they do not exist: those of a `host` that is being undone.
+  public List<String> optionalUnits() {
+    return host.undo() != PackageSpec.Undo.NONE
+            && host.interrupt() instanceof Interrupt.Of(_, var units)
+        ? units
+        : List.of();
+  }
+
+  /// A copy with these [#optionalUnits].
+  public InterruptJob withOptionalUnits(List<String> units) {
+    return units.equals(optionalUnits())
+        ? this
+        : toBuilder()
+            .host(
+                host.toBuilder()
+                    .undo(PackageSpec.Undo.REPLACE)
+                    .interrupt(new Interrupt.Of(Interrupt.Type.SERVICE, units))
+                    .build())
+            .build();
   }
 
   public InterruptJobBuilder toBuilder() {

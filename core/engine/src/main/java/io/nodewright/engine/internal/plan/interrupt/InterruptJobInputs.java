@@ -36,31 +36,32 @@ record InterruptJobInputs(
         .covers(group.covers())
         .nodeWrightUid(context.view().uid())
         .generation(context.view().generation())
-        .host(
-            host.toBuilder()
-                .undo(restartsUndeclaredUnit() ? PackageSpec.Undo.REPLACE : PackageSpec.Undo.NONE)
-                .build())
+        .host(host)
         .nodeOrder(nodeOrder)
         .allowance(reboots ? -1 : context.settings().backoffLimit())
         .deadline(node.stageTimeout(group.covers()))
         .additionalTolerations(context.view().spec().additionalTolerations())
         .resourceId(id())
         .pulledImages(node.inspections(host).pulledImages())
-        .build();
+        .build()
+        .withOptionalUnits(undeclaredUnits());
   }
 
   /// A unit that only a rolled-back version names may never have existed, or be uninstalled by now.
-  private boolean restartsUndeclaredUnit() {
-    return !node.context().view().spec().packages().values().stream()
-        .flatMap(
-            spec ->
-                Stream.<Interrupt>concat(
-                    Stream.of(spec.interrupt()), spec.configInterrupts().values().stream()))
-        .flatMap(
-            each ->
-                each instanceof Interrupt.Of(_, var services) ? services.stream() : Stream.empty())
-        .toList()
-        .containsAll(group.interrupt().services());
+  private List<String> undeclaredUnits() {
+    List<String> declared =
+        node.context().view().spec().packages().values().stream()
+            .flatMap(
+                spec ->
+                    Stream.<Interrupt>concat(
+                        Stream.of(spec.interrupt()), spec.configInterrupts().values().stream()))
+            .flatMap(
+                each ->
+                    each instanceof Interrupt.Of(_, var services)
+                        ? services.stream()
+                        : Stream.empty())
+            .toList();
+    return group.interrupt().services().stream().filter(unit -> !declared.contains(unit)).toList();
   }
 
   private String id() {
