@@ -120,7 +120,7 @@ final class BatchSizeInvariant implements Invariant {
   /// Whether the operator must have seen the node as neither complete nor failed.
   private boolean isUnprocessed(CheckContext context, NodeWrightView view, Node node) {
     return context.known(TrackedFlag.incomplete(view.name(), node.getMetadata().getName()))
-        && !mayHaveTimedOut(context, view, node)
+        && !context.state().failures().mayHaveTimedOut(view, node, context.at())
         && context.state().entries(node, view.name()).values().stream()
             .noneMatch(entry -> entry.state() == StageState.ERRORING);
   }
@@ -187,7 +187,7 @@ final class BatchSizeInvariant implements Invariant {
                                         && job.key().ref().equals(entry.ref())));
     return !out
         && !failedPermanently
-        && !mayHaveTimedOut(context, view, node)
+        && !context.state().failures().mayHaveTimedOut(view, node, context.at())
         && !deletionFinished(state, view, node)
         && !PriorityOrderInvariant.mayBeBlocked(context, view, node)
         && context.known(TrackedFlag.incomplete(view.name(), name));
@@ -239,12 +239,6 @@ final class BatchSizeInvariant implements Invariant {
         .ceased(taken)
         .plus(NAME_RECHECK_INTERVAL)
         .isBefore(context.decidedAt().minus(context.liveReadLag()));
-  }
-
-  private static boolean mayHaveTimedOut(CheckContext context, NodeWrightView view, Node node) {
-    ObservedFailures failures = context.state().failures();
-    return failures.drainMayHaveTimedOut(view, node, context.at())
-        || failures.checkMayHaveTimedOut(node.getMetadata().getName(), context.at());
   }
 
   /// Whether the node has an unfinished stage, which keeps it in its batch even when NotReady.

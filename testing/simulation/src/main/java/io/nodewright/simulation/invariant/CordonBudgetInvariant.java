@@ -83,8 +83,7 @@ final class CordonBudgetInvariant implements Invariant {
 
   private static boolean mayHaveFailed(CheckContext context, NodeWrightView view, Node node) {
     ClusterState state = context.state();
-    return state.failures().drainMayHaveTimedOut(view, node, context.at())
-        || state.failures().checkMayHaveTimedOut(name(node), context.at())
+    return state.failures().mayHaveTimedOut(view, node, context.at())
         || state.entries(node, view.name()).values().stream()
             .anyMatch(entry -> entry.state() == StageState.ERRORING);
   }

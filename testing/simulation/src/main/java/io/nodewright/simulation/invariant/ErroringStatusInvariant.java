@@ -43,8 +43,7 @@ final class ErroringStatusInvariant implements Invariant {
     ObservedFailures failures = context.state().failures();
     NodeWrightView view = context.state().nodeWrights().get(nodeWright.get());
     boolean timedOut =
-        failures.checkMayHaveTimedOut(change.name(), context.at())
-            || (view != null && failures.drainMayHaveTimedOut(view, after, context.at()))
+        (view != null && failures.mayHaveTimedOut(view, after, context.at()))
             || context.state().entries(after, nodeWright.get()).values().stream()
                 .filter(entry -> entry.state() == StageState.ERRORING)
                 .anyMatch(

@@ -104,7 +104,18 @@ final class ObservedFailures {
     return cordoned.getOrDefault(node, Instant.MAX).isBefore(time.plus(tolerance));
   }
 
-  boolean drainMayHaveTimedOut(NodeWrightView view, Node node, Instant at) {
+  /// Whether the Node records a drain or a timed-out check, and the clock bears that timeout out.
+  boolean mayHaveTimedOut(NodeWrightView view, Node node, Instant at) {
+    return drainMayHaveTimedOut(view, node, at)
+        || (checkMayHaveTimedOut(node.getMetadata().getName(), at)
+            && verifications(node).values().stream()
+                .anyMatch(
+                    each ->
+                        each.covers(view.name())
+                            && each.state() == HealthVerification.State.TIMED_OUT));
+  }
+
+  private boolean drainMayHaveTimedOut(NodeWrightView view, Node node, Instant at) {
     DrainSettings drain = view.spec().drain();
     return drain.bounded()
         && NullDefaults.map(node.getMetadata().getAnnotations())
