@@ -90,6 +90,7 @@ class UnhealthyCanaryTest {
     run(0, "rollout approve app --force");
     Await.until(
         "the last node starts", Duration.ofMinutes(3), () -> reached().contains("hollow-2"));
+    assertContains(run(0, "node ignore hollow-1"), "another node can now take its place");
   }
 
   private void sicken(String node) {

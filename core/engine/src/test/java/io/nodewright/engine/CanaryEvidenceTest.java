@@ -10,12 +10,14 @@ import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What a node has to show before `pauseAt` and `onFailure` let a rollout advance.
@@ -260,5 +262,64 @@ class CanaryEvidenceTest extends RevisionFixture {
 
     fleet.runToCompletion();
     assertEquals(List.of("uninstall app:1.0.0", "reboot"), ran("n2"));
+  }
+
+  @Test
+  void nodesThatRegainTheirLabelWaitBehindACanaryThatIsWatched() {
+    Stream.of("n1", "n2", "n3").forEach(node -> fleet.relabel(node, "pool", "a"));
+    install(spec(live("old")).selecting("pool", "a"));
+    fleet.relabel("n2", "pool", "b").relabel("n3", "pool", "b");
+    edit(spec(live("new")).selecting("pool", "a").pauseAt("2")).runToCompletion().wait(SOAK);
+    fleet.maintenance(aPolicy("p").nodeCheck("gpu").build());
+
+    fleet.relabel("n2", "pool", "a").relabel("n3", "pool", "a").runToCompletion();
+    sicken("n2");
+
+    assertEquals(List.of("n1", "n2"), reached());
+    assertSays("AwaitingApproval", "node n2 fails");
+  }
+
+  @Test
+  void ignoringACanaryDoesNotEndItsSoak() {
+    editUnderPolicy(spec(live("bad")).pauseAt("1"));
+
+    fleet.ignore("n1", true).settle();
+
+    assertSays("AwaitingApproval", "without having proved healthy");
+  }
+
+  @Test
+  void aSoakThatAnotherNodeWrightHoldsUpIsPublished() {
+    interruptTheSoak(OnFailure.STOP);
+
+    fleet.failAttempt("n1", "b").failJob("n1", "b", "BackoffLimitExceeded").settle();
+    fleet.wait(Duration.ofMinutes(10)).settle();
+
+    assertSays("NodesHeld", "after the work of NodeWright other");
+  }
+
+  @Test
+  void aScaleDownTaintThatIsLeftBehindDoesNotHideAFailingCheck() {
+    editUnderPolicy(spec(live("bad")).onFailure(OnFailure.STOP));
+    fleet.taint("n1", new Taint("ToBeDeletedByClusterAutoscaler", "1", "NoSchedule")).settle();
+
+    sicken("n1").wait(Duration.ofMinutes(10)).settle().deleteNode("n1").runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+  }
+
+  @Test
+  void aStopSaysWhatHoldsTheRollback() {
+    editUnderPolicy(spec(live("bad")).onFailure(OnFailure.ROLLBACK));
+    edit(spec(live("bad")).onFailure(OnFailure.ROLLBACK).paused());
+    sicken("n1").wait(Duration.ofMinutes(10)).settle();
+    assertSays("RolloutStopped", "the rollback begins after `kubectl nodewright resume nw`");
+
+    edit(spec(live("bad")).onFailure(OnFailure.ROLLBACK))
+        .runToCompletion()
+        .wait(Duration.ofMinutes(10))
+        .settle();
+
+    assertSays("RolloutStopped", "let the rollback continue with");
   }
 }

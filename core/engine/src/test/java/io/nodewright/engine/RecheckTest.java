@@ -24,6 +24,7 @@ import io.nodewright.engine.status.Condition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -434,6 +435,28 @@ class RecheckTest extends InspectionFixture {
     report("drifted", "n3", "n4");
     runFor(HOUR.multipliedBy(2));
 
-    assertTrue(reached().size() <= 1, reached()::toString);
+    fleet.pods().gone("trainer");
+    fleet.runToCompletion();
+
+    assertEquals(List.of("n2"), reached());
+    assertSays("AwaitingApproval", "the repair of drift");
+  }
+
+  @Test
+  void repairsAndRelabeledNodesNeedApprovalsOfTheirOwn() {
+    fleet.relabel("n1", "pool", "a").relabel("n2", "pool", "a");
+    install(spec(checked().repairing()).selecting("pool", "a").pauseAt("1", "3"));
+    approve().runToCompletion().allActions().clear();
+    fleet.taint("n3", new Taint("held", "", "NoSchedule")).relabel("n3", "pool", "a");
+    report("drifted", "n1", "n2");
+    runFor(HOUR.multipliedBy(2));
+    assertSays("AwaitingApproval", "the repair of drift");
+    approve().runToCompletion();
+    assertEquals(Set.of("n1", "n2"), Set.copyOf(reached()));
+
+    fleet.taint("n3").relabel("n4", "pool", "a").runToCompletion();
+
+    assertEquals(List.of(), ran("n4"));
+    assertSays("AwaitingApproval", "waits for approval");
   }
 }

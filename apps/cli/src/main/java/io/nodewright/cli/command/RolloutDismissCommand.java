@@ -46,7 +46,7 @@ final class RolloutDismissCommand implements Callable<Integer> {
     gone.values().removeIf(each -> !isGone(each, nodeWright));
     if (gone.isEmpty()) {
       throw new Failure(
-          "no deleted node holds nodewright \"%s\"; to continue without a node that still exists, run kubectl nodewright node ignore"
+          "no deleted node holds nodewright \"%s\"; kubectl nodewright node ignore sends the change past a node that still exists"
               .formatted(name));
     }
     String nodes = Texts.some(gone.values().stream().map(AttemptLog.Entry::node).sorted().toList());

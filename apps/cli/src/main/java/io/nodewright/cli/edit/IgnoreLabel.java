@@ -3,6 +3,7 @@ package io.nodewright.cli.edit;
 import io.nodewright.api.Keys;
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.console.JsonYamlPrinter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,10 +29,6 @@ public record IgnoreLabel(boolean ignored) implements NodeChange {
     } else {
       present.forEach(labels::putNull);
     }
-    List<String> notes =
-        ignored && node.unschedulable()
-            ? List.of("node \"%s\" is cordoned; ignoring it does not uncordon it".formatted(name))
-            : List.of();
     return new PlannedEdit.Change(
         patch,
         "node \"%s\": %s label %s"
@@ -40,6 +37,24 @@ public record IgnoreLabel(boolean ignored) implements NodeChange {
                 ignored ? "set" : "remove",
                 ignored ? Keys.IGNORE + "=true" : String.join(" and ", present)),
         "node \"%s\": %s".formatted(name, ignored ? "ignored" : "no longer ignored"),
-        notes);
+        ignored ? notes(node) : List.of());
+  }
+
+  private static List<String> notes(NodeSummary node) {
+    List<String> notes = new ArrayList<>();
+    if (node.unschedulable()) {
+      notes.add("node \"%s\" is cordoned; ignoring it does not uncordon it".formatted(node.name()));
+    }
+    String prefix = Keys.rollout("");
+    if (node.annotations().containsKey(Keys.UNVERIFIED)
+        || node.annotations().keySet().stream()
+            .filter(key -> key.startsWith(prefix))
+            .anyMatch(
+                key -> node.rollout(key.substring(prefix.length())).history().last().running())) {
+      notes.add(
+          "node \"%s\" has not finished a change; another node can now take its place, also as a canary"
+              .formatted(node.name()));
+    }
+    return notes;
   }
 }

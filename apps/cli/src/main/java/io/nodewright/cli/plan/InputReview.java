@@ -57,6 +57,11 @@ final class InputReview {
   }
 
   private void reviewPoliciesOf(Set<String> affected, Forecast.Result forecast) {
+    Set<String> selected = new HashSet<>(affected);
+    forecast.rollouts().stream()
+        .map(RolloutLog::nodeWright)
+        .filter(input::concerns)
+        .forEach(view -> selected.addAll(cluster.nodes().selectedBy(view).keySet()));
     Set<String> relevant = new HashSet<>();
     for (MaintenancePolicyView policy : policies) {
       boolean inInput = input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name());
@@ -70,8 +75,8 @@ final class InputReview {
                           || affected.contains(name)
                           || policy.status().slots().containsKey(name))
               .toList();
-      new HealthCheckReview(cluster.nodes(), notices).review(policy, nodes);
-      if (!nodes.isEmpty()) {
+      if (nodes.stream().anyMatch(name -> inInput || selected.contains(name))) {
+        new HealthCheckReview(cluster.nodes(), notices).review(policy, nodes);
         relevant.add(policy.name());
       }
     }

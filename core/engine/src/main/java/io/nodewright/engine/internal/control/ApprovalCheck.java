@@ -48,14 +48,16 @@ public final class ApprovalCheck implements AdmissionCheck {
     Held hold = hold(scope, progress);
     List<AdmissionCheck> checks = new ArrayList<>();
     checks.add(new ApprovalCheck(scope, progress, progress::limits, hold, earlier));
+    boolean complete = scope.context().revision().complete();
     progress
-        .ofCanaryRepairs(scope)
+        .alongside(scope)
         .map(
-            repairs ->
+            other ->
                 new ApprovalCheck(
                     scope,
-                    repairs,
-                    node -> repairs.limits(node) && CanaryProgress.awaitsOnlyRepair(node),
+                    other,
+                    node ->
+                        other.limits(node) && (complete || CanaryProgress.awaitsOnlyRepair(node)),
                     hold,
                     earlier))
         .ifPresent(checks::add);

@@ -198,8 +198,7 @@ public final class AttemptLogUpdate {
         round,
         CanaryProgress.passedAndGone(scope, round)
             + CanaryProgress.passed(scope, round, entries.keySet()),
-        // A fault long after a revision completed must not roll it back.
-        step.holdsNodes(scope) && (step.ofRepairs() || !context.revision().complete()));
+        step.holdsNodes(scope));
   }
 
   private AttemptLog paced(Canaries canaries) {

@@ -50,7 +50,11 @@ record CanaryProgress(
     }
     Optional<Instant> round = scope.openRepairRound();
     if (revision.complete() || context.restoring()) {
-      return ofRelabeledNodes(scope).or(() -> round.flatMap(start -> next(scope, start)));
+      Optional<CanaryProgress> relabeled = ofRelabeledNodes(scope);
+      return relabeled
+          .filter(CanaryProgress::reached)
+          .or(() -> round.flatMap(start -> next(scope, start)))
+          .or(() -> relabeled);
     }
     // One failed node can keep a revision incomplete indefinitely. Once no node waits at the
     // revision's own steps, report the steps of any later round of repairs instead.
@@ -75,9 +79,14 @@ record CanaryProgress(
     return scope.nodes().values().stream().anyMatch(node -> !node.ignored() && limits(node));
   }
 
-  /// The `pauseAt` progress of repairs to canaries that have drifted while other nodes still wait
-  /// for the revision's approval; empty if there are no such repairs.
-  Optional<CanaryProgress> ofCanaryRepairs(Scope scope) {
+  /// The step that also applies while this one is reported: that of relabeled nodes, or of repairs
+  /// to nodes that have drifted while others still wait for the revision's approval.
+  Optional<CanaryProgress> alongside(Scope scope) {
+    if (scope.context().revision().complete()) {
+      return ofRepairs()
+          ? ofRelabeledNodes(scope)
+          : scope.openRepairRound().flatMap(round -> next(scope, round));
+    }
     return scope
         .openRepairRound()
         .filter(
@@ -102,7 +111,9 @@ record CanaryProgress(
   }
 
   private static Optional<CanaryProgress> next(Scope scope, Instant round) {
-    if (round.equals(Instant.EPOCH) && repairsApproved(scope.context())) {
+    if (round.equals(Instant.EPOCH)
+        && !scope.context().revision().complete()
+        && repairsApproved(scope.context())) {
       return Optional.empty();
     }
     int selected = scope.nodes().size();
@@ -191,8 +202,8 @@ record CanaryProgress(
         .map(Approval::step);
   }
 
-  /// Whether the `approved` annotation is for a round of repairs. That implies that the revision's
-  /// own steps were approved, because repairs can be approved only after them.
+  /// Whether the `approved` annotation is for a round of repairs. Until the revision completes,
+  /// repairs can be approved only after its own steps.
   private static boolean repairsApproved(ReconcileContext context) {
     CurrentRevision revision = context.revision();
     return Approval.parse(context.view().annotations().approved())
@@ -211,8 +222,8 @@ record CanaryProgress(
     CurrentRevision revision = node.context().revision();
     return !node.stagesEnded()
         && !isCanary(node, repairRound)
-        && !((revision.complete() || revision.state().selector().widened())
-            && NodeAttempts.joinsProvenRevision(node))
+        && (!revision.complete() || ofRepairs() || NodeAttempts.relabeled(node))
+        && !(revision.state().selector().widened() && NodeAttempts.joinsProvenRevision(node))
         && (!ofRepairs()
             || node.packages().values().stream().anyMatch(spec -> spec.inspection().repairDue()));
   }

@@ -31,7 +31,10 @@ public final class NodeAttempts {
       return new NodeAttempt(node.name(), State.NOT_BEGUN, "");
     }
     String symptom = symptom(node);
-    if (node.ignored() && (!symptom.isEmpty() || node.health().pending())) {
+    if (node.ignored()
+        && (!symptom.isEmpty()
+            || node.node().verifications().values().stream()
+                .anyMatch(each -> each.covers(node.context().name())))) {
       return new NodeAttempt(node.name(), State.REMOVED, "");
     }
     boolean open = run.running() || node.health().holdsBatch();
@@ -101,9 +104,12 @@ public final class NodeAttempts {
 
   /// Whether the node is a canary whose health still counts, because its step is not approved.
   public static boolean watched(NodeContext node) {
-    AttemptLog.Canaries canaries = node.context().revision().attempts().canaries();
+    CurrentRevision revision = node.context().revision();
+    AttemptLog.Canaries canaries = revision.attempts().canaries();
     return canaries.watched()
         && ran(node, canaries.round())
+        // A fault long after a revision completed must not roll it back.
+        && (!revision.complete() || run(node).started().isAfter(revision.state().ended()))
         && run(node).result() == NodeRun.Result.COMPLETE
         && !node.ignored()
         && !NodeSignals.beingRemoved(node.node());
@@ -114,15 +120,19 @@ public final class NodeAttempts {
     return node.context().guarded() && !node.logged() && !joinsProvenRevision(node);
   }
 
-  /// Whether the node is not new, but has yet to run anything of this NodeWright.
+  /// Whether the node is not new, but the revision completed without it.
   static boolean relabeled(NodeContext node) {
-    return !node.stagesEnded()
-        && !node.ignored()
-        && node.unreadable().isEmpty()
-        && node.entries().isEmpty()
-        && node.cleared().isEmpty()
-        && node.rollout().history().runs().stream().noneMatch(NodeRun::startedStage)
-        && !joinsProvenRevision(node);
+    if (node.stagesEnded()
+        || node.ignored()
+        || node.unreadable().isPresent()
+        || joinsProvenRevision(node)) {
+      return false;
+    }
+    // Earlier operator versions kept no history, so a reset node may have none.
+    return !equivalentRun(node).startedStage()
+        && !Rechecks.allInstalled(node)
+        && (node.cleared().isEmpty()
+            || node.rollout().history().runs().stream().anyMatch(NodeRun::startedStage));
   }
 
   /// Whether a new node is installing a revision that has completed before. That is no test of the

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A failed stage or health check on one node, or its loss, which `spec.rollout.onFailure` reacts
@@ -58,24 +60,28 @@ public record NodeFailure(
     for (JobFacts job : node.ownJobs()) {
       job.packages().forEach(ref -> ofJob(node, job, ref).ifPresent(failures::add));
     }
-    node.health()
-        .awaited()
-        .forEach(
-            (policy, each) -> {
-              if (!leaving
-                  && (node.stagesEnded()
-                      || (each.terms().live()
-                          && node.logged()
-                          && NodeAttempts.run(node).startedStage()))) {
-                ofCheck(node, policy, each).ifPresent(failures::add);
-              }
-            });
-    if (node.logged() && !leaving && node.stagesEnded()) {
-      node.health()
-          .inherited()
-          .forEach((policy, each) -> ofCheck(node, policy, each).ifPresent(failures::add));
-    }
+    Stream<NodeFailure> checks = ofChecks(node);
+    // A removal may fail a check on its way, but its taint can also be left behind.
+    (leaving ? checks.filter(_ -> node.node().ready()).map(NodeFailure::afterGrace) : checks)
+        .forEach(failures::add);
     return failures;
+  }
+
+  private static Stream<NodeFailure> ofChecks(NodeContext node) {
+    SortedMap<String, HealthVerification> checks = new TreeMap<>(node.health().awaited());
+    if (!node.stagesEnded()) {
+      boolean begun = node.logged() && NodeAttempts.run(node).startedStage();
+      checks.values().removeIf(each -> !begun || !each.terms().live());
+    } else if (node.logged()) {
+      checks.putAll(node.health().inherited());
+    }
+    return checks.entrySet().stream()
+        .flatMap(each -> ofCheck(node, each.getKey(), each.getValue()).stream());
+  }
+
+  private NodeFailure afterGrace() {
+    return new NodeFailure(
+        node, kind, packageName, cause, since, since.plus(NodeHealth.FAILING_GRACE));
   }
 
   static NodeFailure deleted(String node) {

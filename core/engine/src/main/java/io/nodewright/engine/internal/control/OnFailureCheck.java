@@ -13,6 +13,7 @@ import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.revision.NodeRun;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.rollout.Compartments;
 import io.nodewright.engine.rollout.RolloutNode;
 import io.nodewright.engine.rollout.Strategy;
@@ -159,7 +160,14 @@ public final class OnFailureCheck implements AdmissionCheck {
   }
 
   private String cause() {
-    return "the rollout stopped because " + failures.getFirst().cause();
+    ReconcileContext context = scope.context();
+    boolean noTarget =
+        context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK
+            && !context.view().rollback().active()
+            && context.revision().stored().rollbackTarget(context.revision().id()).isEmpty();
+    return "the rollout stopped because "
+        + failures.getFirst().cause()
+        + (noTarget ? " (there is no completed revision to roll back to)" : "");
   }
 
   private String remedy() {
@@ -169,10 +177,14 @@ public final class OnFailureCheck implements AdmissionCheck {
             && context.revision().stored().rollbackTarget(context.revision().id()).isPresent();
     NodeFailure first = failures.getFirst();
     boolean deleted = first.kind() == NodeFailure.Kind.DELETED;
-    return "%sfix %s, or send the change to further nodes with `kubectl nodewright %s`"
+    if (context.view().paused() && new RollbackTrigger(scope).due(failures).isPresent()) {
+      return "the rollback begins after `kubectl nodewright resume %s`".formatted(context.name());
+    }
+    return "%sfix %s, or %s with `kubectl nodewright %s`"
         .formatted(
             undoable ? "run `kubectl nodewright rollout undo " + context.name() + "`, " : "",
             deleted ? "the spec" : "the node or the spec",
+            context.restoring() ? "let the rollback continue" : "send the change to further nodes",
             deleted ? "rollout dismiss " + context.name() : "node ignore " + first.node());
   }
 

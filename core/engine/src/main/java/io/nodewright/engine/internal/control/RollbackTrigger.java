@@ -43,14 +43,8 @@ final class RollbackTrigger {
     if (view.rollback().automatic() || view.deleting() || context.specProblem().isPresent()) {
       return List.of();
     }
-    Optional<RevisionView> target =
-        current.stored().rollbackTarget(current.id()).filter(_ -> armed());
-    Optional<NodeFailure> cause =
-        target.flatMap(
-            earlier -> failures.stream().filter(each -> causedSince(earlier, each)).findFirst());
-    if (target.isPresent() && cause.isPresent()) {
-      AutomaticRollback rollback =
-          new AutomaticRollback(current.id(), target.get().id(), cause.get().cause());
+    AutomaticRollback rollback = due(failures).orElse(null);
+    if (rollback != null && !context.suspended()) {
       return List.of(
           new Action.RecordRollback(view, rollback),
           context.event(
@@ -65,9 +59,22 @@ final class RollbackTrigger {
     return left.equals(stored) ? List.of() : List.of(new Action.RecordRollback(view, left));
   }
 
+  /// The rollback that these failures call for, even if the NodeWright is paused.
+  Optional<AutomaticRollback> due(List<NodeFailure> failures) {
+    return current
+        .stored()
+        .rollbackTarget(current.id())
+        .filter(_ -> armed())
+        .flatMap(
+            target ->
+                failures.stream()
+                    .filter(each -> causedSince(target, each))
+                    .findFirst()
+                    .map(each -> new AutomaticRollback(current.id(), target.id(), each.cause())));
+  }
+
   private boolean armed() {
     return context.view().spec().rollout().onFailure() == RolloutSettings.OnFailure.ROLLBACK
-        && !context.suspended()
         && current.delivered()
         && !current.restores(context.view().rollback());
   }

@@ -65,7 +65,7 @@ public final class UnhealthyNodeCheck implements AdmissionCheck {
             "node %s fails a health check of MaintenancePolicy %s: %s"
                 .formatted(
                     failure.node().name(), failure.policy(), failure.verification().failure()),
-            "correct the spec, repair that node, or run `kubectl nodewright node ignore %s`"
+            "correct the spec, repair that node, or let further nodes start with `kubectl nodewright node ignore %s`"
                 .formatted(failure.node().name()),
             new Since.At(failure.verification().since()),
             now.isBefore(graceEnds) ? graceEnds : Instant.MAX)

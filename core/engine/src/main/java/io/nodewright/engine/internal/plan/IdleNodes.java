@@ -136,7 +136,7 @@ public final class IdleNodes {
                     .limit(1)
                     .noneMatch(held -> held.has(Admission.HoldOption.QUEUE)))
             || node.record().cordons();
-    return begun && !node.settled();
+    return begun && (!node.settled() || (node.logged() && node.health().holdsBatch()));
   }
 
   private Optional<Verdict> observe(IdleCause idle) {

@@ -200,7 +200,9 @@ public final class HealthCheckPlanner {
           Reason.HEALTH_CHECK_PENDING,
           "waiting for the health checks of MaintenancePolicy "
               + policy
-              + alert(node, policy, verification)
+              + (node.ignored()
+                  ? ", which do not run while the node is ignored"
+                  : alert(node, policy, verification))
               + cordon,
           new Since.Unknown(),
           "");
