@@ -1,7 +1,6 @@
 package io.nodewright.engine.estimate;
 
 import io.nodewright.engine.drain.DrainStart;
-import io.nodewright.engine.internal.facts.CurrentRevision;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -101,9 +100,7 @@ final class RemainingWork {
     }
     revision = RevisionId.of(view.spec().packages());
     revisions = snapshot.revisionsOf(view);
-    onTrial =
-        CurrentRevision.guarded(view)
-            && !CurrentRevision.restoring(revisions.rollout(revision, now), view.rollback());
+    onTrial = view.guarded() && !view.rollback().restoring(revisions.rollout(revision, now));
     // Ignore runs from before this rollout. After a rollback, nodes that the failed rollout never
     // reached still have runs from the first rollout of this revision.
     runsSince =

@@ -42,4 +42,16 @@ public record Rollback(Kind kind, List<PackageSpec> abandoned) {
   public Optional<PackageSpec> definition(PackageRef ref) {
     return abandoned.stream().filter(each -> each.ref().equals(ref)).findFirst();
   }
+
+  /// Whether this rollout returns to a revision that is known to work.
+  public boolean restores(RevisionState rollout) {
+    return automatic() || (active() && rollout.completed() > 0);
+  }
+
+  /// Whether that return is still under way. Its annotation can stay for long afterwards.
+  public boolean restoring(RevisionState rollout) {
+    return restores(rollout)
+        && rollout.result() != RevisionState.Result.COMPLETE
+        && !rollout.selector().widened();
+  }
 }

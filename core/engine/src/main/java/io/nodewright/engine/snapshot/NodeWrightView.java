@@ -215,4 +215,9 @@ public record NodeWrightView(
   public NodeWrightViewBuilder toBuilder() {
     return NodeWrightViewBuilder.builder(this);
   }
+
+  /// Whether `pauseAt` or `onFailure` applies, so that the rollout advances only on evidence.
+  public boolean guarded() {
+    return spec.rollout().mayHalt() && !deleting;
+  }
 }

@@ -47,7 +47,7 @@ public record CurrentRevision(
     String deliveredId = RevisionId.of(delivered);
     RevisionState state = stored.rollout(id, now);
 
-    if (!guarded(view)) {
+    if (!view.guarded()) {
       return new CurrentRevision(
           id, deliveredId, state, stored, new TreeSet<>(List.of(deliveredId)), AttemptLog.NONE);
     }
@@ -59,7 +59,7 @@ public record CurrentRevision(
                 .filter(each -> PackageEdits.sameEffect(each.packages(), delivered))
                 .isPresent();
     boolean widened =
-        !restoring(state, view.rollback())
+        !view.rollback().restoring(state)
             && addsNodes(state.selector().selector(), view, targets, snapshot);
     return new CurrentRevision(
         id,
@@ -68,10 +68,6 @@ public record CurrentRevision(
         stored,
         stored.equivalents(delivered),
         applies ? state.attempts() : AttemptLog.NONE);
-  }
-
-  public static boolean guarded(NodeWrightView view) {
-    return view.spec().rollout().mayHalt() && !view.deleting();
   }
 
   private static boolean addsNodes(
@@ -117,17 +113,6 @@ public record CurrentRevision(
   /// Whether the nodes are returning to a revision that is known to work. Such a rollout needs no
   /// approval, and is not itself rolled back.
   public boolean restores(Rollback rollback) {
-    return restores(state, rollback);
-  }
-
-  private static boolean restores(RevisionState state, Rollback rollback) {
-    return rollback.automatic() || (rollback.active() && state.completed() > 0);
-  }
-
-  /// Whether that return is still under way. Its annotation can stay for long afterwards.
-  public static boolean restoring(RevisionState state, Rollback rollback) {
-    return restores(state, rollback)
-        && state.result() != RevisionState.Result.COMPLETE
-        && !state.selector().widened();
+    return rollback.restores(state);
   }
 }

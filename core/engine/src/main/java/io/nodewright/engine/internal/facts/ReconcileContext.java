@@ -133,7 +133,7 @@ public final class ReconcileContext {
 
   /// Whether `pauseAt` or `onFailure` applies, so that the rollout advances only on evidence.
   public boolean guarded() {
-    return CurrentRevision.guarded(view);
+    return view.guarded();
   }
 
   /// Whether `onFailure` is `Stop` or `Rollback`, and applies.
@@ -143,7 +143,7 @@ public final class ReconcileContext {
 
   /// Whether the nodes are returning to a revision that is known to work.
   public boolean restoring() {
-    return CurrentRevision.restoring(revision.state(), view.rollback());
+    return view.rollback().restoring(revision.state());
   }
 
   public PackageTargets targets() {
