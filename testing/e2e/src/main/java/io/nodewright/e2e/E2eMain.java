@@ -9,6 +9,7 @@ import io.nodewright.e2e.machine.Prerequisites;
 import io.nodewright.e2e.scenario.AlertsScenario;
 import io.nodewright.e2e.scenario.CacheCorrectionCheck;
 import io.nodewright.e2e.scenario.HelmRelease;
+import io.nodewright.e2e.scenario.LostCanaryScenario;
 import io.nodewright.e2e.scenario.ManualChangesScenario;
 import io.nodewright.e2e.scenario.MetricsScenario;
 import io.nodewright.e2e.scenario.OperatorResourceUsage;
@@ -100,7 +101,8 @@ public final class E2eMain implements Callable<Integer> {
     UPGRADE,
     AUTHORS,
     BY_HAND,
-    ALERTS;
+    ALERTS,
+    LOST_CANARY;
 
     @Override
     public String toString() {
@@ -265,6 +267,8 @@ public final class E2eMain implements Callable<Integer> {
                         .run());
         case BY_HAND ->
             phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
+        case LOST_CANARY ->
+            phases.run("lost canary", () -> new LostCanaryScenario(cluster, install).run());
         case ALERTS -> {
           // Measure first, because the alert test scales the operator to zero.
           for (String line : new OperatorResourceUsage(cluster, install).operators()) {

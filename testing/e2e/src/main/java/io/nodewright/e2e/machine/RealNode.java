@@ -100,6 +100,14 @@ public final class RealNode implements AutoCloseable {
     return power.isAlive();
   }
 
+  /// Asks the node to power off, and returns whether it has. A request during a boot can be lost.
+  public boolean powerOff() {
+    if (Files.exists(folder.resolve("machine"))) {
+      power.destroy();
+    }
+    return !alive();
+  }
+
   public Path logs() {
     return folder.resolve("log");
   }

@@ -1,6 +1,8 @@
 package io.nodewright.e2e.scenario;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.nodewright.e2e.cluster.RealCluster;
 import java.time.Duration;
@@ -28,6 +30,15 @@ public record NodeWrightClient(RealCluster cluster) {
 
   public void delete(String name) {
     cluster.client().genericKubernetesResources(KIND).withName(name).delete();
+  }
+
+  public void eraseStatus(String name) {
+    cluster
+        .client()
+        .genericKubernetesResources(KIND)
+        .withName(name)
+        .subresource("status")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": null}");
   }
 
   public void awaitComplete(String name) {
