@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.maintenance.HealthFacts;
+import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Status;
@@ -19,6 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a node has to show before `pauseAt` and `onFailure` let a rollout advance.
 class CanaryEvidenceTest extends RevisionFixture {
@@ -321,5 +324,36 @@ class CanaryEvidenceTest extends RevisionFixture {
         .settle();
 
     assertSays("RolloutStopped", "let the rollback continue with");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aForegroundDeletionRunsNoRebootThatIsUnapprovedOrRolledBack(boolean rolledBack) {
+    install(spec(aPackage("app", "1.0.0").uninstall(true, false)));
+    edit(spec(app("2.0.0")).pauseAt("1").onFailure(RolloutSettings.OnFailure.ROLLBACK));
+    (rolledBack ? fail("n1") : fleet).runToCompletion().allActions().clear();
+
+    fleet
+        .delete("nw")
+        .collectConfigMaps()
+        .revisions()
+        .values()
+        .removeIf(each -> !each.ownerUid().isEmpty());
+    fleet.runToCompletion();
+
+    assertEquals(List.of("uninstall app:1.0.0"), ran("n2"));
+    assertEquals(List.of(), revisions());
+  }
+
+  @Test
+  void aRevisionGetsItsOwnerBackOnceTheNextHasCompleted() {
+    install(spec(aPackage("app", "1.0.0").uninstall(true, false)));
+    edit(spec(app("2.0.0")).pauseAt("1")).runToCompletion();
+
+    approve().runToCompletion();
+
+    assertEquals(
+        List.of(),
+        fleet.revisions().values().stream().filter(each -> each.ownerUid().isEmpty()).toList());
   }
 }

@@ -973,6 +973,8 @@ public final class TestFleet {
                   state));
       case Action.UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state) ->
           revisions.put(seen.name(), seen.toBuilder().ownerUid(owner.uid()).state(state).build());
+      case Action.OrphanRevision(RevisionView seen, RevisionState state) ->
+          revisions.put(seen.name(), seen.toBuilder().ownerUid("").state(state).build());
       case Action.DeleteRevision(RevisionView seen) -> revisions.remove(seen.name());
       case Action.RecordStops(NodeWrightView seen, var stopped) ->
           metadata(seen, stopped, seen.deletingDependents());

@@ -112,6 +112,7 @@ record ClusterModel(
             nodeWrights.recordRollback(view, rollback);
         case Action.CreateRevision create -> revisions.create(create);
         case Action.UpdateRevision update -> revisions.update(update);
+        case Action.OrphanRevision orphan -> revisions.orphan(orphan);
         case Action.DeleteRevision(var revision) -> revisions.remove(revision);
         case Action.WriteStatus(var view, var status, _) -> nodeWrights.writeStatus(view, status);
         case Action.ConfirmGone _,

@@ -40,6 +40,10 @@ final class RevisionModel {
     add(action.seen().toBuilder().ownerUid(action.owner().uid()).state(action.state()).build());
   }
 
+  void orphan(Action.OrphanRevision action) {
+    add(action.seen().toBuilder().ownerUid("").state(action.state()).build());
+  }
+
   void remove(RevisionView view) {
     views.remove(view.name());
   }

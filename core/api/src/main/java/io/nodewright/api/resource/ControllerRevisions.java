@@ -12,6 +12,7 @@ import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.revision.RevisionId;
+import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.List;
@@ -49,15 +50,24 @@ public final class ControllerRevisions {
   /// A merge patch that sets the revision's state and owner.
   public static String patch(Action.UpdateRevision action) {
     Owner owner = new Owner(action.owner().name(), action.owner().uid());
+    return patch(action.seen(), action.state(), List.of(owner.reference()));
+  }
+
+  /// A merge patch that sets the revision's state and removes its owner.
+  public static String patch(Action.OrphanRevision action) {
+    return patch(action.seen(), action.state(), List.of());
+  }
+
+  private static String patch(RevisionView seen, RevisionState state, List<OwnerReference> owners) {
     return Patches.merge(
-        action.seen().uid(),
+        seen.uid(),
         Map.of(
             "resourceVersion",
-            action.seen().resourceVersion(),
+            seen.resourceVersion(),
             "annotations",
-            Map.of(Keys.REVISION_STATE, RevisionStateAnnotation.write(action.state())),
+            Map.of(Keys.REVISION_STATE, RevisionStateAnnotation.write(state)),
             "ownerReferences",
-            List.of(owner.reference())),
+            owners),
         Map.of());
   }
 

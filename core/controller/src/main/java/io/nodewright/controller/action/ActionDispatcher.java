@@ -83,6 +83,7 @@ public final class ActionDispatcher implements ActionExecutor {
           case Action.RecordRollback rollback -> nodeWrights.recordRollback(rollback);
           case Action.CreateRevision create -> revisions.create(create);
           case Action.UpdateRevision update -> revisions.update(update);
+          case Action.OrphanRevision orphan -> revisions.orphan(orphan);
           case Action.DeleteRevision(var seen) -> revisions.delete(seen);
           case Action.WriteStatus write -> writeStatus(write);
           case Action.RecordEvent(var event) -> {
@@ -132,6 +133,7 @@ public final class ActionDispatcher implements ActionExecutor {
       case Action.RecordRollback rollback -> nodeWrights.reread(rollback.seen());
       case Action.CreateRevision create -> revisions.reread(create);
       case Action.UpdateRevision update -> revisions.reread(update.seen());
+      case Action.OrphanRevision orphan -> revisions.reread(orphan.seen());
       case Action.DeleteRevision(var seen) -> revisions.reread(seen);
       case Action.WriteStatus write -> nodeWrights.reread(write.seen());
       case Action.RecordEvent _ -> {}
@@ -176,6 +178,7 @@ public final class ActionDispatcher implements ActionExecutor {
           Action.RecordRollback _,
           Action.CreateRevision _,
           Action.UpdateRevision _,
+          Action.OrphanRevision _,
           Action.DeleteRevision _,
           Action.StampVersion _ ->
           true;

@@ -82,11 +82,17 @@ final class RevisionWrites {
   }
 
   Outcome update(Action.UpdateRevision action) {
-    RevisionView seen = action.seen();
+    return patch(action.seen(), ControllerRevisions.patch(action));
+  }
+
+  Outcome orphan(Action.OrphanRevision action) {
+    return patch(action.seen(), ControllerRevisions.patch(action));
+  }
+
+  private Outcome patch(RevisionView seen, String patch) {
     return unlessRefused(
         seen,
         () -> {
-          String patch = ControllerRevisions.patch(action);
           caches.revisions().write(() -> api.patch(ref(seen.name()), PatchType.JSON_MERGE, patch));
           return stored(seen.nodeWright());
         });

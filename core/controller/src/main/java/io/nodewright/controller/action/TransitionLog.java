@@ -77,6 +77,7 @@ final class TransitionLog {
           Action.RecordStops _,
           Action.CreateRevision _,
           Action.UpdateRevision _,
+          Action.OrphanRevision _,
           Action.DeleteRevision _,
           Action.StampVersion _,
           Action.WriteStatus _,

@@ -242,6 +242,9 @@ public sealed interface Action {
   record UpdateRevision(RevisionView seen, NodeWrightView owner, RevisionState state)
       implements Action {}
 
+  /// Like [UpdateRevision], but removes the owner, so that a foreground deletion spares it.
+  record OrphanRevision(RevisionView seen, RevisionState state) implements Action {}
+
   /// Deletes a ControllerRevision. Precondition: its UID.
   record DeleteRevision(RevisionView seen) implements Action {}
 

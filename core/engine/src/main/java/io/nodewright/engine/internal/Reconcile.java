@@ -178,6 +178,10 @@ public final class Reconcile {
     if (released) {
 
       own.addAll(new OwnedConfigMaps(context, scope).deleteOrphans());
+      context.revision().stored().all().stream()
+          .filter(revision -> revision.ownerUid().isEmpty())
+          .map(Action.DeleteRevision::new)
+          .forEach(own::add);
       own.add(new Action.RemoveFinalizer(context.view()));
       return context.view().status();
     }

@@ -17,10 +17,12 @@ import io.nodewright.engine.revision.RevisionStateBuilder;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.RolloutSelector;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.snapshot.Refusal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -196,9 +198,36 @@ final class RevisionActions {
   }
 
   private void update(RevisionView revision, RevisionState state) {
-    if (!state.equals(revision.state()) || revision.ownerUid().isEmpty()) {
-      actions.add(new Action.UpdateRevision(revision, context.view(), state));
+    boolean orphan = neededByDeletion(revision);
+    if (!state.equals(revision.state()) || revision.ownerUid().isEmpty() != orphan) {
+      actions.add(
+          orphan
+              ? new Action.OrphanRevision(revision, state)
+              : new Action.UpdateRevision(revision, context.view(), state));
     }
+  }
+
+  /// Whether an uninstall would otherwise run an interrupt that is unapproved or was rolled back.
+  private boolean neededByDeletion(RevisionView revision) {
+    NodeWrightView view = context.view();
+    boolean rolledBack = view.rollback().automatic();
+    if ((!rolledBack && view.spec().rollout().pauseAt().isEmpty())
+        || current
+            .stored()
+            .lastCompleted()
+            .filter(last -> last.id().equals(revision.id()))
+            .isEmpty()) {
+      return false;
+    }
+    Collection<PackageSpec> later =
+        rolledBack ? view.rollback().abandoned() : view.spec().packages().values();
+    return later.stream()
+        .filter(PackageSpec::uninstallEnabled)
+        .anyMatch(
+            spec -> {
+              PackageSpec earlier = revision.packages().get(spec.name());
+              return earlier != null && !earlier.interrupt().equals(spec.interrupt());
+            });
   }
 
   /// Deletes the oldest revisions beyond the limit, except those that a node or a rollback needs.

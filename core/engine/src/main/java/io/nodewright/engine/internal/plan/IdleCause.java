@@ -48,7 +48,10 @@ record IdleCause(NodeContext node, List<Verdict> waits, boolean writes) {
           case Action.RemoveFinalizer _ -> "remove its finalizer from the NodeWright";
           case Action.StampVersion _, Action.RecordStops _, Action.RecordRollback _ ->
               "annotate the NodeWright";
-          case Action.CreateRevision _, Action.UpdateRevision _, Action.DeleteRevision _ ->
+          case Action.CreateRevision _,
+              Action.UpdateRevision _,
+              Action.OrphanRevision _,
+              Action.DeleteRevision _ ->
               "write a ControllerRevision";
           default -> "";
         };
