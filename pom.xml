@@ -20,6 +20,7 @@
     <module>core/library</module>
     <module>core/api</module>
     <module>core/cel</module>
+    <module>core/proxy</module>
     <module>core/controller</module>
     <module>apps/operator</module>
     <module>apps/agent</module>
@@ -125,6 +126,11 @@
       <dependency>
         <groupId>io.nodewright</groupId>
         <artifactId>nodewright-cel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nodewright</groupId>
+        <artifactId>nodewright-proxy</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

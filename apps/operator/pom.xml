@@ -25,6 +25,10 @@
       <artifactId>nodewright-cel</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-proxy</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <exclusions>

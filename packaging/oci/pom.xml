@@ -12,6 +12,10 @@
   <description>Builds, reads and pushes OCI images without a container engine.</description>
   <dependencies>
     <dependency>
+      <groupId>io.nodewright</groupId>
+      <artifactId>nodewright-proxy</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.client.Config;
 import io.nodewright.cli.console.Failure;
 import io.nodewright.cli.console.JsonYamlPrinter;
-import io.nodewright.oci.network.ProxyRules;
+import io.nodewright.proxy.ProxyRules;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -3,6 +3,7 @@ package io.nodewright.operator.checks;
 import io.nodewright.operator.http.HttpCredentials;
 import io.nodewright.operator.http.ResponseSanitizer;
 import io.nodewright.operator.settings.PrometheusSettings;
+import io.nodewright.proxy.HttpRoute;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -34,19 +35,30 @@ record PrometheusClient(PrometheusSettings settings) {
           "no Prometheus server is configured; set the Helm value"
               + " controllerManager.manager.env.prometheusUrl");
     }
+    HttpRoute route;
+    try {
+      route = HttpRoute.to(URI.create(settings.url()), "", System.getenv());
+    } catch (IllegalArgumentException e) {
+      return Optional.of("cannot reach Prometheus: " + e.getMessage());
+    }
     try {
       HttpCredentials credentials = HttpCredentials.read(settings.credentials());
       ResponseSanitizer quoting = new ResponseSanitizer(credentials.secrets(), settings.headers());
       try {
-        return new PrometheusResponse(send(query, credentials), quoting).failure();
+        return new PrometheusResponse(send(route, query, credentials), quoting)
+            .failure()
+            .map(
+                failure ->
+                    route.via().isEmpty() ? failure : failure + " (sent" + route.via() + ")");
       } catch (ExecutionException e) {
         return Optional.of(
             "the request to %s failed: %s"
-                .formatted(settings.url(), quoting.quote(String.valueOf(e.getCause()))));
+                .formatted(
+                    settings.url() + route.via(), quoting.quote(String.valueOf(e.getCause()))));
       }
     } catch (TimeoutException e) {
       return Optional.of(
-          "Prometheus did not answer within " + settings.timeout().toSeconds() + "s");
+          "Prometheus did not answer within " + settings.timeout().toSeconds() + "s" + route.via());
     } catch (IOException | GeneralSecurityException e) {
       return Optional.of("cannot read the Prometheus credentials: " + e.getMessage());
     } catch (InterruptedException e) {
@@ -55,26 +67,22 @@ record PrometheusClient(PrometheusSettings settings) {
     }
   }
 
-  private HttpResponse<String> send(String query, HttpCredentials credentials)
+  private HttpResponse<String> send(HttpRoute route, String query, HttpCredentials credentials)
       throws IOException,
           GeneralSecurityException,
           InterruptedException,
           ExecutionException,
           TimeoutException {
-    HttpClient client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(credentials.tls().context())
-            .build();
+    HttpClient client = route.client().sslContext(credentials.tls().context()).build();
     String parameter = "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
     try {
       // Time out on the future, because an HttpRequest's timeout does not cover reading the body.
-      return get(client, OPTIONAL_PARAMETERS + parameter, credentials)
+      return get(client, route, OPTIONAL_PARAMETERS + parameter, credentials)
           .thenCompose(
               response ->
                   // Retry with only the query: Google's managed service rejects unknown parameters.
                   response.statusCode() == 400
-                      ? get(client, parameter, credentials)
+                      ? get(client, route, parameter, credentials)
                       : CompletableFuture.completedFuture(response))
           .get(settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
     } finally {
@@ -83,12 +91,13 @@ record PrometheusClient(PrometheusSettings settings) {
   }
 
   private CompletableFuture<HttpResponse<String>> get(
-      HttpClient client, String parameters, HttpCredentials credentials) {
+      HttpClient client, HttpRoute route, String parameters, HttpCredentials credentials) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(settings.url() + "/api/v1/query?" + parameters));
     settings.headers().forEach(request::header);
     credentials.authorization().ifPresent(value -> request.header("Authorization", value));
     return client.sendAsync(
-        request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
+        route.authorize(request.build()),
+        BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
   }
 }

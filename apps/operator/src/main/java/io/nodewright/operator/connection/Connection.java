@@ -9,7 +9,10 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.impl.BaseClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.nodewright.operator.settings.OperatorSettings;
+import io.nodewright.proxy.HttpRoute;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /// Builds the operator's Kubernetes clients.
@@ -27,7 +30,7 @@ public final class Connection {
   ///
   /// @param requests intercepts every request, for metrics
   public static KubernetesClient open(Interceptor requests) {
-    return builder(config(), WATCH_IDLE_TIMEOUT)
+    return builder(withProxyRules(config(), System.getenv()), WATCH_IDLE_TIMEOUT)
         .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("metrics", requests))
         .build();
   }
@@ -78,5 +81,19 @@ public final class Connection {
         .withConnectionTimeout((int) CONNECT_TIMEOUT.toMillis())
         .withRequestTimeout((int) READ_TIMEOUT.toMillis())
         .build();
+  }
+
+  /// Replaces fabric8's reading of the proxy variables, which rejects lists that kubectl accepts.
+  private static Config withProxyRules(Config config, Map<String, String> environment) {
+    URI server = URI.create(config.getMasterUrl());
+    String found =
+        server.getScheme().equals("http") ? config.getHttpProxy() : config.getHttpsProxy();
+    String fromKubeconfig = found == null || environment.containsValue(found) ? "" : found;
+    String proxy =
+        HttpRoute.to(server, fromKubeconfig, environment).proxy().map(URI::toString).orElse(null);
+    config.setHttpProxy(proxy);
+    config.setHttpsProxy(proxy);
+    config.setNoProxy(new String[0]);
+    return config;
   }
 }

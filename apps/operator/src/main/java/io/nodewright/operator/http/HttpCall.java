@@ -1,7 +1,9 @@
 package io.nodewright.operator.http;
 
+import io.nodewright.proxy.HttpRoute;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -28,14 +30,19 @@ public final class HttpCall {
       HttpRequest.Builder request, HttpCredentials credentials, HttpResponse.BodyHandler<T> body)
       throws IOException {
     credentials.authorization().ifPresent(value -> request.header("Authorization", value));
-    HttpClient client = client(credentials);
+    HttpRequest built = request.build();
+    HttpRoute route = route(built.uri());
+    HttpClient client = client(route, credentials);
     try {
       // Time out on the future, because an HttpRequest's timeout does not cover reading the body.
-      return client.sendAsync(request.build(), body).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return client
+          .sendAsync(route.authorize(built), body)
+          .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new IOException("no response within " + TIMEOUT.toSeconds() + "s", e);
+      throw new IOException("no response within " + TIMEOUT.toSeconds() + "s" + route.via(), e);
     } catch (ExecutionException e) {
-      throw new IOException(describe(e), e);
+      throw new IOException(
+          describe(e) + (route.via().isEmpty() ? "" : " (sent" + route.via() + ")"), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the request was interrupted", e);
@@ -44,12 +51,18 @@ public final class HttpCall {
     }
   }
 
-  private static HttpClient client(HttpCredentials credentials) throws IOException {
+  private static HttpRoute route(URI server) throws IOException {
     try {
-      return HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .sslContext(credentials.tls().context())
-          .build();
+      return HttpRoute.to(server, "", System.getenv());
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static HttpClient client(HttpRoute route, HttpCredentials credentials)
+      throws IOException {
+    try {
+      return route.client().sslContext(credentials.tls().context()).build();
     } catch (GeneralSecurityException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -63,6 +76,8 @@ public final class HttpCall {
             case UnresolvedAddressException _ -> "the host name does not resolve";
             case ConnectException _ -> "cannot connect; check the URL and any egress rules";
             case SSLException _ -> "TLS failed; for a private CA, add ca.crt to the Secret";
+            case IOException e when String.valueOf(e.getMessage()).startsWith("Tunnel failed") ->
+                e.getMessage() + "; check HTTPS_PROXY and NO_PROXY";
             default -> problem;
           };
     }

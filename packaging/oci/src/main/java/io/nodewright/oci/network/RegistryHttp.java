@@ -1,9 +1,8 @@
 package io.nodewright.oci.network;
 
+import io.nodewright.proxy.HttpRoute;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -11,15 +10,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 
 /// Sends the requests for one registry, including those to its token and storage servers.
@@ -29,11 +25,6 @@ public final class RegistryHttp {
   private final String host;
   private final Map<String, String> environment;
   private final Map<String, HttpClient> clientsByProxy = new HashMap<>();
-
-  static {
-    // Allow basic proxy authentication for HTTPS, as curl and Go do. Java disables it by default.
-    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-  }
 
   /// Reads the proxy and CA variables from `environment`.
   public RegistryHttp(String host, Map<String, String> environment) {
@@ -47,13 +38,10 @@ public final class RegistryHttp {
   public HttpResponse<String> send(HttpRequest request, BodyHandler<String> body)
       throws IOException, InterruptedException {
     String server = request.uri().getAuthority();
-    Optional<URI> proxy = proxy(request.uri());
-    String via =
-        proxy
-            .map(each -> " through the proxy %s:%d".formatted(each.getHost(), each.getPort()))
-            .orElse("");
+    HttpRoute route = route(request.uri());
+    String via = route.via();
     try {
-      HttpResponse<String> response = client(proxy).send(authorized(request, proxy), body);
+      HttpResponse<String> response = client(route).send(route.authorize(request), body);
       if (response.statusCode() == 407) {
         throw new UnreachableServerException(
             "cannot reach %s%s: it requires credentials; set HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT"
@@ -79,48 +67,24 @@ public final class RegistryHttp {
     }
   }
 
-  private Optional<URI> proxy(URI server) throws UnreachableServerException {
+  private HttpRoute route(URI server) throws UnreachableServerException {
     try {
-      Optional<URI> proxy = ProxyRules.of(server, "", environment);
-      if (proxy.isPresent() && !proxy.get().getScheme().equals("http")) {
-        throw new UnreachableServerException(
-            "%s proxies are not supported for registries; use an http:// proxy, or add %s to NO_PROXY"
-                .formatted(proxy.get().getScheme(), server.getHost()));
-      }
-      return proxy;
+      return HttpRoute.to(server, "", environment);
     } catch (IllegalArgumentException e) {
-      throw new UnreachableServerException(String.valueOf(e.getMessage()));
+      throw new UnreachableServerException(server.getHost() + ": " + e.getMessage());
     }
   }
 
-  private static HttpRequest authorized(HttpRequest request, Optional<URI> proxy) {
-    return proxy
-        .map(URI::getUserInfo)
-        .map(user -> Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)))
-        .map(
-            basic ->
-                HttpRequest.newBuilder(request, (_, _) -> true)
-                    .header("Proxy-Authorization", "Basic " + basic)
-                    .build())
-        .orElse(request);
-  }
-
-  private HttpClient client(Optional<URI> proxy) throws IOException {
-    String key = proxy.map(URI::toString).orElse("");
-    HttpClient client = clientsByProxy.get(key);
+  private HttpClient client(HttpRoute route) throws IOException {
+    HttpClient client = clientsByProxy.get(route.via());
     if (client == null) {
-      HttpClient.Builder builder =
-          HttpClient.newBuilder()
+      client =
+          route
+              .client()
               .connectTimeout(CONNECT)
-              .version(HttpClient.Version.HTTP_1_1)
-              .sslContext(TrustedCertificates.context(host, environment));
-      proxy.ifPresent(
-          each ->
-              builder.proxy(
-                  ProxySelector.of(
-                      InetSocketAddress.createUnresolved(each.getHost(), each.getPort()))));
-      client = builder.build();
-      clientsByProxy.put(key, client);
+              .sslContext(TrustedCertificates.context(host, environment))
+              .build();
+      clientsByProxy.put(route.via(), client);
     }
     return client;
   }

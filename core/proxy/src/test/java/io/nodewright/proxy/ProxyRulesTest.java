@@ -1,4 +1,4 @@
-package io.nodewright.oci.network;
+package io.nodewright.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

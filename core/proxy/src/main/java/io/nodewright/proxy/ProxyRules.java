@@ -1,4 +1,4 @@
-package io.nodewright.oci.network;
+package io.nodewright.proxy;
 
 import java.net.InetAddress;
 import java.net.URI;
