@@ -10,5 +10,5 @@ updates:
     directories: [/, /.github/actions/setup]
     schedule: {interval: monthly}
   - package-ecosystem: gomod
-    directory: /tools/gitops-health
+    directories: [/tools/gitops-health, /tools/flux-sync]
     schedule: {interval: monthly}

@@ -46,7 +46,8 @@ public final class ApiClient implements Lister, AutoCloseable {
 
   private static final int PAGE_SIZE = 500;
 
-  private static final String FIELD_MANAGER = "kubectl-nodewright";
+  /// Flux removes the fields of every manager whose name starts with `kubectl`.
+  private static final String FIELD_MANAGER = "nodewright-cli";
 
   private static final JsonMapper JSON = new JsonMapper();
 

@@ -1,7 +1,9 @@
 package io.nodewright.cli.command;
 
+import io.nodewright.cli.cluster.NodeWrightClient;
 import io.nodewright.cli.edit.ChangeReport;
 import io.nodewright.cli.nodes.ResourceKind;
+import io.nodewright.cli.rollout.GitOpsOwner;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +108,8 @@ abstract class LifecycleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String name = ResourceKind.NODEWRIGHT.strip(Session.requireArguments(arguments, 1).getFirst());
-    NodeWrightView nodeWright = session.nodeWrights().get(name);
+    NodeWrightClient.Manifest stored = session.nodeWrights().manifest(name);
+    NodeWrightView nodeWright = stored.view();
     session.requireOperatorVersion(
         verb.commandName(), Session.MIN_VERSION_FOR_ROLLOUT_CONTROL, nodeWright.operatorVersion());
     ChangeReport report = new ChangeReport();
@@ -116,6 +119,14 @@ abstract class LifecycleCommand implements Callable<Integer> {
           .result("NodeWright \"%s\" %s".formatted(name, verb.alreadyAppliedMessage()));
       report.skipped(name, verb.alreadyAppliedMessage());
     } else {
+      GitOpsOwner.ofAnnotation(stored.json(), verb.key())
+          .ifPresent(
+              tool ->
+                  session
+                      .console()
+                      .warning(
+                          "%s sets the annotation %s, and its next sync reverts this; remove the annotation from Git"
+                              .formatted(tool, verb.key())));
       change(name, report);
     }
     String held = verb.remainingHold(nodeWright);

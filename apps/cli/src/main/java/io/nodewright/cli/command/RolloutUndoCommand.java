@@ -12,6 +12,7 @@ import io.nodewright.cli.plan.Plan;
 import io.nodewright.cli.plan.PlanInput;
 import io.nodewright.cli.plan.PlanText;
 import io.nodewright.cli.plan.Planner;
+import io.nodewright.cli.rollout.GitOpsOwner;
 import io.nodewright.cli.rollout.UndoEdit;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.NodeWrightView;
@@ -92,6 +93,14 @@ final class RolloutUndoCommand implements Callable<Integer> {
   private void apply(UndoEdit edit) {
     NodeWrightView nodeWright = edit.current().view();
     session.preview(preview(edit));
+    GitOpsOwner.ofSpec(edit.current().json())
+        .ifPresent(
+            tool ->
+                session
+                    .console()
+                    .warning(
+                        "%s manages this NodeWright, and its next sync rolls out the undone change again; suspend the sync, and commit the output of kubectl nodewright rollout undo %s --to-revision %d --dry-run=client -o yaml"
+                            .formatted(tool, nodeWright.name(), edit.target().number())));
     session.confirm(confirm.given());
     session.nodeWrights().mergeIfSameSpec(nodeWright, edit.patch());
     session
