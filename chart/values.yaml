@@ -242,6 +242,15 @@ legacy:
   # Fail an upgrade with legacy.enabled=false while Skyhooks or their DeploymentPolicies exist.
   blockUpgradeIfPresent: true
 
+packagePods:
+  # Reject restored copies of package Jobs and pods, with a ValidatingAdmissionPolicy.
+  rejectCopies: true
+  serviceAccount:
+    # Create a ServiceAccount for package pods, without permissions or a token.
+    create: false
+    # The ServiceAccount of package pods. Empty means the created one, or else the namespace's default.
+    name: ""
+
 packagePolicy:
   # Restrict package images, and who may change them, with a ValidatingAdmissionPolicy. See docs/operations/package-policy.md.
   enabled: false

@@ -141,6 +141,11 @@ legacy:
   enabled: true
   blockUpgradeIfPresent: true
 
+packagePods:
+  rejectCopies: true
+  serviceAccount:
+    create: false
+    name: ""
 packagePolicy:
   enabled: false
   mode: Deny

@@ -42,6 +42,10 @@
   value: {{ $m.env.interruptMemory | quote }}
 - name: PACKAGE_PRIORITY_CLASS_NAME
   value: {{ $m.env.packagePriorityClassName | quote }}
+{{- with include "nodewright.packageServiceAccount" . }}
+- name: PACKAGE_SERVICE_ACCOUNT
+  value: {{ . | quote }}
+{{- end }}
 - name: PACKAGE_PULL_POLICY
   value: {{ $m.env.packagePullPolicy | quote }}
 - name: RECONCILE_STALL_TIMEOUT

@@ -237,3 +237,9 @@ requests:
 {{- fail (printf "controllerManager.replicas: %d needs controllerManager.manager.env.leaderElection: \"true\"" (int $c.replicas)) -}}
 {{- end -}}
 {{- end -}}
+
+{{/* The ServiceAccount of package pods; empty for the namespace's default. */}}
+{{- define "nodewright.packageServiceAccount" -}}
+{{- $account := (include "nodewright.values" . | fromYaml).packagePods.serviceAccount -}}
+{{- $account.name | default (ternary (printf "%s-packages" (include "nodewright.fullname" .)) "" $account.create) -}}
+{{- end -}}

@@ -11,3 +11,14 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 automountServiceAccountToken: false
+{{- if $v.packagePods.serviceAccount.create }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ include "nodewright.packageServiceAccount" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "nodewright.labels" (dict "context" . "component" "package-pods") | nindent 4 }}
+automountServiceAccountToken: false
+{{- end }}

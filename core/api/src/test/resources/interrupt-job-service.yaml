@@ -8,6 +8,7 @@ metadata:
     nodewright.nvidia.com/node: worker-7, nodewright.nvidia.com/generation: "4", nodewright.nvidia.com/interrupt: "True"}
   annotations:
     nodewright.nvidia.com/resource-id: gpu-tuning-4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31-4
+    nodewright.nvidia.com/requested-template: '{"initContainers":["interrupt"],"packageImage":"example/dax:1.0.0","agentImage":"example/agent:7.0.0","envHash":"cbf29ce484222325","resourcesHash":"45cd730bdcd53a1d"}'
     nodewright.nvidia.com/package: '{"name":"dax","version":"1.0.0","skyhook":"gpu-tuning","stage":"interrupt","image":"example/dax"}'
     nodewright.nvidia.com/restart-allowance: "3"
     nodewright.nvidia.com/covers: '["dax|1.0.0","zeb|2.1.4"]'
@@ -26,6 +27,7 @@ spec:
         nodewright.nvidia.com/package: '{"name":"dax","version":"1.0.0","skyhook":"gpu-tuning","stage":"interrupt","image":"example/dax"}'
     spec:
       nodeName: worker-7
+      schedulerName: nodewright-unscheduled
       restartPolicy: OnFailure
       hostPID: true
       hostNetwork: true

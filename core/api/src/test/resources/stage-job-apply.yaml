@@ -8,6 +8,7 @@ metadata:
     nodewright.nvidia.com/node: worker-7, nodewright.nvidia.com/generation: "4"}
   annotations:
     nodewright.nvidia.com/resource-id: gpu-tuning-4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31-4
+    nodewright.nvidia.com/requested-template: '{"initContainers":["tuning-init","tuning-apply","tuning-applycheck"],"packageImage":"example/tuning:1.2.3","agentImage":"example/agent:7.0.0","envHash":"55843c3e04e816b0","resourcesHash":"6368b65bd6eb32ef"}'
     nodewright.nvidia.com/package: '{"name":"tuning","version":"1.2.3","skyhook":"gpu-tuning","stage":"apply","image":"example/tuning"}'
   ownerReferences:
   - {apiVersion: nodewright.nvidia.com/v1alpha1, kind: NodeWright, name: gpu-tuning, uid: 4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31, controller: true, blockOwnerDeletion: true}
@@ -24,6 +25,7 @@ spec:
         nodewright.nvidia.com/package: '{"name":"tuning","version":"1.2.3","skyhook":"gpu-tuning","stage":"apply","image":"example/tuning"}'
     spec:
       nodeName: worker-7
+      schedulerName: nodewright-unscheduled
       restartPolicy: Never
       activeDeadlineSeconds: 1800
       terminationGracePeriodSeconds: 300

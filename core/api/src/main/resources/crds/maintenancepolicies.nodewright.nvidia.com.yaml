@@ -154,6 +154,18 @@ spec:
                   enum:
                     - AfterWork
                     - AfterHealthy
+                whileDisrupted:
+                  description: "Tells other controllers, such as load balancers, that a node is going down."
+                  properties:
+                    drainDelay:
+                      description: "Time between setting the labels and the first eviction, such as 60s."
+                      type: string
+                    labels:
+                      additionalProperties:
+                        type: string
+                      description: "Labels that a node has from its cordon until its release, at most 16. A label that it already has is left alone."
+                      type: object
+                  type: object
                 windows:
                   description: When disruptions may start. Unset or empty means at any time.
                   items:

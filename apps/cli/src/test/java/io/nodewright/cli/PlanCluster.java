@@ -52,7 +52,9 @@ final class PlanCluster implements AutoCloseable {
                   .withHollowNodes(NODES)
                   .withAudit()
                   .withHollow(PlanCluster::step, Reporting.EVERY_CHANGE));
-      operator = ChartRelease.install(sandbox, List.of()).startOperator();
+      operator =
+          ChartRelease.install(sandbox, List.of("packagePods.serviceAccount.create=true"))
+              .startOperator();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

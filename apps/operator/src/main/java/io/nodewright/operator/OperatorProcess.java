@@ -94,6 +94,7 @@ final class OperatorProcess {
             new ControllerSettings(
                 settings.engine(),
                 settings.jobs(),
+                settings.packageServiceAccount(),
                 instance,
                 settings.stallTimeout(),
                 Engine.MAX_BACKLOG),

@@ -93,6 +93,10 @@ public final class Keys {
   /// Annotation: the autoscaler annotations that the operator added, separated by commas.
   public static final String SCALE_DOWN_GUARDS = PREFIX + "scaleDownGuards";
 
+  /// Annotation: JSON with the labels and the repair protection that the operator added to a
+  /// disrupted node.
+  public static final String DISRUPTION = PREFIX + "disruption";
+
   /// Annotation: JSON, keyed by MaintenancePolicy, with the state of the node's pending health
   /// checks and soak time.
   public static final String UNVERIFIED = PREFIX + "unverified";
@@ -210,6 +214,9 @@ public final class Keys {
   /// Annotation of Jobs whose images are pinned to the digests that a preflight pulled. Each line
   /// has a container's name, a space, and its image before pinning.
   public static final String PINNED_IMAGES = PREFIX + "pinned-images";
+
+  /// Annotation of Jobs: JSON that describes the pod template before admission webhooks changed it.
+  public static final String REQUESTED_TEMPLATE = PREFIX + "requested-template";
 
   /// Label of node-metadata ConfigMaps: the NodeWright's name.
   public static final String NODE_METADATA = PREFIX + "skyhook-node-meta";

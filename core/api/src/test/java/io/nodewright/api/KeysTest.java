@@ -27,6 +27,7 @@ class KeysTest {
       nodewright.nvidia.com/covers
       nodewright.nvidia.com/disable
       nodewright.nvidia.com/dismissed
+      nodewright.nvidia.com/disruption
       nodewright.nvidia.com/drainBlocked_
       nodewright.nvidia.com/drainStart_
       nodewright.nvidia.com/expiration
@@ -58,6 +59,7 @@ class KeysTest {
       nodewright.nvidia.com/pinned-images
       nodewright.nvidia.com/policy-marker
       nodewright.nvidia.com/rebooted_
+      nodewright.nvidia.com/requested-template
       nodewright.nvidia.com/resource-id
       nodewright.nvidia.com/restart-allowance
       nodewright.nvidia.com/restart-limit-exceeded

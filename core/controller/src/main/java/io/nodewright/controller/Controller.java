@@ -97,7 +97,15 @@ public final class Controller {
     StatusWriter statuses = new StatusWriter(api, scheduler, caches, queue);
     ActionDispatcher performer =
         new ActionDispatcher(
-            api, scheduler, caches, pods, refusals, settings.jobs(), statuses, events);
+            api,
+            scheduler,
+            caches,
+            pods,
+            refusals,
+            settings.jobs(),
+            settings.serviceAccount(),
+            statuses,
+            events);
     runner = new ActionRunner(performer, scheduler, queue, hooks::internalError);
     policies = new MaintenancePolicyCache(api, scheduler, namespace, fence::term, this::enqueueAll);
     verifier = new CacheVerifier(api, scheduler, namespace, liveReads, this::active);

@@ -134,7 +134,7 @@ class StatusInFlightTest {
     JobSettings jobs =
         new JobSettings(
             "nodewright", "agent", "/a", "/b", "", "256Mi", engine.runtimeRequiredTaint(), false);
-    return new ControllerSettings(engine, jobs, "operator", Duration.ofMinutes(1), 64);
+    return new ControllerSettings(engine, jobs, "", "operator", Duration.ofMinutes(1), 64);
   }
 
   private static final class AlwaysHealthyProbe implements HealthProbe {

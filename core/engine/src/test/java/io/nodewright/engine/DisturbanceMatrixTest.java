@@ -153,6 +153,14 @@ class DisturbanceMatrixTest {
               assertEquals(2, events(fleet, "PodRejected").size(), "on node and NodeWright");
               fleet.reconcile("nw");
               assertEquals(1, fleet.events("NodesHeld").size());
+              assertEquals(
+                  "PodRejected",
+                  fleet
+                      .wait(Duration.ofMinutes(8))
+                      .settle()
+                      .condition("nw", "Stalled")
+                      .orElseThrow()
+                      .reason());
               assertTrue(
                   fleet.wait(Duration.ofHours(1)).reconcile("nw").quiet(), "reported only once");
               assertUnchanged(fleet, job);

@@ -4,6 +4,7 @@ import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.maintenance.PolicyOverride;
+import io.nodewright.engine.maintenance.WhileDisrupted;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
@@ -25,6 +26,7 @@ final class MaintenancePolicyBuilder {
   private Duration soak = Duration.ZERO;
   private Duration healthTimeout = Duration.ZERO;
   private boolean afterHealthy;
+  private WhileDisrupted whileDisrupted = WhileDisrupted.NONE;
   private final SortedMap<String, String> nodeChecks = new TreeMap<>();
   private List<String> problems = List.of();
   private PolicyOverride override = PolicyOverride.NONE;
@@ -76,6 +78,11 @@ final class MaintenancePolicyBuilder {
     return this;
   }
 
+  MaintenancePolicyBuilder whileDisrupted(Map<String, String> labels, Duration drainDelay) {
+    whileDisrupted = new WhileDisrupted(new TreeMap<>(labels), drainDelay);
+    return this;
+  }
+
   MaintenancePolicyBuilder unlimited() {
     maxUnavailable = new Budget.Unset();
     return this;
@@ -120,6 +127,8 @@ final class MaintenancePolicyBuilder {
             afterHealthy),
         problems,
         override,
-        MaintenanceStatus.NONE);
+        MaintenanceStatus.NONE,
+        "",
+        whileDisrupted);
   }
 }

@@ -38,6 +38,7 @@ import io.nodewright.engine.revision.Rollback;
 import io.nodewright.engine.rollout.BatchState;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.snapshot.ConfigMapView;
+import io.nodewright.engine.snapshot.DisruptionRecord;
 import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.engine.snapshot.FirstNodeClaim;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -1191,6 +1192,7 @@ public final class TestFleet {
       case NodeEdit.Relabel relabel ->
           relabel.labels().forEach((key, value) -> relabel(node, key, value));
       case NodeEdit.PreventScaleDown _ -> scaleDown(node, true);
+      case NodeEdit.PutDisruption(var record) -> disruption(node, record);
       case NodeEdit.AllowScaleDown _ -> scaleDown(node, false);
       case NodeEdit.PutPendingHealthChecks(var policies) -> unverified(node, policies);
       case NodeEdit.PutRebooted _,
@@ -1240,11 +1242,44 @@ public final class TestFleet {
   /// Simulates another field manager taking ownership of `spec.unschedulable`.
   public TestFleet claimCordon(String node, String manager) {
     return marks(
-        node, m -> new NodeMarks(List.of(manager), m.ownTaint(), m.scaleDown(), m.unverified()));
+        node,
+        m ->
+            new NodeMarks(
+                List.of(manager),
+                m.ownTaint(),
+                m.scaleDown(),
+                m.unverified(),
+                m.disruption(),
+                m.doNotRepair()));
   }
 
   private void ownTaint(String node, boolean own) {
-    marks(node, m -> new NodeMarks(m.cordonClaims(), own, m.scaleDown(), m.unverified()));
+    marks(
+        node,
+        m ->
+            new NodeMarks(
+                m.cordonClaims(),
+                own,
+                m.scaleDown(),
+                m.unverified(),
+                m.disruption(),
+                m.doNotRepair()));
+  }
+
+  private void disruption(String node, DisruptionRecord record) {
+    view(node).disruption().labels().keySet().forEach(key -> relabel(node, key, NodeRecord.ABSENT));
+    record.labels().forEach((key, value) -> relabel(node, key, value));
+    String text = record.equals(DisruptionRecord.NONE) ? NodeRecord.ABSENT : record.toString();
+    marks(
+        node,
+        m ->
+            new NodeMarks(
+                m.cordonClaims(),
+                m.ownTaint(),
+                m.scaleDown(),
+                m.unverified(),
+                new ParsedAnnotation<>(text, record),
+                !record.rebooting().isEmpty()));
   }
 
   private void scaleDown(String node, boolean prevented) {
@@ -1255,7 +1290,9 @@ public final class TestFleet {
                 m.cordonClaims(),
                 m.ownTaint(),
                 new NodeMarks.ScaleDown(prevented, List.of(), List.of()),
-                m.unverified()));
+                m.unverified(),
+                m.disruption(),
+                m.doNotRepair()));
   }
 
   private void unverified(String node, SortedMap<String, HealthVerification> policies) {
@@ -1267,7 +1304,9 @@ public final class TestFleet {
                 m.cordonClaims(),
                 m.ownTaint(),
                 m.scaleDown(),
-                new ParsedAnnotation<>(text, ByName.copyOf(policies))));
+                new ParsedAnnotation<>(text, ByName.copyOf(policies)),
+                m.disruption(),
+                m.doNotRepair()));
   }
 
   private TestFleet marks(String node, UnaryOperator<NodeMarks> edit) {

@@ -92,6 +92,7 @@ final class TestRecords {
           NodeEdit.PlacePersistentCordon _,
           NodeEdit.PreventScaleDown _,
           NodeEdit.AllowScaleDown _,
+          NodeEdit.PutDisruption _,
           NodeEdit.PutPendingHealthChecks _,
           NodeEdit.RemoveTaints _ -> {}
     }

@@ -1,6 +1,7 @@
 package io.nodewright.cli.cluster;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.node.ScaleDownGuards;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -101,7 +102,7 @@ final class NodeReader {
   }
 
   private static boolean ours(String key) {
-    return key.startsWith(Keys.PREFIX);
+    return key.startsWith(Keys.PREFIX) || ScaleDownGuards.KEYS.contains(key);
   }
 
   private static SortedMap<String, String> texts(JsonParser json, Predicate<String> wanted) {

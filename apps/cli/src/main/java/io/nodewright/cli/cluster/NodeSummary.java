@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// The fields of a Node that commands need.
 ///
 /// @param unschedulable `spec.unschedulable`, regardless of who set it
-/// @param annotations only those with the NodeWright prefix
+/// @param annotations only those with the NodeWright prefix, and the autoscalers' that it sets
 public record NodeSummary(
     String name,
     String resourceVersion,

@@ -200,6 +200,11 @@ public final class PackagePods {
     JsonNode statuses = status.path("initContainerStatuses");
     for (JsonNode each : pod.path("spec").path("initContainers")) {
       String name = each.path("name").stringValue("");
+      // Following an injected sidecar would delay the steps' logs until the pod ends.
+      boolean sidecar = each.path("restartPolicy").stringValue("").equals("Always");
+      if (sidecar && !everyContainer) {
+        continue;
+      }
       boolean shown = everyContainer || !name.endsWith(COPY);
       containers.add(container(name, shown, containers.isEmpty(), statuses));
     }

@@ -1,10 +1,12 @@
 package io.nodewright.cli.edit;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.node.DisruptionAnnotation;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.cli.cluster.NodeSummary;
 import io.nodewright.cli.cluster.NodeWrightClient.Lookup;
 import io.nodewright.cli.console.JsonYamlPrinter;
+import io.nodewright.engine.snapshot.DisruptionRecord;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,6 +40,7 @@ public final class NodeReset implements NodeChange {
     return annotations.stream().anyMatch(node.annotations()::containsKey)
         || node.labels().containsKey(Keys.status(nodeWright))
         || removesCordonAnnotation(node)
+        || leftDisruption(node)
         || (lookup instanceof Lookup.NotFound
             && !node.annotations().getOrDefault(Keys.managed(nodeWright), EMPTY).equals(EMPTY));
   }
@@ -63,6 +66,9 @@ public final class NodeReset implements NodeChange {
     }
     if (node.labels().containsKey(Keys.status(nodeWright))) {
       metadata.putObject("labels").putNull(Keys.status(nodeWright));
+    }
+    if (leftDisruption(node)) {
+      removeDisruption(node, metadata);
     }
     List<String> notes = new ArrayList<>();
     String done = "node \"" + node.name() + "\": reset";
@@ -92,6 +98,25 @@ public final class NodeReset implements NodeChange {
           case Lookup.NotFound _ -> true;
           case Lookup.Unreadable _ -> false;
         };
+  }
+
+  /// Whether the node has labels or repair protection that no NodeWright is left to remove.
+  private boolean leftDisruption(NodeSummary node) {
+    DisruptionRecord record = DisruptionAnnotation.read(node.annotations()).value();
+    return lookup instanceof Lookup.NotFound
+        && record.involves(nodeWright)
+        && record.retain(nodeWright::equals).equals(record);
+  }
+
+  private static void removeDisruption(NodeSummary node, ObjectNode metadata) {
+    DisruptionRecord record = DisruptionAnnotation.read(node.annotations()).value();
+    ObjectNode nulls = metadata.withObjectProperty("annotations").putNull(Keys.DISRUPTION);
+    if (!record.rebooting().isEmpty()) {
+      nulls.putNull(DisruptionAnnotation.DO_NOT_REPAIR);
+    }
+    record.labels().entrySet().stream()
+        .filter(node.labels().entrySet()::contains)
+        .forEach(label -> metadata.withObjectProperty("labels").putNull(label.getKey()));
   }
 
   private boolean otherwiseHeld(NodeSummary node) {

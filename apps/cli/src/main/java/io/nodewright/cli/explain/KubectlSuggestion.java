@@ -31,7 +31,12 @@ public final class KubectlSuggestion {
           node.isEmpty() ? resource : PLUGIN + "node status " + node + flag + " -o wide";
       case CONFIG_CHANGE_HELD, CONFIG_CHANGE_OPENING, WAITS_FOR_CONFIG_MAP, UNINSTALL_SUPERSEDED ->
           ofPackage;
-      case WAITS_FOR_JOB_TO_GO, NAME_TAKEN, REFUSED, WAITS_FOR_WRITE, PREFLIGHT_FAILED ->
+      case WAITS_FOR_JOB_TO_GO,
+          NAME_TAKEN,
+          REFUSED,
+          WAITS_FOR_WRITE,
+          PREFLIGHT_FAILED,
+          JOB_BACK_OFF ->
           node.isEmpty() ? resource : PLUGIN + "events " + node;
 
       case LEFTOVER_POD -> "kubectl get pods -A --field-selector spec.nodeName=" + node;
@@ -50,6 +55,7 @@ public final class KubectlSuggestion {
       case MIGRATION_HELD -> PLUGIN + "migrate --check";
 
       case WAITS_FOR_VOLUMES -> "kubectl get volumeattachments";
+      case DRAIN_DELAY -> "kubectl describe maintenancepolicies";
       case POLICY_MISSING -> "kubectl get deploymentpolicies";
       default ->
           switch (verdict.reason().category()) {

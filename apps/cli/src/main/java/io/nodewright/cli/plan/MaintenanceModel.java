@@ -95,7 +95,8 @@ final class MaintenanceModel {
                 policy.problems(),
                 policy.override(),
                 policy.status(),
-                policy.readError()));
+                policy.readError(),
+                policy.whileDisrupted()));
       }
     }
   }

@@ -96,6 +96,7 @@ final class MidBatchFastForward {
         || edit instanceof NodeEdit.PutVersion
         || edit instanceof NodeEdit.PutDrainStart
         || edit instanceof NodeEdit.PreventScaleDown
+        || edit instanceof NodeEdit.PutDisruption
         || (edit instanceof NodeEdit.Remove(var keys)
             && keys.equals(Set.of(NodeEdit.Key.DRAIN_START)));
   }

@@ -17,6 +17,8 @@ final class SettingsReference {
       Map.of(
           "NOTIFICATIONS_CLUSTER_NAME",
           "clusterName",
+          "PACKAGE_SERVICE_ACCOUNT",
+          "packagePods.serviceAccount.name",
           "ENABLE_WEBHOOKS",
           "webhook.enable",
           "IMAGE_PULL_SECRET",

@@ -74,7 +74,10 @@ record Webhook(Path secret, NotificationSettings.Format format, String cluster) 
     String error = "HTTP " + status;
     return switch (status) {
       case 400, 413, 415, 422 ->
-          new Response(Outcome.DROPPED, error + "; check the receiver's format", retryAfter);
+          new Response(
+              Outcome.DROPPED,
+              error + "; check the receiver's format and the Secret's url",
+              retryAfter);
       case 301, 302, 307, 308, 401, 403, 404, 410 ->
           new Response(
               Outcome.FAILED, error + "; check the Secret's url and credentials", retryAfter);

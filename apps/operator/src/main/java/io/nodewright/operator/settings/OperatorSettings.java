@@ -28,6 +28,7 @@ import java.util.SortedMap;
 /// @param interruptMemory memory of an interrupt container, as a Kubernetes quantity
 /// @param legacyEnabled whether the Skyhook API group is supported
 /// @param packagePriorityClass PriorityClass of package and interrupt pods; empty for none
+/// @param packageServiceAccount ServiceAccount of package pods; empty for the default
 /// @param packagePullPolicy pull policy of the package and agent images in stage pods
 /// @param stallTimeout how long the reconcile loop may stall before the liveness probe fails
 /// @param prometheus the server that health checks query
@@ -63,6 +64,7 @@ public record OperatorSettings(
     boolean legacyEnabled,
     Taint runtimeRequiredTaint,
     String packagePriorityClass,
+    String packageServiceAccount,
     String packagePullPolicy,
     Duration stallTimeout,
     PrometheusSettings prometheus,
@@ -166,6 +168,8 @@ public record OperatorSettings(
                 SettingParsers::taint))
         .packagePriorityClass(
             from.read("PACKAGE_PRIORITY_CLASS_NAME", "", SettingParsers::objectNameOrNone))
+        .packageServiceAccount(
+            from.read("PACKAGE_SERVICE_ACCOUNT", "", SettingParsers::objectNameOrNone))
         .packagePullPolicy(from.read("PACKAGE_PULL_POLICY", "Always", SettingParsers::pullPolicy))
         .stallTimeout(
             from.read(

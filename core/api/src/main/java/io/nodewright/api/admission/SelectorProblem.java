@@ -84,7 +84,7 @@ public final class SelectorProblem {
     return prefixed && name.length() <= MAX_NAME_LENGTH && NAME.matcher(name).matches();
   }
 
-  private static boolean isValue(@Nullable String text) {
+  public static boolean isValue(@Nullable String text) {
     String value = NullDefaults.text(text);
     return value.isEmpty() || (value.length() <= MAX_NAME_LENGTH && NAME.matcher(value).matches());
   }

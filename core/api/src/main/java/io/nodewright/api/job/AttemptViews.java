@@ -54,26 +54,47 @@ public final class AttemptViews {
                     job.map(OwnerReference::getUid).orElse(""),
                     key,
                     annotated.isPresent(),
-                    attempt(meta, stored.getStatus())));
+                    attempt(meta, stored.getSpec(), stored.getStatus())));
   }
 
-  private static Attempt attempt(ObjectMeta meta, @Nullable PodStatus stored) {
+  private static Attempt attempt(ObjectMeta meta, PodSpec spec, @Nullable PodStatus stored) {
     PodStatus status = stored == null ? new PodStatus() : stored;
     List<Attempt.Container> containers = new ArrayList<>();
     NullDefaults.list(status.getInitContainerStatuses())
         .forEach(each -> container(each).ifPresent(containers::add));
     NullDefaults.list(status.getContainerStatuses())
         .forEach(each -> container(each).ifPresent(containers::add));
+    containers.removeIf(each -> startedSidecar(spec, each));
+    boolean sidecarRemains =
+        NullDefaults.list(spec.getContainers()).size() > 1
+            && phase(status) != Attempt.Phase.SUCCEEDED
+            && containers.stream().anyMatch(AttemptViews::endsStage);
     return new Attempt(
         meta.getName(),
         NullDefaults.text(meta.getUid()),
         Times.parse(meta.getCreationTimestamp()).orElse(Instant.EPOCH),
-        phase(status),
+        sidecarRemains ? Attempt.Phase.SUCCEEDED : phase(status),
         meta.getDeletionTimestamp() != null,
         disrupted(status),
-        NullDefaults.text(status.getReason()),
+        sidecarRemains ? Attempt.SIDECAR_REMAINS : NullDefaults.text(status.getReason()),
         NullDefaults.text(status.getMessage()),
         containers);
+  }
+
+  /// The kubelet kills an injected sidecar in the end, and its exit code would hide a step's error.
+  private static boolean startedSidecar(PodSpec spec, Attempt.Container container) {
+    return !(container.state() instanceof Attempt.ContainerState.Waiting)
+        && NullDefaults.list(spec.getInitContainers()).stream()
+            .anyMatch(
+                each ->
+                    "Always".equals(each.getRestartPolicy())
+                        && container.name().equals(each.getName()));
+  }
+
+  private static boolean endsStage(Attempt.Container container) {
+    return container.name().equals(JobLayout.MAIN_CONTAINER)
+        && container.state() instanceof Attempt.ContainerState.Terminated ended
+        && ended.exitCode() == 0;
   }
 
   private static Attempt.Phase phase(PodStatus status) {

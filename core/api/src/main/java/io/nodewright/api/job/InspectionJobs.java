@@ -3,8 +3,6 @@ package io.nodewright.api.job;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
@@ -13,7 +11,6 @@ import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.JobKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Builds the Jobs that inspect a host. Their `stage` label has the inspection's name, so that
 /// earlier releases of the operator and the plugin do not mistake them for stage Jobs.
@@ -45,21 +42,10 @@ public final class InspectionJobs {
     PodSpec pod = job.getSpec().getTemplate().getSpec();
     job.getSpec().setActiveDeadlineSeconds(pod.getActiveDeadlineSeconds());
     pod.setActiveDeadlineSeconds(null);
-    Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
-        .forEach(InspectionJobs::requestNothing);
+    PodTemplates.requestNothing(pod);
     pod.setPriorityClassName(
         null); // a critical pod would evict a workload from a node at its pod limit
     return job;
-  }
-
-  /// Sets the CPU and memory requests to zero. An inspection runs on an undrained node, which may
-  /// have no capacity left. An explicit zero keeps a LimitRange from adding defaults.
-  private static void requestNothing(Container container) {
-    container.setResources(
-        new ResourceRequirementsBuilder(container.getResources())
-            .addToRequests("cpu", new Quantity("0"))
-            .addToRequests("memory", new Quantity("0"))
-            .build());
   }
 
   /// The key of an inspection's Job or Pod; empty for any other object.

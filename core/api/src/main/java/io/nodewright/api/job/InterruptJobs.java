@@ -63,8 +63,8 @@ public final class InterruptJobs {
             .withSpec(spec.build())
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(wanted)));
-    return PinnedImages.pin(
-        job, wanted.pulledImages(), wanted.host().agentImage(settings.agentImage()));
+    PinnedImages.pin(job, wanted.pulledImages(), wanted.host().agentImage(settings.agentImage()));
+    return RequestedTemplates.annotate(job, key.ref().name());
   }
 
   private static Map<String, String> annotations(InterruptJob wanted, String identity) {

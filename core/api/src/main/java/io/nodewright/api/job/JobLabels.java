@@ -24,6 +24,7 @@ final class JobLabels {
     labels.put(Keys.STAGE, key.word());
     labels.put(Keys.NODE, Names.labelValue(key.node()));
     labels.put(Keys.GENERATION, Long.toString(generation));
+    labels.put("velero.io/exclude-from-backup", Keys.TRUE);
     return labels;
   }
 

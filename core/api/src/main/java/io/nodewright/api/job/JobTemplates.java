@@ -30,9 +30,11 @@ final class JobTemplates {
 
   private JobTemplates() {}
 
+  /// @param init the init containers that the operator created
   /// @param packageName determines which volume holds the config files
-  static JobTemplate read(PodSpec pod, String packageName, Map<String, String> annotations) {
-    List<Container> init = NullDefaults.list(pod.getInitContainers());
+  static JobTemplate read(
+      List<Container> init, PodSpec pod, String packageName, Map<String, String> annotations) {
+
     if (init.isEmpty()) {
       return new JobTemplate(
           List.of(), "", "", List.of(), new Resources.Unset(), Collections.emptySortedSet());

@@ -65,7 +65,7 @@ public final class JobViews {
         meta.getDeletionTimestamp() != null,
         spec.getTtlSecondsAfterFinished() != null,
         status == null ? 0 : NullDefaults.number(status.getFailed(), 0),
-        JobTemplates.read(pod, key.ref().name(), annotations),
+        RequestedTemplates.read(pod, key.ref().name(), annotations),
         key.stage().isInterrupt()
             ? CoveredPackages.parse(annotations.get(Keys.COVERS), key.ref())
             : Collections.emptySortedSet(),
@@ -76,10 +76,11 @@ public final class JobViews {
         List.of());
   }
 
-  /// Reads the interrupt from the last argument of the only init container.
+  /// Reads the interrupt from the last argument of its container.
   private static InterruptRun run(Map<String, String> annotations, PodSpec pod) {
     List<String> arguments =
         NullDefaults.list(pod.getInitContainers()).stream()
+            .filter(each -> JobLayout.INTERRUPT_CONTAINER.equals(each.getName()))
             .findFirst()
             .map(Container::getArgs)
             .orElse(List.of());

@@ -21,7 +21,7 @@ final class PinnedImages {
   /// Rewrites the Job's containers in place.
   ///
   /// @param pulled the digest of each image; an image with an empty digest keeps its tag
-  static Job pin(Job job, SortedMap<String, String> pulled, String agentImage) {
+  static void pin(Job job, SortedMap<String, String> pulled, String agentImage) {
     SortedSet<String> lines = new TreeSet<>();
     for (Container container : containers(job)) {
       String requested = container.getImage();
@@ -41,7 +41,6 @@ final class PinnedImages {
     if (!lines.isEmpty()) {
       job.getMetadata().getAnnotations().put(Keys.PINNED_IMAGES, String.join("\n", lines));
     }
-    return job;
   }
 
   static void preferLocal(Container container) {

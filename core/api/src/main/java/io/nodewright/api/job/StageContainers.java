@@ -19,8 +19,11 @@ import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -100,13 +103,22 @@ final class StageContainers {
 
   /// The no-op main container. It uses the package's image, which is known to have a shell.
   Container main(PackageSpec spec) {
+    // A pod requests the most that any of its containers does.
+    Map<String, Quantity> requests = new TreeMap<>(MAIN_RESOURCES);
+    if (spec.resources() instanceof Resources.Given given) {
+      resources(given)
+          .getRequests()
+          .forEach(
+              (name, amount) ->
+                  requests.merge(name, amount, BinaryOperator.minBy(Comparator.naturalOrder())));
+    }
     return new ContainerBuilder()
         .withName(JobLayout.MAIN_CONTAINER)
         .withImage(spec.pulledImage())
         .withImagePullPolicy("IfNotPresent")
         .withCommand("/bin/sh", "-c", "exit 0")
         .withNewResources()
-        .withRequests(MAIN_RESOURCES)
+        .withRequests(requests)
         .withLimits(MAIN_RESOURCES)
         .endResources()
         .build();
@@ -132,7 +144,7 @@ final class StageContainers {
             .endSecurityContext()
             .withVolumeMounts(mounts);
     return switch (spec.resources()) {
-      case Resources.Unset _ -> container;
+      case Resources.Unset _, Resources.Unreserved _ -> container;
       case Resources.Given given -> container.withResources(resources(given));
     };
   }

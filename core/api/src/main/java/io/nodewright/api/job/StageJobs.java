@@ -15,6 +15,7 @@ import io.nodewright.api.value.Durations;
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.Limit;
+import io.nodewright.engine.lifecycle.Resources;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +72,8 @@ public final class StageJobs {
             .endSpec()
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(stage, init)));
-    return PinnedImages.pin(
-        job, stage.pulledImages(), stage.spec().agentImage(settings.agentImage()));
+    PinnedImages.pin(job, stage.pulledImages(), stage.spec().agentImage(settings.agentImage()));
+    return RequestedTemplates.annotate(job, key.ref().name());
   }
 
   private static PodFailurePolicy ignoringDisruptions() {
@@ -112,7 +113,11 @@ public final class StageJobs {
     if (!settings.priorityClassName().isEmpty()) {
       pod.withPriorityClassName(settings.priorityClassName());
     }
-    return pod.build();
+    PodSpec built = pod.build();
+    if (stage.spec().resources() instanceof Resources.Unreserved) {
+      PodTemplates.requestNothing(built);
+    }
+    return built;
   }
 
   private static List<Volume> volumes(StageJob stage) {

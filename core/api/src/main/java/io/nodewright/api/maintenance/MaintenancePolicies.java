@@ -13,6 +13,7 @@ import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceSlot.Phase;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
+import io.nodewright.engine.maintenance.WhileDisrupted;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -32,6 +33,7 @@ public final class MaintenancePolicies {
     ObjectMeta meta = policy.getMetadata();
     SpecDecoder decoder = new SpecDecoder();
     Guardrails spec = decoder.decode(policy.getSpec());
+    WhileDisrupted whileDisrupted = decoder.whileDisrupted(policy.getSpec(), spec);
     return new MaintenancePolicyView(
         NullDefaults.text(meta.getName()),
         NullDefaults.text(meta.getUid()),
@@ -40,7 +42,9 @@ public final class MaintenancePolicies {
         spec,
         decoder.problems(),
         Overrides.read(NullDefaults.map(meta.getAnnotations())),
-        read(policy.getStatus()));
+        read(policy.getStatus()),
+        "",
+        whileDisrupted);
   }
 
   /// A JSON Patch that stores the view's status, conditional on its UID and resourceVersion.

@@ -1,6 +1,7 @@
 package io.nodewright.api.maintenance;
 
 import io.nodewright.engine.maintenance.Guardrails;
+import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.NodeView;
@@ -45,6 +46,20 @@ public final class PolicyWarnings {
           "spec.soak: a soaking node holds no other node without maxUnavailable or topology; set maxUnavailable, for example to 1");
     }
     return found;
+  }
+
+  /// A warning if the policy could take every node out of the load balancers at once.
+  public static List<String> ofLabels(MaintenancePolicyView policy) {
+    Budget limit = policy.spec().maxUnavailable();
+    return policy
+                .whileDisrupted()
+                .labels()
+                .containsKey("node.kubernetes.io/exclude-from-external-load-balancers")
+            && policy.spec().topologyKey().isEmpty()
+            && (limit instanceof Budget.Unset || limit.equals(new Budget.Percent(100)))
+        ? List.of(
+            "spec.whileDisrupted.labels: every selected node could leave the load balancers at once; set maxUnavailable, for example to 1")
+        : List.of();
   }
 
   /// The warnings about the nodes that the policy selects.

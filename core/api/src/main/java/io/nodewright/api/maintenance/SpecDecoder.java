@@ -1,13 +1,16 @@
 package io.nodewright.api.maintenance;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.Keys;
 import io.nodewright.api.admission.SelectorProblem;
 import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
 import io.nodewright.api.value.Durations;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
+import io.nodewright.engine.maintenance.ControlPlane;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.SilenceRule;
+import io.nodewright.engine.maintenance.WhileDisrupted;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.LabelSelector;
@@ -16,6 +19,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// has problems. If one is stored anyway, it blocks disruptions on its nodes.
 final class SpecDecoder {
   private static final Pattern LIMIT = Pattern.compile("([0-9]{1,9})|(100|[0-9]{1,2})%");
+
+  private static final int MAX_LABELS = 16;
 
   private final List<String> problems = new ArrayList<>();
 
@@ -79,6 +85,46 @@ final class SpecDecoder {
         duration("healthTimeout", NullDefaults.text(spec.healthTimeout())),
         afterHealthy(NullDefaults.text(spec.uncordon())),
         silence(spec.silence()));
+  }
+
+  /// Leaves out invalid labels, which would fail the patches of nodes that are already down.
+  WhileDisrupted whileDisrupted(@Nullable MaintenancePolicySpec stored, Guardrails spec) {
+    var settings = stored == null ? null : stored.whileDisrupted();
+    if (settings == null) {
+      return WhileDisrupted.NONE;
+    }
+    SortedMap<String, String> labels = new TreeMap<>(NullDefaults.map(settings.labels()));
+    if (labels.size() > MAX_LABELS) {
+      problems.add(
+          "spec.whileDisrupted.labels: has %d labels; use at most %d"
+              .formatted(labels.size(), MAX_LABELS));
+      labels.clear();
+    }
+    labels.entrySet().removeIf(label -> !usable(label.getKey(), label.getValue(), spec));
+    return new WhileDisrupted(
+        labels, duration("whileDisrupted.drainDelay", NullDefaults.text(settings.drainDelay())));
+  }
+
+  private boolean usable(String key, @Nullable String value, Guardrails spec) {
+    String path = "whileDisrupted.labels[" + key + "]";
+    if (!SelectorProblem.isKey(key)) {
+      reject("whileDisrupted.labels", key, "a label key", "example.com/rebooting");
+    } else if (value == null || !SelectorProblem.isValue(value)) {
+      reject(path, value, "a label value", "true");
+    } else if (key.startsWith(Keys.PREFIX)
+        || key.startsWith(Keys.LEGACY_PREFIX)
+        || ControlPlane.isMember(Map.of(key, value))) {
+      problems.add("spec.%s: the operator acts on this label; use another key".formatted(path));
+    } else if (key.equals(spec.topologyKey())
+        || spec.nodeSelector().matchLabels().containsKey(key)
+        || spec.nodeSelector().expressions().stream().anyMatch(each -> each.key().equals(key))) {
+      problems.add(
+          "spec.%s: the policy's nodeSelector or topology uses this label; use another key"
+              .formatted(path));
+    } else {
+      return true;
+    }
+    return false;
   }
 
   /// Reports no problems, because a silence must not hold a rollout. An invalid `maxDuration` reads

@@ -38,8 +38,7 @@ public final class LabelPatches {
       NodeView seen,
       List<PatchOperation> tests,
       List<PatchOperation> changes) {
-    if (seen.labels().isEmpty()
-        && !changes.contains(new PatchOperation.AddMap(JsonPatch.pointer("metadata", LABELS)))) {
+    if (seen.labels().isEmpty()) {
       NodePatches.addMap(LABELS, tests, changes);
     }
     edit.labels()

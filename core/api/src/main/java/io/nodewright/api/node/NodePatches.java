@@ -46,6 +46,7 @@ public final class NodePatches {
   public static Optional<JsonPatch> ofUnannotated(PatchNode action) {
     return RawNodeRecord.of(action.seen().record(action.nodeWright())).annotated()
             || action.seen().marks().unverified().present()
+            || action.seen().marks().disruption().present()
         ? Optional.empty()
         : Optional.of(patch(action, true));
   }
@@ -133,6 +134,8 @@ public final class NodePatches {
       case NodeEdit.PreventScaleDown _ ->
           ScaleDownGuards.add(seen.marks().scaleDown(), unannotated, tests, changes);
       case NodeEdit.AllowScaleDown _ -> ScaleDownGuards.remove(seen.marks().scaleDown(), changes);
+      case NodeEdit.PutDisruption(var record) ->
+          DisruptionAnnotation.patch(seen, record, unannotated, tests, changes);
       case NodeEdit.ReleaseCordon(boolean uncordon) -> {
         if (uncordon && seen.unschedulable()) {
           tests.add(new PatchOperation.TestOn(UNSCHEDULABLE));
@@ -194,6 +197,9 @@ public final class NodePatches {
 
   static void addMap(String map, List<PatchOperation> tests, List<PatchOperation> changes) {
     String path = JsonPatch.pointer("metadata", map);
+    if (changes.contains(new PatchOperation.AddMap(path))) {
+      return;
+    }
     tests.add(new PatchOperation.TestAbsent(path));
     changes.add(new PatchOperation.AddMap(path));
   }
@@ -204,7 +210,7 @@ public final class NodePatches {
         : new PatchOperation.Test(path, old);
   }
 
-  private static PatchOperation change(String path, String old, String wanted) {
+  static PatchOperation change(String path, String old, String wanted) {
     if (wanted.equals(NodeRecord.ABSENT)) {
       return new PatchOperation.Remove(path);
     }
@@ -246,6 +252,7 @@ public final class NodePatches {
           NodeEdit.PlacePersistentCordon _,
           NodeEdit.PreventScaleDown _,
           NodeEdit.AllowScaleDown _,
+          NodeEdit.PutDisruption _,
           NodeEdit.RemoveTaints _ -> {}
       case NodeEdit.Remove(var keys) -> keys.forEach(key -> after.put(key, NodeRecord.ABSENT));
     }

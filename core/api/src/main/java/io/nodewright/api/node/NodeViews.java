@@ -122,7 +122,9 @@ public final class NodeViews {
             CordonClaims.of(meta),
             annotations.containsKey(Keys.OWN_TAINT),
             ScaleDownGuards.read(annotations),
-            PendingHealthChecksAnnotation.read(annotations.get(Keys.UNVERIFIED)));
+            PendingHealthChecksAnnotation.read(annotations.get(Keys.UNVERIFIED)),
+            DisruptionAnnotation.read(annotations),
+            annotations.containsKey(DisruptionAnnotation.DO_NOT_REPAIR));
     return marks.equals(NodeMarks.NONE) ? NodeMarks.NONE : marks;
   }
 

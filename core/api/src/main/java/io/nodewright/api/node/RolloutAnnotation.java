@@ -2,6 +2,7 @@ package io.nodewright.api.node;
 
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.snapshot.DrainRecord;
+import io.nodewright.engine.snapshot.JobRetry;
 import io.nodewright.engine.snapshot.NodeOrder;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import java.time.Duration;
@@ -50,7 +51,23 @@ public final class RolloutAnnotation {
         json.path("bootID").stringValue(""),
         readDrain(json.path("drain")),
         NodeHistories.read(json.path("history")),
-        InspectionResults.read(json.path("inspections")));
+        InspectionResults.read(json.path("inspections")),
+        readRetries(json.path("retries")));
+  }
+
+  private static SortedMap<String, JobRetry> readRetries(JsonNode json) {
+    SortedMap<String, JobRetry> retries = new TreeMap<>();
+    json.forEachEntry(
+        (id, each) ->
+            retries.put(
+                id,
+                new JobRetry(
+                    each.path("count").intValue(0),
+                    time(each.path("since")),
+                    time(each.path("last")),
+                    each.path("reason").stringValue(""),
+                    each.path("message").stringValue(""))));
+    return retries;
   }
 
   private static DrainRecord readDrain(JsonNode json) {
@@ -59,7 +76,8 @@ public final class RolloutAnnotation {
             json.path("serving").booleanValue(false),
             time(json.path("suspended")),
             Duration.ofSeconds(Math.max(0, json.path("seconds").intValue(0))),
-            time(json.path("volumesSince")))
+            time(json.path("volumesSince")),
+            time(json.path("foundFull")))
         : DrainRecord.NONE;
   }
 
@@ -101,12 +119,27 @@ public final class RolloutAnnotation {
     if (!record.inspections().isEmpty()) {
       InspectionResults.write(record.inspections(), json.putObject("inspections"));
     }
+    record
+        .retries()
+        .forEach((id, retry) -> write(retry, json.withObjectProperty("retries").putObject(id)));
     return JSON.writeValueAsString(json);
+  }
+
+  private static void write(JobRetry retry, ObjectNode json) {
+    json.put("count", retry.count())
+        .put("since", Times.text(retry.since()))
+        .put("last", Times.text(retry.last()));
+    if (retry.rejected()) {
+      json.put("reason", retry.reason()).put("message", retry.message());
+    }
   }
 
   private static void write(DrainRecord drain, ObjectNode json) {
     if (drain.serving()) {
       json.put("serving", true);
+    }
+    if (drain.makesRoom()) {
+      json.put("foundFull", Times.text(drain.foundFull()));
     }
     if (drain.wasSuspended()) {
       json.put("suspended", Times.text(drain.suspended()))

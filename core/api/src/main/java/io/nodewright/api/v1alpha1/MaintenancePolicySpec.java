@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The `spec` of a MaintenancePolicy.
@@ -37,7 +38,33 @@ public record MaintenancePolicySpec(
         @Nullable String uncordon,
     @JsonPropertyDescription(
             "Silences a node's alerts in Alertmanager while it is down. Unset silences nothing.")
-        @Nullable Silence silence) {
+        @Nullable Silence silence,
+    @JsonPropertyDescription(
+            "Tells other controllers, such as load balancers, that a node is going down.")
+        @Nullable DisruptionSettings whileDisrupted) {
+  /// A spec without `whileDisrupted`.
+  public MaintenancePolicySpec(
+      @Nullable LabelSelector nodeSelector,
+      @Nullable IntOrString maxUnavailable,
+      @Nullable Topology topology,
+      @Nullable List<MaintenanceWindow> windows,
+      @Nullable String soak,
+      @Nullable List<HealthCheck> healthChecks,
+      @Nullable String healthTimeout,
+      @Nullable String uncordon,
+      @Nullable Silence silence) {
+    this(
+        nodeSelector,
+        maxUnavailable,
+        topology,
+        windows,
+        soak,
+        healthChecks,
+        healthTimeout,
+        uncordon,
+        silence,
+        null);
+  }
 
   /// A spec without `silence`.
   public MaintenancePolicySpec(
@@ -129,4 +156,14 @@ public record MaintenancePolicySpec(
       @JsonPropertyDescription("Text, or an RE2 expression that must match the whole value.")
           @Required
           @Nullable String value) {}
+
+  /// A MaintenancePolicy's `spec.whileDisrupted`.
+  @LenientJson
+  public record DisruptionSettings(
+      @JsonPropertyDescription(
+              "Labels that a node has from its cordon until its release, at most 16. A label that it already has is left alone.")
+          @Nullable Map<String, String> labels,
+      @JsonPropertyDescription(
+              "Time between setting the labels and the first eviction, such as 60s.")
+          @Nullable String drainDelay) {}
 }

@@ -64,11 +64,18 @@ class StageJobsTest {
     assertEquals("gpu-tuning-tuning-1-2-3-apply-worker-7-32372943", job.getMetadata().getName());
     assertEquals(
         Map.of(
-            P + "name", "gpu-tuning",
-            P + "package", "tuning-1.2.3",
-            P + "stage", "apply",
-            P + "node", "worker-7",
-            P + "generation", "4"),
+            "velero.io/exclude-from-backup",
+            "true",
+            P + "name",
+            "gpu-tuning",
+            P + "package",
+            "tuning-1.2.3",
+            P + "stage",
+            "apply",
+            P + "node",
+            "worker-7",
+            P + "generation",
+            "4"),
         job.getMetadata().getLabels());
     assertEquals(
         job.getMetadata().getLabels(), job.getSpec().getTemplate().getMetadata().getLabels());

@@ -51,6 +51,12 @@ class MaintenancePoliciesTest {
           maxUnavailable | maxUnavailable: 101%
           maxUnavailable | maxUnavailable: -1
           soak | soak: 1d
+          whileDisrupted.drainDelay | whileDisrupted: {drainDelay: -1s}
+          whileDisrupted.labels | whileDisrupted: {labels: {a b: c}}
+          whileDisrupted.labels[a] | whileDisrupted: {labels: {a: b c}}
+          whileDisrupted.labels[a] | whileDisrupted: {labels: {a: b}}, topology: {key: a}
+          whileDisrupted.labels[a] | whileDisrupted: {labels: {a: b}}, nodeSelector: {matchLabels: {a: c}}
+          whileDisrupted.labels[nodewright.nvidia.com/ignore] | whileDisrupted: {labels: {nodewright.nvidia.com/ignore: x}}
           topology.key | topology: {key: a b}
           nodeSelector.matchExpressions | nodeSelector: {matchExpressions: [{key: a, operator: Is}]}
           healthChecks[0] | healthChecks: [{name: a}]
@@ -71,5 +77,14 @@ class MaintenancePoliciesTest {
   @CsvSource({"10%, 2", "1%, 1", "0%, 0", "0, 0", "3, 3", "null, 25"})
   void maxUnavailableOf25Nodes(String value, int nodes) {
     assertEquals(nodes, view("maxUnavailable: " + value).spec().maxUnavailable().ceiling(25));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"null, 1", "100%, 1", "1, 0"})
+  void warnsIfEveryNodeCouldLeaveTheLoadBalancers(String limit, int warnings) {
+    String labels =
+        "whileDisrupted: {labels: {node.kubernetes.io/exclude-from-external-load-balancers: x}}";
+    assertEquals(
+        warnings, PolicyWarnings.ofLabels(view(labels + ", maxUnavailable: " + limit)).size());
   }
 }

@@ -12,6 +12,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.DisruptionRecord;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.status.Status;
 import java.util.Collections;
@@ -215,6 +216,27 @@ class NodePatchesTest {
         {"op":"remove","path":"/metadata/annotations/nodewright.nvidia.com~1cordon_nw"}]"""
             .formatted(TOUCHED_RECORDS),
         patch(cordoned, new NodeEdit.ReleaseCordon(true)).json());
+  }
+
+  @Test
+  void aReleaseRemovesOnlyTheLabelsThatAreStillOurs() {
+    String node =
+        """
+        metadata:
+          name: n
+          labels: {ours: a, changed: b}
+          annotations:
+            karpenter.sh/do-not-repair: "true"
+            nodewright.nvidia.com/disruption: '{"holders":["nw"],"labels":{"ours":"a","changed":"a","gone":"a"}}'
+        """;
+
+    assertEquals(
+        List.of(
+            new PatchOperation.Remove("/metadata/annotations/nodewright.nvidia.com~1disruption"),
+            new PatchOperation.Remove("/metadata/labels/ours")),
+        patch(node, new NodeEdit.PutDisruption(DisruptionRecord.NONE)).operations().stream()
+            .filter(PatchOperation.Remove.class::isInstance)
+            .toList());
   }
 
   private static JsonPatch patch(String node, NodeEdit... edits) {

@@ -31,12 +31,13 @@ public final class ActionDispatcher implements ActionExecutor {
       WatchedPods watched,
       RejectedCreates refusals,
       JobSettings settings,
+      String serviceAccount,
       StatusWriter statuses,
       EventWriter events) {
     this.nodes = new NodeWrites(api, caches, events, clock);
     this.metadata = new NodeMetadataWrites(api, caches, refusals, settings);
     this.pods = new PodWrites(api, settings.namespace(), watched, events, clock);
-    this.jobs = new JobWrites(api, caches, refusals, settings);
+    this.jobs = new JobWrites(api, caches, refusals, settings, serviceAccount);
     this.names = new NameConflicts(api, refusals, settings.namespace());
     this.configMaps = new ConfigMapWrites(api, caches, refusals, settings);
     this.nodeWrights = new NodeWrightWrites(api, caches);

@@ -40,9 +40,16 @@ final class JobWrites {
   private final InterruptJobs interruptJobs;
   private final InspectionJobs inspectionJobs;
   private final String namespace;
+  private final String serviceAccount;
   private final DroppedJobFieldsWarning dropped = new DroppedJobFieldsWarning();
 
-  JobWrites(KubeApi api, Caches caches, RejectedCreates refusals, JobSettings settings) {
+  JobWrites(
+      KubeApi api,
+      Caches caches,
+      RejectedCreates refusals,
+      JobSettings settings,
+      String serviceAccount) {
+    this.serviceAccount = serviceAccount;
     this.api = api;
     this.deletions = new Deletions(api);
     this.caches = caches;
@@ -68,6 +75,9 @@ final class JobWrites {
   }
 
   private Outcome create(JobKey key, String nodeWrightUid, Job wanted) {
+    if (!serviceAccount.isEmpty()) {
+      wanted.getSpec().getTemplate().getSpec().setServiceAccountName(serviceAccount);
+    }
     try {
       dropped.check(wanted, caches.jobs().write(() -> api.create(wanted)));
       refusals.clear(key);

@@ -19,6 +19,8 @@ public enum EventType {
   CONTAINER_NOT_STARTED(Type.WARNING, On.BOTH, "Apply", "ContainerNotStarted"),
   /// A Job has had no pod for two minutes.
   POD_REJECTED(Type.WARNING, On.BOTH, "Apply", "PodRejected"),
+  /// A node has no room for live work, so it is drained.
+  NODE_FULL(Type.WARNING, On.BOTH, "Drain", "NodeFull"),
   /// The API server rejects a Job.
   JOB_REJECTED(Type.WARNING, On.BOTH, "Apply", "JobRejected"),
   /// The API server rejects a ConfigMap.
@@ -85,6 +87,8 @@ public enum EventType {
   EXTERNAL_CORDON(Type.NORMAL, On.NODE, "Cordon", "ExternalCordon"),
   /// The NodeWright that cordoned the node no longer exists.
   ORPHANED_CORDON(Type.WARNING, On.NODE, "Cordon", "OrphanedCordon"),
+  /// A label of `whileDisrupted` is not set, because it would change what a selector matches.
+  LABEL_SKIPPED(Type.WARNING, On.BOTH, "Cordon", "LabelSkipped"),
   /// The drain has finished.
   DRAINED(Type.NORMAL, On.NODE, "Drain", "Drained"),
   /// A fallback replica starts before the operator's node is drained.

@@ -7,6 +7,7 @@ import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.rollout.Taint;
+import io.nodewright.engine.snapshot.DisruptionRecord;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import io.nodewright.engine.status.Status;
 import java.time.Instant;
@@ -66,6 +67,10 @@ public sealed interface NodeEdit {
   /// Removes the annotations that [PreventScaleDown] added. Has the same precondition as
   /// [ReleaseCordon].
   record AllowScaleDown() implements NodeEdit {}
+
+  /// Sets the annotation `disruption`, and adds or removes what it lists. [DisruptionRecord#NONE]
+  /// removes it.
+  record PutDisruption(DisruptionRecord record) implements NodeEdit {}
 
   /// Removes the annotation `runtimeRequiredCordon` from a node that someone has uncordoned.
   record UnmarkPersistentCordon() implements NodeEdit {}

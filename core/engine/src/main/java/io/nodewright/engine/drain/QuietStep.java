@@ -1,5 +1,6 @@
 package io.nodewright.engine.drain;
 
+import java.time.Instant;
 import java.util.List;
 
 /// A node's progress towards being ready for an interrupt ("quiet"): cordoned, free of
@@ -15,6 +16,12 @@ public sealed interface QuietStep {
 
   /// The node runs an operator pod, so the drain waits for a fallback replica of the operator.
   record AwaitsFallbackReplica() implements QuietStep {}
+
+  /// The drain waits until the labels of `whileDisrupted` are stored.
+  record AwaitsLabels() implements QuietStep {}
+
+  /// The drain waits for `whileDisrupted.drainDelay`.
+  record Delayed(Instant since, Instant until) implements QuietStep {}
 
   /// The drain waits for pods that match `podNonInterruptLabels`.
   record Held(List<PodRef> by) implements QuietStep {

@@ -20,6 +20,9 @@ public record Attempt(
     String message,
     List<Container> containers) {
 
+  /// The reason of a pod that counts as succeeded, although an injected container has not.
+  public static final String SIDECAR_REMAINS = "SidecarRemains";
+
   public Attempt {
     containers = List.copyOf(containers);
   }

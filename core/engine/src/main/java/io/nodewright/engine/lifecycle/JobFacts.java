@@ -4,6 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -130,7 +131,29 @@ public record JobFacts(
   }
 
   public JobFacts withAttempts(List<Attempt> seen) {
-    return toBuilder().attempts(seen).build();
+    JobFacts job = toBuilder().attempts(seen).build();
+    return job.heldOpenBySidecar() && !(phase instanceof JobPhase.Complete)
+        ? job.toBuilder().phase(new JobPhase.Complete(job.lastExit())).build()
+        : job;
+  }
+
+  /// Whether the stage has succeeded, but an injected container keeps the Job from completing. Such
+  /// a Job counts as complete, and must be deleted.
+  public boolean heldOpenBySidecar() {
+    return !deleting
+        && attempts.stream().anyMatch(pod -> pod.reason().equals(Attempt.SIDECAR_REMAINS));
+  }
+
+  private Instant lastExit() {
+    return attempts.stream()
+        .flatMap(pod -> pod.containers().stream())
+        .map(
+            each ->
+                each.state() instanceof Attempt.ContainerState.Terminated ended
+                    ? ended.at()
+                    : created)
+        .max(Comparator.naturalOrder())
+        .orElse(created);
   }
 
   /// @deprecated use [#notes]

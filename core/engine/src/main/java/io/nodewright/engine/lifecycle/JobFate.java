@@ -97,7 +97,14 @@ public sealed interface JobFate {
     if (spec.get().undo() != PackageSpec.Undo.NONE && !stage.isUninstall()) {
       return new Delete("its package is being rolled back");
     }
-    return matches(job, wanted.apply(job, spec.get()))
+    JobTemplate template = wanted.apply(job, spec.get());
+    // An upgrade of the operator brings a new agent, which is no reason to kill a healthy stage.
+    boolean keepsAgent =
+        spec.get().agentImageOverride().isEmpty()
+            && entry.get().restarts() == 0
+            && PullFailure.of(job).isEmpty();
+    return matches(
+            job, keepsAgent ? template.withAgentImage(job.template().agentImage()) : template)
         ? new Keep()
         : new Delete("the spec of the package has changed");
   }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.lifecycle;
 
+import io.nodewright.engine.names.Fingerprint;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 /// @param env the package's environment in order, without the variables that the operator adds
 /// @param resources those of the init containers
 /// @param inspectionId tells a current inspection Job from an outdated one; empty for other Jobs
+/// @param requested what `env` and `resources` were before any admission webhook changed them
 public record JobTemplate(
     List<String> initContainers,
     String packageImage,
@@ -19,7 +21,41 @@ public record JobTemplate(
     List<EnvEntry> env,
     Resources resources,
     SortedSet<String> configKeys,
-    String inspectionId) {
+    String inspectionId,
+    Hashes requested) {
+  /// The hashes of a package's environment and resources.
+  public record Hashes(String env, String resources) {
+    static Hashes of(List<EnvEntry> env, Resources resources) {
+      Fingerprint variables = new Fingerprint();
+      env.forEach(each -> variables.add(each.definition()));
+      Fingerprint amounts = new Fingerprint();
+      if (resources
+          instanceof Resources.Given(var cpu, var cpuLimit, var memory, var memoryLimit)) {
+        List.of(cpu, cpuLimit, memory, memoryLimit).forEach(each -> amounts.add(each.toString()));
+      }
+      return new Hashes(variables.hex(), amounts.hex());
+    }
+  }
+
+  /// A template that no webhook has changed.
+  public JobTemplate(
+      List<String> initContainers,
+      String packageImage,
+      String agentImage,
+      List<EnvEntry> env,
+      Resources resources,
+      SortedSet<String> configKeys,
+      String inspectionId) {
+    this(
+        initContainers,
+        packageImage,
+        agentImage,
+        env,
+        resources,
+        configKeys,
+        inspectionId,
+        Hashes.of(env, resources));
+  }
 
   /// The template of a stage or an interrupt.
   public JobTemplate(
@@ -74,14 +110,19 @@ public record JobTemplate(
   public boolean matches(JobTemplate wanted) {
     boolean sameResources =
         switch (wanted.resources) {
-          case Resources.Unset _ -> true;
-          case Resources.Given given -> given.equals(resources);
+          case Resources.Unset _, Resources.Unreserved _ -> true;
+          case Resources.Given _ -> requested.resources.equals(wanted.requested.resources);
         };
     return sameResources
         && initContainers.equals(wanted.initContainers)
         && packageImage.equals(wanted.packageImage)
         && agentImage.equals(wanted.agentImage)
-        && env.equals(wanted.env)
+        && requested.env.equals(wanted.requested.env)
         && configKeys.equals(wanted.configKeys);
+  }
+
+  JobTemplate withAgentImage(String image) {
+    return new JobTemplate(
+        initContainers, packageImage, image, env, resources, configKeys, inspectionId, requested);
   }
 }

@@ -9,6 +9,10 @@ public sealed interface Resources {
   /// None is set, so the namespace's LimitRange may supply defaults.
   record Unset() implements Resources {}
 
+  /// None is set, and the pod requests nothing, so that it fits on a full node. Only a Job has
+  // this.
+  record Unreserved() implements Resources {}
+
   /// All four are set. CPU is in cores, and memory in bytes.
   record Given(Amount cpuRequest, Amount cpuLimit, Amount memoryRequest, Amount memoryLimit)
       implements Resources {}

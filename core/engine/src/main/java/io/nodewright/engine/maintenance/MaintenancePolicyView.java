@@ -15,7 +15,31 @@ public record MaintenancePolicyView(
     List<String> problems,
     PolicyOverride override,
     MaintenanceStatus status,
-    String readError) {
+    String readError,
+    WhileDisrupted whileDisrupted) {
+  /// A policy without `whileDisrupted`.
+  public MaintenancePolicyView(
+      String name,
+      String uid,
+      String resourceVersion,
+      long generation,
+      Guardrails spec,
+      List<String> problems,
+      PolicyOverride override,
+      MaintenanceStatus status,
+      String readError) {
+    this(
+        name,
+        uid,
+        resourceVersion,
+        generation,
+        spec,
+        problems,
+        override,
+        status,
+        readError,
+        WhileDisrupted.NONE);
+  }
 
   /// A policy that could be read.
   public MaintenancePolicyView(
@@ -56,6 +80,15 @@ public record MaintenancePolicyView(
 
   public MaintenancePolicyView withStatus(MaintenanceStatus next) {
     return new MaintenancePolicyView(
-        name, uid, resourceVersion, generation, spec, problems, override, next, readError);
+        name,
+        uid,
+        resourceVersion,
+        generation,
+        spec,
+        problems,
+        override,
+        next,
+        readError,
+        whileDisrupted);
   }
 }

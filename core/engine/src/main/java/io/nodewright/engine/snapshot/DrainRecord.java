@@ -11,8 +11,13 @@ import java.time.Instant;
 /// @param elapsed how long the drain ran before it was suspended; counts towards its timeout
 /// @param volumesSince when the reboot began to wait for volumes to detach; otherwise
 ///   [Instant#EPOCH]
+/// @param foundFull when the node proved to have no room for live work; otherwise [Instant#EPOCH]
 public record DrainRecord(
-    boolean serving, Instant suspended, Duration elapsed, Instant volumesSince) {
+    boolean serving, Instant suspended, Duration elapsed, Instant volumesSince, Instant foundFull) {
+  /// The record of a node that has room.
+  public DrainRecord(boolean serving, Instant suspended, Duration elapsed, Instant volumesSince) {
+    this(serving, suspended, elapsed, volumesSince, Instant.EPOCH);
+  }
 
   public static final DrainRecord NONE =
       new DrainRecord(false, Instant.EPOCH, Duration.ZERO, Instant.EPOCH);
@@ -23,15 +28,24 @@ public record DrainRecord(
   }
 
   public DrainRecord withServing(boolean inService) {
-    return new DrainRecord(inService, suspended, elapsed, volumesSince);
+    return new DrainRecord(inService, suspended, elapsed, volumesSince, foundFull);
   }
 
   /// A copy with other values for [#suspended] and [#elapsed].
   public DrainRecord withSuspension(Instant at, Duration total) {
-    return new DrainRecord(serving, at, total, volumesSince);
+    return new DrainRecord(serving, at, total, volumesSince, foundFull);
   }
 
   public DrainRecord withVolumesSince(Instant start) {
-    return new DrainRecord(serving, suspended, elapsed, start);
+    return new DrainRecord(serving, suspended, elapsed, start, foundFull);
+  }
+
+  /// Whether the node is drained before its inspections, which have no room otherwise.
+  public boolean makesRoom() {
+    return !foundFull.equals(Instant.EPOCH);
+  }
+
+  public DrainRecord withFoundFull(Instant at) {
+    return new DrainRecord(serving, suspended, elapsed, volumesSince, at);
   }
 }

@@ -13,11 +13,28 @@ import java.util.SortedMap;
 /// @param scaleDown the autoscalers' do-not-remove annotations
 /// @param unverified the annotation `unverified`: the health checks and soak time that the node has
 ///   yet to pass, keyed by MaintenancePolicy name
+/// @param doNotRepair whether the node has the annotation `karpenter.sh/do-not-repair`
 public record NodeMarks(
     List<String> cordonClaims,
     boolean ownTaint,
     ScaleDown scaleDown,
-    ParsedAnnotation<SortedMap<String, HealthVerification>> unverified) {
+    ParsedAnnotation<SortedMap<String, HealthVerification>> unverified,
+    ParsedAnnotation<DisruptionRecord> disruption,
+    boolean doNotRepair) {
+  /// The value for a node without a [DisruptionRecord].
+  public NodeMarks(
+      List<String> cordonClaims,
+      boolean ownTaint,
+      ScaleDown scaleDown,
+      ParsedAnnotation<SortedMap<String, HealthVerification>> unverified) {
+    this(
+        cordonClaims,
+        ownTaint,
+        scaleDown,
+        unverified,
+        new ParsedAnnotation<>(NodeRecord.ABSENT, DisruptionRecord.NONE),
+        false);
+  }
 
   /// The value for a node without pending health checks.
   public NodeMarks(List<String> cordonClaims, boolean ownTaint, ScaleDown scaleDown) {

@@ -192,6 +192,10 @@ public record NodeView(
         && verifications().values().stream().anyMatch(each -> each.awaitedBy(nodeWright));
   }
 
+  public DisruptionRecord disruption() {
+    return marks.disruption().value();
+  }
+
   /// Who has cordoned the node, from the point of view of this NodeWright.
   public CordonFacts cordon(String nodeWright) {
     SortedSet<String> others = new TreeSet<>();
@@ -220,7 +224,8 @@ public record NodeView(
   public boolean unchangedSince(NodeView other, String nodeWright) {
     return uid.equals(other.uid)
         && cordon(nodeWright).equals(other.cordon(nodeWright))
-        && record(nodeWright).equals(other.record(nodeWright));
+        && record(nodeWright).equals(other.record(nodeWright))
+        && disruption().equals(other.disruption());
   }
 
   /// This NodeWright's two conditions on the node; [NodeConditions#NONE] if they are absent.

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 /// @param disrupting whether a stage that needs a drained node has started since the node was last
 ///   cordoned
 /// @param bootId the last boot ID that `REAPPLY_ON_REBOOT` has handled; empty if none
+/// @param retries by package, stage and generation
 public record RolloutRecord(
     SortedMap<String, NodeOrder> orders,
     boolean orderKept,
@@ -24,7 +25,20 @@ public record RolloutRecord(
     String bootId,
     DrainRecord drain,
     NodeHistory history,
-    NodeInspections inspections) {
+    NodeInspections inspections,
+    SortedMap<String, JobRetry> retries) {
+  /// A record without retries.
+  public RolloutRecord(
+      SortedMap<String, NodeOrder> orders,
+      boolean orderKept,
+      Instant batch,
+      boolean disrupting,
+      String bootId,
+      DrainRecord drain,
+      NodeHistory history,
+      NodeInspections inspections) {
+    this(orders, orderKept, batch, disrupting, bootId, drain, history, inspections, ByName.empty());
+  }
 
   public static final RolloutRecord NONE =
       new RolloutRecord(
@@ -39,45 +53,63 @@ public record RolloutRecord(
 
   public RolloutRecord {
     orders = ByName.copyOf(orders);
+    retries = retries.isEmpty() ? ByName.empty() : ByName.copyOf(retries);
   }
 
   /// A copy with another order number for one package. It also clears [#orderKept].
   public RolloutRecord withOrder(String packageName, NodeOrder order) {
     SortedMap<String, NodeOrder> all = new TreeMap<>(orders);
     all.put(packageName, order);
-    return new RolloutRecord(all, false, batch, disrupting, bootId, drain, history, inspections);
+    return new RolloutRecord(
+        all, false, batch, disrupting, bootId, drain, history, inspections, retries);
   }
 
   /// A copy with another [#orderKept], which stays false if there are no order numbers.
   public RolloutRecord withOrderKept(boolean kept) {
     return new RolloutRecord(
-        orders, kept && !orders.isEmpty(), batch, disrupting, bootId, drain, history, inspections);
+        orders,
+        kept && !orders.isEmpty(),
+        batch,
+        disrupting,
+        bootId,
+        drain,
+        history,
+        inspections,
+        retries);
   }
 
   public RolloutRecord withBatch(Instant admitted) {
     return new RolloutRecord(
-        orders, orderKept, admitted, disrupting, bootId, drain, history, inspections);
+        orders, orderKept, admitted, disrupting, bootId, drain, history, inspections, retries);
   }
 
   public RolloutRecord withDisrupting(boolean begun) {
-    return new RolloutRecord(orders, orderKept, batch, begun, bootId, drain, history, inspections);
+    return new RolloutRecord(
+        orders, orderKept, batch, begun, bootId, drain, history, inspections, retries);
   }
 
   public RolloutRecord withBootId(String id) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, id, drain, history, inspections);
+    return new RolloutRecord(
+        orders, orderKept, batch, disrupting, id, drain, history, inspections, retries);
   }
 
   public RolloutRecord withDrain(DrainRecord changed) {
     return new RolloutRecord(
-        orders, orderKept, batch, disrupting, bootId, changed, history, inspections);
+        orders, orderKept, batch, disrupting, bootId, changed, history, inspections, retries);
   }
 
   public RolloutRecord withHistory(NodeHistory changed) {
     return new RolloutRecord(
-        orders, orderKept, batch, disrupting, bootId, drain, changed, inspections);
+        orders, orderKept, batch, disrupting, bootId, drain, changed, inspections, retries);
   }
 
   public RolloutRecord withInspections(NodeInspections changed) {
-    return new RolloutRecord(orders, orderKept, batch, disrupting, bootId, drain, history, changed);
+    return new RolloutRecord(
+        orders, orderKept, batch, disrupting, bootId, drain, history, changed, retries);
+  }
+
+  public RolloutRecord withRetries(SortedMap<String, JobRetry> changed) {
+    return new RolloutRecord(
+        orders, orderKept, batch, disrupting, bootId, drain, history, inspections, changed);
   }
 }

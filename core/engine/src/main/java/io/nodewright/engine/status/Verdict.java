@@ -150,7 +150,9 @@ public record Verdict(
     INSPECTING("Inspecting", Severity.ROUTINE, Category.STAGE),
     NODE_NOT_READY("NodeNotReady", Severity.BLOCKED, Category.NODE),
     /// A wait that should take seconds has lasted ten minutes.
-    OVERDUE("Overdue", Severity.BLOCKED, Category.PROGRESS);
+    OVERDUE("Overdue", Severity.BLOCKED, Category.PROGRESS),
+    JOB_BACK_OFF("JobBackOff", Severity.BLOCKED, Category.STAGE),
+    DRAIN_DELAY("DrainDelay", Severity.ROUTINE, Category.DRAIN);
 
     private final String word;
     private final Severity severity;

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.api.node.DisruptionAnnotation;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Inspection;
@@ -13,6 +14,7 @@ import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.Status;
 import io.nodewright.simulation.node.Host;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.user.RuntimeRequiredTaints;
 import java.time.Duration;
@@ -81,6 +83,11 @@ public final class ConvergenceCheck {
       return Optional.of(name + " is still protected from scale-down");
     }
     Map<String, String> labels = NullDefaults.map(node.getMetadata().getLabels());
+    if (annotations.containsKey(Keys.DISRUPTION)
+        || annotations.containsKey(DisruptionAnnotation.DO_NOT_REPAIR)
+        || labels.containsKey(Fault.LoadBalancer.LABEL)) {
+      return Optional.of(name + " is still marked as disrupted");
+    }
     boolean selected =
         state.nodeWrights().values().stream()
             .anyMatch(each -> !each.disabled() && state.selects(each, node));

@@ -104,6 +104,8 @@ public final class Invariants {
             new SkippedStateInvariant(),
             new UninstallInterruptInvariant(),
             new ObservedGenerationInvariant(),
+            new ChurnInvariant(),
+            new LoadBalancerInvariant(scenario),
             new ExplainedWaitInvariant());
   }
 

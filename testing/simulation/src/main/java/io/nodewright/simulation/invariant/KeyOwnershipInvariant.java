@@ -3,9 +3,11 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeSpec;
 import io.nodewright.api.Keys;
+import io.nodewright.api.node.DisruptionAnnotation;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.operator.ClientNames;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ShallowCopies;
@@ -79,6 +81,9 @@ final class KeyOwnershipInvariant implements Invariant {
         || key.equals(Keys.RUNTIME_REQUIRED_CORDON)
         || key.equals(Keys.OWN_TAINT)
         || key.equals(Keys.UNVERIFIED)
+        || key.equals(Keys.DISRUPTION)
+        || key.equals(DisruptionAnnotation.DO_NOT_REPAIR)
+        || key.equals(Fault.LoadBalancer.LABEL)
         || key.equals(Keys.SCALE_DOWN_GUARDS)
         || ScaleDownGuards.KEYS.contains(key)
         || key.equals(Keys.autoTaint(RuntimeRequiredTaints.CONFIGURED.getKey()));

@@ -82,6 +82,18 @@ final class EvidenceMutations {
           new Action.RecordRollback(
               owner,
               new AutomaticRollback(id, seen.revisionsOf(owner).all().getFirst().id(), "no cause"));
+      case Action.PatchNode(var node, var owner, var edits)
+          when !safeguards.on(Safeguard.JOB_BACK_OFF) ->
+          new Action.PatchNode(
+              node,
+              owner,
+              edits.stream()
+                  .map(
+                      edit ->
+                          edit instanceof NodeEdit.PutRolloutRecord(var record)
+                              ? new NodeEdit.PutRolloutRecord(record.withRetries(new TreeMap<>()))
+                              : edit)
+                  .toList());
       case Action.PatchNode patch when !safeguards.on(Safeguard.HEALTH_CLOCK) ->
           withResult(patch, HealthVerification.State.TIMED_OUT);
       case Action.PatchNode patch when !safeguards.on(Safeguard.CHECK_AFTER_WORK) ->

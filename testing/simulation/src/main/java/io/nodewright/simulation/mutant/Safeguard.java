@@ -104,6 +104,10 @@ public enum Safeguard {
   PREFLIGHT_RESULT("preflight-result"),
   /// Stages run the images that the preflight has pulled.
   PINNED_IMAGES("pinned-images"),
+  /// A drain waits for `whileDisrupted.drainDelay`.
+  DRAIN_DELAY("drain-delay"),
+  /// A Job that keeps disappearing is created less and less often.
+  JOB_BACK_OFF("job-back-off"),
   /// A node is not drained if `needs-interrupt` reports `live` (no disruption needed).
   FIRST_ANSWER("first-answer"),
   /// A node is drained or interrupted even if `needs-interrupt` asks for that only after `config`.

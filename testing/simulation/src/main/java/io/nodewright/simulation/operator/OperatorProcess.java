@@ -60,7 +60,7 @@ final class OperatorProcess implements ReconcileHooks {
             scheduler,
             fence,
             new ControllerSettings(
-                settings.engine(), settings.jobs(), instance, STALL_TIMEOUT, MAX_BACKLOG),
+                settings.engine(), settings.jobs(), "", instance, STALL_TIMEOUT, MAX_BACKLOG),
             safeguards.planner(),
             new SimulatedProbe(),
             this);

@@ -2,6 +2,7 @@ package io.nodewright.simulation.run;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.job.JobSettings;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicySpec;
@@ -10,6 +11,8 @@ import io.nodewright.engine.snapshot.EngineSettings;
 import io.nodewright.simulation.cluster.VirtualCluster;
 import io.nodewright.simulation.controller.WorkloadController;
 import io.nodewright.simulation.fault.FaultCounts;
+import io.nodewright.simulation.fault.PodAdmission;
+import io.nodewright.simulation.fault.PodInfo;
 import io.nodewright.simulation.mutant.Safeguard;
 import io.nodewright.simulation.mutant.Safeguards;
 import io.nodewright.simulation.node.Host;
@@ -22,6 +25,7 @@ import io.nodewright.simulation.operator.OperatorSettings;
 import io.nodewright.simulation.operator.WriteDecisionTime;
 import io.nodewright.simulation.operator.WriteFaultPlan;
 import io.nodewright.simulation.random.SeededRandom;
+import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.MaintenanceSetup;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.ScenarioFaults;
@@ -62,15 +66,31 @@ public final class SimulatedSystem {
     this.hosts = hosts;
     this.safeguards = safeguards;
     queue = new EventQueue(scenario.begin());
+    OtherControllers others = new OtherControllers(this);
     ScenarioFaults faults =
         new ScenarioFaults(scenario, queue, counts) {
           @Override
           public boolean keepsStaleMarkers() {
             return !safeguards.on(Safeguard.STALE_MARKERS);
           }
+
+          @Override
+          public PodAdmission pod(PodInfo pod) {
+            return others.rejection(pod).orElseGet(() -> super.pod(pod));
+          }
         };
     AdmissionRules admission = new AdmissionRules();
-    cluster = new VirtualCluster(queue, faults, counts, admission);
+    cluster =
+        new VirtualCluster(
+            queue,
+            faults,
+            counts,
+            (kind, before, after) -> {
+              if (before == null && after instanceof Job job) {
+                others.admit(job);
+              }
+              admission.check(kind, before, after);
+            });
     admission.connect(cluster.server());
     operators =
         new OperatorProcesses(
@@ -177,7 +197,18 @@ public final class SimulatedSystem {
             limit.healthTimeoutSeconds() + "s",
             limit.afterHealthy() && safeguards.on(Safeguard.CORDON_UNTIL_HEALTHY)
                 ? "AfterHealthy"
-                : null));
+                : null,
+            null,
+            scenario
+                .loadBalancer()
+                .map(
+                    balancer ->
+                        new MaintenancePolicySpec.DisruptionSettings(
+                            Map.of(Fault.LoadBalancer.LABEL, "true"),
+                            safeguards.on(Safeguard.DRAIN_DELAY)
+                                ? balancer.lag().toSeconds() + "s"
+                                : null))
+                .orElse(null)));
     return policy;
   }
 

@@ -48,6 +48,21 @@ public sealed interface Fault {
   /// A kubelet rejects some Pods.
   record KubeletRejectsPods(String node, double share, String reason) implements Fault {}
 
+  /// Workloads have taken all of a node's `cpu` or `pods`, until it is cordoned and drained.
+  record FullNode(String node, String resource) implements Fault {}
+
+  /// An admission webhook changes the images, variables, volumes and labels of new Jobs.
+  record MutatedJobs() implements Fault {}
+
+  /// Another controller deletes each new Job on a node.
+  record DeletedJobs(String node, Duration after) implements Fault {}
+
+  /// A load balancer needs this long to notice a label, which every MaintenancePolicy therefore
+  // sets.
+  record LoadBalancer(Duration lag) implements Fault {
+    public static final String LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
+  }
+
   /// A kubelet never reports a status for some Pods.
   record PodsNeverAcknowledged(String node, double share) implements Fault {}
 

@@ -6,7 +6,9 @@ import io.nodewright.simulation.controller.Workload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A complete description of one run.
 ///
@@ -88,6 +90,17 @@ public record Scenario(
         .anyMatch(
             each ->
                 each instanceof Disturbance.FaultWindow window && type.isInstance(window.fault()));
+  }
+
+  /// The load balancer, which is there for the whole run if there is one.
+  public Optional<Fault.LoadBalancer> loadBalancer() {
+    return disturbances.stream()
+        .flatMap(
+            each ->
+                each instanceof Disturbance.FaultWindow(_, _, _, Fault.LoadBalancer balancer)
+                    ? Stream.of(balancer)
+                    : Stream.empty())
+        .findFirst();
   }
 
   /// A node to create.

@@ -44,6 +44,9 @@ public final class ScenarioGenerator {
   /// The same for [ScenarioKind#HARM].
   private static final int HARM = 16;
 
+  /// The same for [ScenarioKind#CONTROLLERS].
+  private static final int CONTROLLERS = 20;
+
   /// One in this many scenarios of the other kinds also gets a short [ChangeSequence].
   private static final int SOME_CHANGES = 8;
 
@@ -77,6 +80,9 @@ public final class ScenarioGenerator {
     }
     if (size == ScenarioSize.SMALL && changes.roll(HARM, "harm") == 0) {
       return HarmGenerator.of(seed);
+    }
+    if (size == ScenarioSize.SMALL && changes.roll(CONTROLLERS, "controllers") == 0) {
+      return OtherControllersGenerator.of(seed, size);
     }
     Scenario scenario = ofAnyKind(seed, random, size);
     return changes.roll(SOME_CHANGES, "some") == 0

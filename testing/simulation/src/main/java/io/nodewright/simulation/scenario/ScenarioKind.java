@@ -28,6 +28,8 @@ public enum ScenarioKind {
   REMEDIES("remedies"),
   /// A change that harms every host, with `pauseAt` or `onFailure`, and node auto-repair.
   HARM("harm"),
+  /// A mutating webhook, a Job cleaner, full nodes and a load balancer.
+  CONTROLLERS("controllers"),
   /// [#INTERRUPTS] and [#ROLLOUTS] combined, at any size.
   BOTH("both");
 
@@ -78,6 +80,7 @@ public enum ScenarioKind {
       case SCHEDULING -> SchedulingGenerator.of(seed, size(seed));
       case REMEDIES -> SharedInterruptGenerator.of(seed, size(seed));
       case HARM -> HarmGenerator.of(seed);
+      case CONTROLLERS -> OtherControllersGenerator.of(seed, size(seed));
       case BOTH -> ScenarioGenerator.withBoth(seed, size(seed));
     };
   }
@@ -90,7 +93,8 @@ public enum ScenarioKind {
             || this == INSPECTIONS
             || this == SCHEDULING
             || this == REMEDIES
-            || this == HARM)
+            || this == HARM
+            || this == CONTROLLERS)
         && size != ScenarioSize.TINY) {
       return ScenarioSize.SMALL;
     }

@@ -38,7 +38,9 @@ final class MaintenanceEdits {
               spec.soak(),
               spec.healthChecks(),
               spec.healthTimeout(),
-              spec.uncordon()));
+              spec.uncordon(),
+              spec.silence(),
+              spec.whileDisrupted()));
     }
   }
 

@@ -76,6 +76,8 @@ class MutantsTest {
       PREFLIGHT,                 V-preflight,    WRONG_TAG_THEN_REGISTRY_OUTAGE,
       PREFLIGHT_RESULT,          V-invalid,      WRONG_TAG_THEN_REGISTRY_OUTAGE,
       PINNED_IMAGES,             V-registry,     WRONG_TAG_THEN_REGISTRY_OUTAGE,
+      JOB_BACK_OFF,              V-churn,        JOBS_KEEP_DISAPPEARING,
+      DRAIN_DELAY,               V-traffic,      SLOW_LOAD_BALANCER,
       PREFLIGHT_OPT_IN,          V-opt-in,       ONE_NODE_AT_A_TIME,
       FIRST_ANSWER,              V-needless,     HOSTS_NEED_DIFFERENT_DISRUPTIONS,
       SECOND_ANSWER,             V-running,      HOSTS_NEED_DIFFERENT_DISRUPTIONS,

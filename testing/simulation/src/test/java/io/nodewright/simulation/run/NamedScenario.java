@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 
 import io.nodewright.simulation.scenario.Fault;
 import io.nodewright.simulation.scenario.MaintenanceCalendar;
+import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;
 import io.nodewright.simulation.scenario.UserAction;
 import java.time.Duration;
@@ -13,6 +14,29 @@ import java.time.Duration;
 /// testing the same situation even if the generator or the controller's timing changes.
 enum NamedScenario {
   ONE_NODE_AT_A_TIME(nodes(3).budget(1)),
+  JOBS_KEEP_DISAPPEARING(
+      nodes(1)
+          .interrupt("reboot")
+          .faultsEndAt(3600)
+          .from(0, new Fault.DeletedJobs("n0", Duration.ofMillis(50)))),
+  INSPECTIONS_KEEP_DISAPPEARING(
+      nodes(1)
+          .preflight()
+          .faultsEndAt(3600)
+          .from(0, new Fault.DeletedJobs("n0", Duration.ofMillis(50)))),
+  WEBHOOK_CHANGES_EVERY_JOB(
+      nodes(2).interrupt("reboot").faultsEndAt(600).from(0, new Fault.MutatedJobs())),
+  KUBELET_REJECTS_EVERY_POD(
+      nodes(1).faultsEndAt(3600).from(0, new Fault.KubeletRejectsPods("n0", 1, "Evicted"))),
+  NODES_ARE_FULL(
+      nodes(2)
+          .interrupt("reboot")
+          .aide(PackageDraft::optionalInterrupt)
+          .faultsEndAt(600)
+          .from(0, new Fault.FullNode("n0", "pods"))
+          .from(0, new Fault.FullNode("n1", "cpu"))),
+  SLOW_LOAD_BALANCER(
+      nodes(2).interrupt("reboot").policy(0).from(0, new Fault.LoadBalancer(ofSeconds(20)))),
   TWO_LEADERS_WANT_THE_LAST_SLOT(
       nodes(4)
           .sharing(1, 2, MaintenanceCalendar.ORDINARY)

@@ -37,14 +37,17 @@ public final class PreflightChecks {
   /// everywhere.
   public static AdmissionCheck notFailed(Scope scope) {
     int lead = 0;
+    boolean drainedInVain = false;
     for (NodeContext node : scope.representatives().values()) {
       if (!node.ignored()) {
-        lead += !PendingInspections.failures(node).isEmpty() ? -1 : passed(node) ? 1 : 0;
+        boolean failed = !PendingInspections.failures(node).isEmpty();
+        lead += failed ? -1 : passed(node) ? 1 : 0;
+        drainedInVain |= failed && node.rollout().drain().makesRoom();
       }
     }
     // Without `preflight`, a node is inspected only once it is in a batch, so the first failure may
-    // come before any success. Let batches continue past that one failure.
-    int tolerated = scope.context().view().spec().rollout().preflight() ? 0 : 1;
+    // come before any success. Let batches continue past that one failure, unless it cost a drain.
+    int tolerated = scope.context().view().spec().rollout().preflight() || drainedInVain ? 0 : 1;
     Effect effect = lead + tolerated >= 0 ? Effect.BLOCK : Effect.DELAY;
     return node ->
         PendingInspections.failures(node).stream()

@@ -13,6 +13,7 @@ import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.ProtectedPods;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.drain.TolerantPods;
+import io.nodewright.engine.interrupt.OwedInterrupt;
 import io.nodewright.engine.lifecycle.DependencyGraph;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -69,6 +70,24 @@ public final class DrainReadiness {
     return !waitingPackages.isEmpty();
   }
 
+  /// Whether any package would need a drained node now, if no interrupt were optional.
+  public boolean declared() {
+    return node.packages().values().stream()
+        .anyMatch(
+            spec ->
+                nextRecord(spec)
+                    .filter(
+                        next ->
+                            runnable(spec, next)
+                                && OwedInterrupt.needsDrain(spec, next, node.changedKeys(spec)))
+                    .isPresent());
+  }
+
+  /// Whether inspections must wait until the drain has made room for their pods.
+  public boolean awaitsRoom() {
+    return node.rollout().drain().makesRoom() && needed() && !ready();
+  }
+
   /// The packages that need a drained node, in name order.
   public List<PackageSpec> waitingPackages() {
     return waitingPackages;
@@ -115,6 +134,10 @@ public final class DrainReadiness {
     }
     if (OperatorPods.awaitFallback(node, pods)) {
       return new QuietStep.AwaitsFallbackReplica();
+    }
+    Optional<QuietStep> delay = DisruptionLabels.delay(node);
+    if (delay.isPresent()) {
+      return delay.get();
     }
     DrainStep drain = drain(OperatorPods.withoutStaying(node, pods));
     return switch (drain) {

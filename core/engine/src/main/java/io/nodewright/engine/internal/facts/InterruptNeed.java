@@ -32,9 +32,12 @@ public record InterruptNeed(NodeContext node, PackageSpec spec, PackageRecord re
   }
 
   /// Whether the stage needs a drained node. False until the `needs-interrupt` step has answered,
-  /// so the node stays in service while the stage waits.
+  /// so the node stays in service while the stage waits, unless it has no room for the step.
   public boolean needsDrain() {
-    if (!optional() || record.stage().after(Stage.CONFIG) || mandatory() instanceof Interrupt.Of) {
+    if (!optional()
+        || record.stage().after(Stage.CONFIG)
+        || mandatory() instanceof Interrupt.Of
+        || (node.rollout().drain().makesRoom() && !needsNone())) {
       return OwedInterrupt.needsDrain(spec, record, node.changedKeys(spec));
     }
     if (configured()) {

@@ -54,6 +54,13 @@ public record PendingInspection(
     return last().outcome() == InspectionOutcome.INVALID;
   }
 
+  /// Whether a full node may be drained for it. Never for a preflight, which must precede the
+  // drain.
+  public boolean mayDrainForRoom() {
+    return (kind == Inspection.NEEDS_INTERRUPT || kind == Inspection.STILL_NEEDS_INTERRUPT)
+        && !failed();
+  }
+
   public Optional<JobFacts> job() {
     return node.ownInspections().stream()
         .filter(
@@ -110,6 +117,7 @@ public record PendingInspection(
             || (own && node.context().view().spec().serial());
     boolean samePackage = own && other.ref().name().equals(spec.name());
     return other.equals(key())
+        || job.heldOpenBySidecar()
         || (exclusive && job.active())
         || (samePackage && (job.unfinished() || (!job.processed() && !job.deleting())));
   }

@@ -16,6 +16,13 @@ import java.util.stream.Stream;
 public final class PendingInspections {
   private PendingInspections() {}
 
+  /// The node's preflights, `needs-interrupt` steps and rechecks, in that order.
+  public static List<PendingInspection> all(NodeContext node) {
+    return Stream.of(preflights(node), interruptQuestions(node), Rechecks.of(node))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   /// The preflights that have yet to pass. A node whose disruption has begun needs none: they would
   /// only keep it out of service for longer.
   public static List<PendingInspection> preflights(NodeContext node) {

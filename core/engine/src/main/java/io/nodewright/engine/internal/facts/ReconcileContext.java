@@ -182,7 +182,7 @@ public final class ReconcileContext {
 
   /// Whether the API server has rejected a create that affects this node. The rejection of a
   /// package's ConfigMap affects all nodes.
-  boolean refusedOn(String node) {
+  public boolean refusedOn(String node) {
     return refusedOn.contains(node) || refusedOn.contains("");
   }
 

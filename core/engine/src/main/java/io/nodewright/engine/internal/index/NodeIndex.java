@@ -203,6 +203,7 @@ public final class NodeIndex {
         || node.unschedulable()
         || node.persistentCordon()
         || node.marks().scaleDown().ours()
+        || node.marks().disruption().present()
         || node.marks().unverified().present()) {
       needsOwnPlan.set(position);
     }

@@ -36,6 +36,8 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
         && record.rollout().value().history().sameWork(other.rollout().value().history())
         && record.rollout().value().orderKept() == other.rollout().value().orderKept()
         && record.rollout().value().drain().equals(other.rollout().value().drain())
+        && record.rollout().value().retries().isEmpty()
+            == other.rollout().value().retries().isEmpty()
         && alike(record.rollout().value().inspections(), other.rollout().value().inspections())
         && record.rollout().value().bootId().isEmpty()
             == other.rollout().value().bootId().isEmpty();
@@ -52,6 +54,7 @@ public record NodeSignature(int number, NodeRecord record, NodeConditions condit
         && !record.cordons()
         && !record.rollout().value().disrupting()
         && !record.rollout().value().orderKept()
+        && record.rollout().value().retries().isEmpty()
         && record.rollout().value().inspections().isEmpty()
         && !record.rollout().value().history().last().running()
         && record.rollout().value().drain().equals(DrainRecord.NONE)

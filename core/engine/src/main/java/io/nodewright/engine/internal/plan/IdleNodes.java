@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -34,6 +36,10 @@ public final class IdleNodes {
 
   private static final Verdict DELIVERY =
       Verdict.onAllNodes("", Reason.CONFIG_CHANGE_OPENING, "applying a configMap change", "");
+
+  /// Published waits that are retried without end, and so never become a failure.
+  private static final Set<Reason> REJECTIONS =
+      EnumSet.of(Reason.POD_REJECTED, Reason.REFUSED, Reason.JOB_BACK_OFF);
 
   private final ReconcileContext context;
   private final SortedMap<String, String> timers = new TreeMap<>();
@@ -75,6 +81,12 @@ public final class IdleNodes {
   /// @param delivering whether a `configMap` edit is about to be written to its ConfigMap
   public Optional<Verdict> observe(
       NodeContext node, NodeAdmission admission, NodePlan plan, boolean delivering) {
+    if (node.member() || !node.rollout().retries().isEmpty()) {
+      plan.verdicts().stream()
+          .filter(wait -> REJECTIONS.contains(wait.reason()))
+          .findFirst()
+          .ifPresent(wait -> timeRejection(wait.on(node.name())));
+    }
     boolean writes = plan.actions().isPresent() || writing(node);
     if (delivering && !plan.complete()) {
       List<Verdict> waits = new ArrayList<>(plan.verdicts());
@@ -84,6 +96,22 @@ public final class IdleNodes {
     return writes || admitted(node, admission)
         ? observe(new IdleCause(node, plan.verdicts(), writes))
         : Optional.empty();
+  }
+
+  private void timeRejection(Verdict wait) {
+    Since since =
+        wait.since() instanceof Since.At
+            ? wait.since()
+            : HeldNodes.of(context.view().status())
+                .find(wait.reason())
+                .map(Verdict::since)
+                .orElse(wait.since());
+    Instant due = (since instanceof Since.At(Instant time) ? time : context.now()).plus(LIMIT);
+    if (context.now().isBefore(due)) {
+      changesAt = due.isBefore(changesAt) ? due : changesAt;
+    } else {
+      lasting.add(wait);
+    }
   }
 
   /// The same for a node that a deleted NodeWright has yet to release.
@@ -107,7 +135,7 @@ public final class IdleNodes {
     timers.putAll(context.emittedBefore().subMap(KEY, KEY + Character.MAX_VALUE));
   }
 
-  /// The waits that have lasted ten minutes, overdue or routine, by node name.
+  /// The waits that have lasted ten minutes, blocked or routine, by node name.
   public List<Verdict> lasting() {
     return lasting;
   }

@@ -6,10 +6,12 @@ import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.admission.RolloutNodes;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.PolicyExemption;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
+import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
 import io.nodewright.engine.internal.plan.drain.DrainPlanner;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
@@ -17,6 +19,7 @@ import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionExpiry;
 import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
 import io.nodewright.engine.internal.plan.inspection.InterruptWaiver;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.JobSuspender;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
 import io.nodewright.engine.internal.plan.node.HealthCheckPlanner;
@@ -129,9 +132,11 @@ public final class NodePlanner {
     boolean open = admission.holds().isOpen();
     InterruptWaiver.run(node, work, open);
     DrainPlanner.run(node, work, !open || InspectionExpiry.beforeCordon(node, work));
-    List<StageJob> started = StageStarter.run(node, work, shared, hold());
+    List<StageJob> started =
+        StageStarter.run(node, work, shared, hold().or(() -> BlockingJob.sidecarWait(node)));
     new InspectionPlanner(node, work, admission, shared.configDelivery()).run();
     InspectionExpiry.run(node, work, admission.turn(), shared.repairRound());
+    new JobBackOff(node, work).finish();
     if (node.context().metadataStale(node.name())) {
       work.metadata();
     }
@@ -190,6 +195,9 @@ public final class NodePlanner {
       RebootReset.forgetReboot(node, work);
     }
     ScaleDownProtection.run(node, work);
+    boolean working =
+        DisruptiveWork.begun(node) || (node.drain().needed() && admission.holds().isOpen());
+    DisruptionUpdate.run(node, work, over ? node.health().keepsCordon() : working);
     RuntimeTaintPlanner.run(node, work);
   }
 

@@ -82,6 +82,10 @@ public final class RequeueAfter {
   }
 
   private static void drain(NodeContext node, EarliestTime next) {
+    if (node.drain().needed()
+        && node.drain().step() instanceof QuietStep.Delayed(_, Instant until)) {
+      next.orAt(until);
+    }
     if (!node.drain().needed() || !(node.drain().step() instanceof QuietStep.Drains(var drain))) {
       return;
     }

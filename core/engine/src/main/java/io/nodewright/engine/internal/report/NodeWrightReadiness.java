@@ -95,8 +95,12 @@ final class NodeWrightReadiness {
     if (rolledBack.isPresent()) {
       return rolledBack.map(wait -> new Stall(wait.reason().word(), HeldNodes.describe(wait)));
     }
-    if (onlyOverdueNodesRun(nodes, step, lasting)) {
-      return Optional.of(new Stall(Reason.OVERDUE.word(), held));
+    List<Verdict> stuck =
+        lasting.stream()
+            .filter(wait -> wait.reason().severity() == Verdict.Severity.BLOCKED)
+            .toList();
+    if (onlyStuckNodesRun(nodes, step, stuck)) {
+      return Optional.of(new Stall(stuck.getFirst().reason().word(), held));
     }
     if (stopped.isEmpty() && !held.isEmpty() && onlyFailedPreflightsRemain(step)) {
       return Optional.of(new Stall(Reason.PREFLIGHT_FAILED.word(), held));
@@ -133,17 +137,13 @@ final class NodeWrightReadiness {
     return !next.isEmpty() && next.stream().allMatch(PreflightChecks::keepsFailing);
   }
 
-  private static boolean onlyOverdueNodesRun(
-      ByName<Status> nodes, RolloutStep step, List<Verdict> lasting) {
-    Set<String> overdue =
-        lasting.stream()
-            .filter(wait -> wait.reason() == Reason.OVERDUE)
-            .map(Verdict::node)
-            .collect(Collectors.toSet());
-    return !overdue.isEmpty()
-        && step.admitted().isEmpty()
+  private static boolean onlyStuckNodesRun(
+      ByName<Status> nodes, RolloutStep step, List<Verdict> waits) {
+    Set<String> stuck = waits.stream().map(Verdict::node).collect(Collectors.toSet());
+    return !stuck.isEmpty()
+        && stuck.containsAll(step.admitted())
         && step.running().stream()
-            .allMatch(node -> overdue.contains(node) || nodes.get(node) == Status.ERRORING);
+            .allMatch(node -> stuck.contains(node) || nodes.get(node) == Status.ERRORING);
   }
 
   /// The value of `status.observedGeneration`: the last generation that completed, so that pending

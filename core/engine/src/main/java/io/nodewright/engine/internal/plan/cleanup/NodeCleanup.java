@@ -3,11 +3,13 @@ package io.nodewright.engine.internal.plan.cleanup;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.NodeActions;
 import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
+import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
 import io.nodewright.engine.internal.plan.drain.ScaleDownProtection;
 import io.nodewright.engine.internal.plan.drain.Uncordon;
 import io.nodewright.engine.internal.plan.inspection.InspectionPlanner;
@@ -22,6 +24,7 @@ import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.DrainRecord;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
@@ -78,6 +81,7 @@ public final class NodeCleanup {
 
   private boolean touched(NodeView node) {
     return node.record(context.name()).touched()
+        || node.disruption().involves(context.name())
         || taintAbandoned(node)
         || node.conditionsOf(context.name()).present()
         || context.snapshot().jobsOn(node.name()).stream()
@@ -100,7 +104,9 @@ public final class NodeCleanup {
       deleteUnresumableJobs(node, work);
       JobResultRecorder.run(node, work, false);
     }
-    if (!node.unfinishedJob()) {
+    if (node.unfinishedJob()) {
+      DisruptionUpdate.run(node, work, DisruptiveWork.begun(node));
+    } else {
       release(node, work, false);
     }
     return actions(node, work);
@@ -147,6 +153,7 @@ public final class NodeCleanup {
   public boolean released(NodeContext node) {
     return !node.unfinishedJob()
         && !node.record().cordons()
+        && !node.node().disruption().involves(context.name())
         && !taintAbandoned(node.node())
         && keysToRemove(node, true).isEmpty()
         && !node.node().conditionsOf(context.name()).present();
@@ -181,6 +188,7 @@ public final class NodeCleanup {
       Uncordon.run(node, work);
     }
     ScaleDownProtection.run(node, work);
+    DisruptionUpdate.run(node, work, !permanently && node.health().keepsCordon());
     if (taintAbandoned(node.node())) {
       RuntimeTaintPlanner.remove(node, work, List.of(context.taintRules().configured()));
     }
@@ -193,6 +201,7 @@ public final class NodeCleanup {
           HistoryUpdate.released(work.rollout(), node)
               .withDisrupting(false)
               .withDrain(DrainRecord.NONE)
+              .withRetries(ByName.empty())
               .withInspections(node.inspections().released()));
     }
     HealthCheckPlanner.leave(node, work);
@@ -241,6 +250,7 @@ public final class NodeCleanup {
     for (NodeView node : context.snapshot().nodes().values()) {
       if (!all.containsKey(node.name())
           && (node.record(context.name()).touched()
+              || node.disruption().involves(context.name())
               || node.marks().ownTaint()
               || node.conditionsOf(context.name()).present())) {
         all.put(node.name(), new NodeContext(context, node));

@@ -54,6 +54,7 @@ public final class DrainPlanner {
     switch (node.drain().step()) {
       case QuietStep.Cordons(CordonStep cordon) -> cordon(cordon);
       case QuietStep.Unseen _ -> {}
+      case QuietStep.AwaitsLabels _, QuietStep.Delayed _ -> removeKeys(NodeEdit.Key.DRAIN_START);
       case QuietStep.AwaitsFallbackReplica _ -> startFallback();
       case QuietStep.Held(var by) -> {
         removeKeys(NodeEdit.Key.DRAIN_START, NodeEdit.Key.DRAIN_BLOCKED);

@@ -75,6 +75,18 @@ public final class DrainWait {
               "labeling the node for a fallback replica of the operator",
               new Since.Unknown(),
               "");
+      case QuietStep.AwaitsLabels _ ->
+          verdict(
+              Reason.WAITS_FOR_WRITE,
+              "setting the labels of whileDisrupted",
+              new Since.Unknown(),
+              "");
+      case QuietStep.Delayed(var since, var until) ->
+          verdict(
+              Reason.DRAIN_DELAY,
+              "the drain starts at %s, after whileDisrupted.drainDelay".formatted(until),
+              new Since.At(since),
+              "");
       case QuietStep.Unseen _ ->
           verdict(
               Reason.WAITS_FOR_PODS_TO_BE_SEEN,

@@ -18,6 +18,7 @@ import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.snapshot.DrainRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,14 +41,14 @@ public final class InspectionExpiry {
   ///
   /// @return whether the cordon must wait for new results
   public static boolean beforeCordon(NodeContext node, NodePlanBuilder work) {
-    if (node.inspections().isEmpty()
+    if ((node.inspections().isEmpty() && !node.rollout().drain().makesRoom())
         || node.record().cordons()
         || node.unfinishedJob()
         || !node.drain().needed()
         || !(node.drain().step() instanceof QuietStep.Cordons)) {
       return false;
     }
-    if (confirmsDrift(node, work)) {
+    if (confirmsDrift(node, work) || mayHaveRoomAgain(node, work)) {
       return true;
     }
     // Expire `needs-interrupt` answers only together with the preflight, or two slow inspections
@@ -61,6 +62,17 @@ public final class InspectionExpiry {
                 Inspection.NEEDS_INTERRUPT,
                 Inspection.STILL_NEEDS_INTERRUPT))
         || expire(node, work, Inspection.PREFLIGHT);
+  }
+
+  private static boolean mayHaveRoomAgain(NodeContext node, NodePlanBuilder work) {
+    DrainRecord drain = work.rollout().drain();
+    boolean old =
+        drain.makesRoom()
+            && drain.foundFull().plus(MAX_AGE_AT_CORDON).isBefore(node.context().now());
+    if (old) {
+      work.put(work.rollout().withDrain(drain.withFoundFull(Instant.EPOCH)));
+    }
+    return old;
   }
 
   /// Requests a recheck if the drift was found long ago, or before an edit such as the one that

@@ -8,13 +8,15 @@ import io.nodewright.engine.inspection.InspectionResult;
 import io.nodewright.engine.internal.admission.InspectionSchedule;
 import io.nodewright.engine.internal.admission.NodeAdmission;
 import io.nodewright.engine.internal.facts.InterruptNeed;
+import io.nodewright.engine.internal.facts.KubeletRejection;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.internal.facts.PendingInspections;
-import io.nodewright.engine.internal.facts.Rechecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RetriedJob;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Evidence;
@@ -44,6 +46,7 @@ public final class InspectionPlanner {
   private final NodePlanBuilder work;
   private final NodeAdmission admission;
   private final ConfigDelivery configDelivery;
+  private final JobBackOff backOff;
   private final List<PendingInspection> started = new ArrayList<>();
 
   public InspectionPlanner(
@@ -55,17 +58,19 @@ public final class InspectionPlanner {
     this.work = work;
     this.admission = admission;
     this.configDelivery = configDelivery;
+    this.backOff = new JobBackOff(node, work);
   }
 
   /// Starts, follows and deletes the inspection Jobs. Call after the stages are planned, because
   /// stages take precedence.
   public void run() {
-    List<PendingInspection> pending = new ArrayList<>(PendingInspections.preflights(node));
-    pending.addAll(PendingInspections.interruptQuestions(node));
-    pending.addAll(Rechecks.of(node));
+    List<PendingInspection> pending = PendingInspections.all(node);
     List<JobFacts> obsolete = new ArrayList<>(node.ownInspections());
     for (PendingInspection each :
         node.context().view().paused() ? List.<PendingInspection>of() : pending) {
+      if (startedBefore(each)) {
+        work.remember(RetriedJob.id(node, each.key()), each.id());
+      }
       each.job().ifPresent(obsolete::remove);
       each.job().ifPresentOrElse(job -> follow(each, job), () -> consider(each));
     }
@@ -98,7 +103,20 @@ public final class InspectionPlanner {
         .forEach(job -> work.then(new Action.DeleteJob(job, "its result is no longer needed")));
   }
 
+  /// An inspection's start is not stored, which saves a write to the Node.
+  private boolean startedBefore(PendingInspection inspection) {
+    return work.remembered(RetriedJob.id(node, inspection.key()), inspection.id());
+  }
+
   private void follow(PendingInspection inspection, JobFacts job) {
+    Optional<KubeletRejection> full =
+        KubeletRejection.of(job).filter(KubeletRejection::lacksCapacity);
+    // A lack of room says nothing about the package.
+    if (full.isPresent() && inspection.mayDrainForRoom()) {
+      backOff.rejected(job, full.get());
+      work.then(new Action.DeleteJob(job, "the node has no room for its pod"));
+      return;
+    }
     Optional<InspectionJobResult> evidence = InspectionJobResult.of(inspection, job);
     if (evidence.isPresent()) {
       InspectionRecorder.record(inspection, evidence.get(), work);
@@ -146,6 +164,27 @@ public final class InspectionPlanner {
           work);
       return;
     }
+    if (!inspection.mayDrainForRoom() || !node.drain().awaitsRoom()) {
+      backOff
+          .delay(inspection.key())
+          .ifPresentOrElse(wait -> giveUpRecheck(inspection, wait), () -> start(inspection));
+    }
+  }
+
+  /// A complete node has no wait reason, so a recheck reports the problem as its result.
+  private void giveUpRecheck(PendingInspection inspection, Verdict wait) {
+    if (inspection.kind() == Inspection.RECHECK) {
+      InspectionRecorder.record(
+          inspection, InspectionJobResult.notStarted(inspection, wait.message()), work);
+    }
+  }
+
+  private void start(PendingInspection inspection) {
+    boolean refused = node.context().snapshot().refusals().containsKey(inspection.key());
+    if (!refused && (startedBefore(inspection) || backOff.find(inspection.key()).isPresent())) {
+      backOff.count(inspection.key());
+    }
+    work.remember(RetriedJob.id(node, inspection.key()), inspection.id());
     started.add(inspection);
     work.metadata();
     work.then(new Action.CreateInspectionJob(job(inspection)));

@@ -9,6 +9,7 @@ import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.internal.facts.NodeAnnotationSizeLimit;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PendingInspection;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageSpec;
@@ -50,6 +51,7 @@ final class InspectionRecorder {
     }
     next.repairs(repairsAfter(evidence, stored.repairs(), spec, result.at()));
     work.put(spec.ref(), next.build());
+    new JobBackOff(node, work).clear(inspection.key());
     if (result.outcome() != inspection.last().outcome()) {
       emit(inspection, result, work);
     }

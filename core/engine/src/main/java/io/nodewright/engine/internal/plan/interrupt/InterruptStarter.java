@@ -9,6 +9,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.VolumeWait;
 import io.nodewright.engine.internal.plan.job.AttemptGate;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
@@ -141,8 +142,8 @@ public final class InterruptStarter {
       return;
     }
     InterruptJob job = job(stage, group, 0);
-    if (waitsForEarlier(job) || refused(job)) {
-      return; // either wait can be long, so don't reserve the node against other stages
+    if (waitsForEarlier(job) || refused(job) || backsOff(job)) {
+      return; // these waits can be long, so don't reserve the node against other stages
     }
     boolean another = nodeClaimed;
     nodeClaimed = true;
@@ -203,7 +204,15 @@ public final class InterruptStarter {
         && report(job.covers(), waits.rejected(refusal));
   }
 
+  private boolean backsOff(InterruptJob job) {
+    return new JobBackOff(node, work)
+        .delay(job.key())
+        .map(wait -> report(job.covers(), wait))
+        .orElse(false);
+  }
+
   private void start(InterruptJob job) {
+    new JobBackOff(node, work).stageStarts(job.key());
     work.disrupt();
     PreInterruptChecks.run(node, work, job.interrupt().type());
     if (job.interrupt().type() == Interrupt.Type.REBOOT) {

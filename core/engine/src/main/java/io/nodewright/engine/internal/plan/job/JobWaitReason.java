@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.plan.job;
 
+import io.nodewright.engine.internal.facts.KubeletRejection;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.lifecycle.Attempt;
-import io.nodewright.engine.lifecycle.AttemptClass;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.status.Verdict;
@@ -33,11 +33,11 @@ final class JobWaitReason {
               + (message.isEmpty() ? "see the events of Job " + job.name() : message),
           "allow the pod in the operator's namespace (Pod Security, ResourceQuota, admission policies)");
     }
-    Optional<Attempt> refused =
+    Optional<KubeletRejection> refused =
         job.attempts().reversed().stream()
             .filter(pod -> pod.phase() == Attempt.Phase.FAILED)
             .findFirst()
-            .filter(pod -> AttemptClass.of(pod) == AttemptClass.REFUSED && !pod.reason().isEmpty());
+            .flatMap(KubeletRejection::of);
     // Container states show that the kubelet has accepted a pending pod, so its rejection of an
     // earlier pod no longer matters.
     Optional<Attempt> admitted =
@@ -45,14 +45,7 @@ final class JobWaitReason {
             .filter(pod -> pod.phase() == Attempt.Phase.PENDING && !pod.containers().isEmpty())
             .findFirst();
     if (refused.isPresent() && admitted.isEmpty()) {
-      Attempt pod = refused.get();
-      return wait.verdict(
-          "",
-          Reason.POD_REJECTED,
-          "the kubelet rejected the pod of %s: %s: %s".formatted(what, pod.reason(), pod.message()),
-          pod.reason().startsWith("OutOf")
-              ? "free capacity on the node, or lower the package's resources"
-              : "fix the reported error on the node");
+      return refused.get().waitReason(job.key(), what, job.created());
     }
     String pending =
         job.attempts().isEmpty()

@@ -2,9 +2,11 @@ package io.nodewright.engine.internal.plan.stage;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.facts.KubeletRejection;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptResultRecorder;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.InterruptResult;
@@ -19,9 +21,11 @@ import io.nodewright.engine.lifecycle.JobResult;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.snapshot.JobRetry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Records the results of a node's Jobs, then deletes those that are obsolete.
@@ -46,6 +50,8 @@ public final class JobResultRecorder {
     for (JobFacts job : node.ownJobs()) {
       if (review.ours(job) && work.relevant(job)) {
         review.record(job);
+        review.stopSidecar(job);
+        review.recordRejection(job);
       }
     }
     review.interrupts.completeSkipped();
@@ -85,6 +91,31 @@ public final class JobResultRecorder {
       if (!job.hasTtl()) {
         work.then(new Action.MarkJobProcessed(job, ttl(job)));
       }
+    }
+  }
+
+  /// A node that is known to be full gets one pod for each Job, so that it holds its batch only
+  // briefly.
+  private void recordRejection(JobFacts job) {
+    Optional<KubeletRejection> rejection = KubeletRejection.of(job);
+    if (rejection.isEmpty() || job.processed() || job.key().stage().isInterrupt()) {
+      return;
+    }
+    JobBackOff backOff = new JobBackOff(node, work);
+    if (!job.unfinished()) {
+      backOff.rejected(job, rejection.get());
+    } else if (job.active() && backOff.find(job.key()).filter(JobRetry::nodeFull).isPresent()) {
+      backOff.rejected(job, rejection.get());
+      work.then(new Action.DeleteJob(job, "the kubelet rejected its pod again"));
+      work.discarded(job);
+    }
+  }
+
+  private void stopSidecar(JobFacts job) {
+    if (job.heldOpenBySidecar()) {
+      work.then(
+          new Action.DeleteJob(job, "its stage has succeeded, but an injected container remains"));
+      work.discarded(job);
     }
   }
 

@@ -6,6 +6,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
@@ -172,6 +173,10 @@ final class StageHolds {
   /// results it could invalidate.
   boolean heldByInspection(PackageSpec spec, PackageRecord record) {
     if (new InterruptNeed(node, spec, record).question().isPresent()) {
+      if (node.drain().awaitsRoom()) {
+        waits.notDrained(spec);
+        return true;
+      }
       return heldByConfigMap(spec)
           || waits.report(
               spec, Reason.INSPECTING, "asking the package whether this node needs its interrupt");
@@ -221,7 +226,10 @@ final class StageHolds {
     if (refusal != null && refusal.retryAt().isAfter(node.context().now())) {
       return waits.report(spec, waits.rejected(refusal));
     }
-    return false;
+    return new JobBackOff(node, work)
+        .delay(key)
+        .map(wait -> waits.report(spec, wait))
+        .orElse(false);
   }
 
   private boolean heldByConfigMap(PackageSpec spec) {

@@ -2,11 +2,14 @@ package io.nodewright.engine.internal.plan.stage;
 
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.action.StageJobBuilder;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
+import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
 
 /// Collects what a stage's Job is built from.
@@ -20,7 +23,7 @@ final class StageJobInputs {
         .key(new JobKey(context.name(), spec.ref(), record.stage(), node.name()))
         .nodeWrightUid(context.view().uid())
         .generation(context.view().generation())
-        .spec(spec)
+        .spec(withRequests(node, spec, record))
         .nodeOrder(nodeOrder)
         .timeout(spec.stageTimeout().or(context.settings().stageTimeout()))
         .backoffLimit(context.settings().backoffLimit())
@@ -32,6 +35,16 @@ final class StageJobInputs {
         .rollback(context.view().rollback().active() || spec.undo() != PackageSpec.Undo.NONE)
         .pulledImages(node.inspections(spec).pulledImages())
         .build();
+  }
+
+  /// Workloads may have requested all of an undrained node.
+  private static PackageSpec withRequests(
+      NodeContext node, PackageSpec spec, PackageRecord record) {
+    boolean drained =
+        DisruptiveWork.begun(node) || new InterruptNeed(node, spec, record).needsDrain();
+    return !drained && spec.resources() instanceof Resources.Unset
+        ? spec.toBuilder().resources(new Resources.Unreserved()).build()
+        : spec;
   }
 
   /// Whether the agent must rerun steps that it has marked as done on the host. An older agent (see

@@ -9,6 +9,7 @@ import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptStarter;
 import io.nodewright.engine.internal.plan.job.AttemptGate;
+import io.nodewright.engine.internal.plan.job.JobBackOff;
 import io.nodewright.engine.internal.plan.job.NodeOrderAssigner;
 import io.nodewright.engine.internal.plan.job.PackageWaitReporter;
 import io.nodewright.engine.internal.plan.job.SharedPlanState;
@@ -234,6 +235,7 @@ public final class StageStarter {
       work.disrupt();
     }
     started.add(StageJobInputs.of(node, spec, record, nodeOrder));
+    new JobBackOff(node, work).stageStarts(started.getLast().key());
     waits.report(spec, waits.starting(started.getLast().key(), "stage " + record.stage().word()));
   }
 

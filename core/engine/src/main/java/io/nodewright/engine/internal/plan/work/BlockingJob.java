@@ -1,14 +1,28 @@
 package io.nodewright.engine.internal.plan.work;
 
+import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.util.Optional;
 
 /// Describes a Job, or a pod without one, that must end before other work can start.
 public record BlockingJob(JobFacts job) {
+  /// The wait for a Job that counts as complete, but still has to be deleted.
+  public static Optional<Verdict> sidecarWait(NodeContext node) {
+    return node.ownJobs().stream()
+        .filter(JobFacts::heldOpenBySidecar)
+        .findFirst()
+        .map(
+            job ->
+                new BlockingJob(job)
+                    .waitReason(
+                        "", Reason.WAITS_FOR_JOB_TO_GO, "stopping an injected container of %s"));
+  }
+
   /// The wait reason for work that this Job or pod blocks.
   ///
   /// @param format the cause, with `%s` for the Job

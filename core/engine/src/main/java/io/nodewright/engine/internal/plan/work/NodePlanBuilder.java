@@ -6,6 +6,7 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -134,6 +136,14 @@ public final class NodePlanBuilder {
     return afterPatch.stream().anyMatch(Action.CreateStageJob.class::isInstance);
   }
 
+  public boolean startsReboot() {
+    return afterPatch.stream()
+        .anyMatch(
+            action ->
+                action instanceof Action.CreateInterruptJob(var job)
+                    && job.interrupt().type() == Interrupt.Type.REBOOT);
+  }
+
   public boolean disrupts() {
     return disrupts;
   }
@@ -186,6 +196,12 @@ public final class NodePlanBuilder {
     return node.record().cordons() ? !releasesCordon() : otherEdits.contains(new NodeEdit.Cordon());
   }
 
+  /// Whether the node is unschedulable or becomes so, unless this reconcile releases it.
+  public boolean staysUnschedulable() {
+    return (node.node().unschedulable() || otherEdits.contains(new NodeEdit.Cordon()))
+        && !releasesCordon();
+  }
+
   public void edit(NodeEdit edit) {
     otherEdits.add(edit);
   }
@@ -220,11 +236,20 @@ public final class NodePlanBuilder {
   ///
   /// @param topic identifies the situation on this node
   public void emitOnChange(String topic, String text, EventType type, String note) {
-    String key = node.name() + " " + topic;
-    emittedEvents.put(key, text);
-    if (!text.equals(node.context().emittedBefore().get(key))) {
+    remember(topic, text);
+    if (!remembered(topic, text)) {
       first.addAll(node.events(type, note));
     }
+  }
+
+  /// Passes `text` to the next reconcile, in memory.
+  public void remember(String topic, String text) {
+    emittedEvents.put(node.name() + " " + topic, text);
+  }
+
+  /// Whether the previous reconcile passed this text.
+  public boolean remembered(String topic, String text) {
+    return text.equals(node.context().emittedBefore().get(node.name() + " " + topic));
   }
 
   /// Emits an event once the patch is stored.
@@ -249,6 +274,15 @@ public final class NodePlanBuilder {
 
   public void report(Verdict verdict) {
     verdicts.add(verdict);
+  }
+
+  /// Replaces the wait reasons of the same package that are among `reasons`.
+  public void reportInstead(Set<Verdict.Reason> reasons, Verdict verdict) {
+    verdicts.replaceAll(
+        each ->
+            reasons.contains(each.reason()) && each.packageName().equals(verdict.packageName())
+                ? verdict
+                : each);
   }
 
   public List<Verdict> verdicts() {

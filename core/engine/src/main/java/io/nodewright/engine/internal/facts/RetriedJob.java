@@ -1,0 +1,59 @@
+package io.nodewright.engine.internal.facts;
+
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.StageState;
+import io.nodewright.engine.snapshot.JobRetry;
+import io.nodewright.engine.status.Since;
+import io.nodewright.engine.status.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// A stage or inspection whose Jobs keep ending without a result.
+public record RetriedJob(JobKey key, JobRetry retry) {
+  /// The key of the stored [JobRetry]. It has the generation, so that an edit is tried at once.
+  public static String id(NodeContext node, JobKey key) {
+    return key.ref().key() + " " + key.word() + " " + node.context().view().generation();
+  }
+
+  /// The stored retries whose work is still due.
+  public static List<RetriedJob> of(NodeContext node) {
+    return of(node, node.rollout().retries(), node.entries());
+  }
+
+  /// Those of `retries` whose work is still due with these package records.
+  public static List<RetriedJob> of(
+      NodeContext node, Map<String, JobRetry> retries, Map<PackageRef, PackageRecord> entries) {
+    if (retries.isEmpty()) {
+      return List.of();
+    }
+    Stream<JobKey> stages =
+        entries.values().stream()
+            .filter(entry -> entry.state() != StageState.COMPLETE)
+            .map(
+                entry ->
+                    new JobKey(node.context().name(), entry.ref(), entry.stage(), node.name()));
+    return Stream.concat(stages, PendingInspections.all(node).stream().map(PendingInspection::key))
+        .flatMap(
+            key ->
+                Stream.ofNullable(retries.get(id(node, key)))
+                    .map(retry -> new RetriedJob(key, retry)))
+        .toList();
+  }
+
+  public Verdict waitReason() {
+    String what = (key.inspects() ? "inspection " : "stage ") + key.word();
+    return retry.rejected()
+        ? new KubeletRejection(retry.reason(), retry.message(), retry.last())
+            .waitReason(key, what, retry.since())
+        : new Verdict(
+            key.node(),
+            key.ref().name(),
+            Verdict.Reason.JOB_BACK_OFF,
+            "%s has not succeeded after repeated attempts to create its Job".formatted(what),
+            new Since.At(retry.since()),
+            "check the operator's log for failed requests, and whether another controller deletes or changes its Jobs");
+  }
+}

@@ -1,0 +1,106 @@
+package io.nodewright.engine.internal.plan.drain;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.action.NodeEdit;
+import io.nodewright.engine.internal.facts.DisruptionLabels;
+import io.nodewright.engine.internal.facts.FailedStages;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.JobPhase;
+import io.nodewright.engine.maintenance.WhileDisrupted;
+import io.nodewright.engine.snapshot.DisruptionRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Tells other controllers that a node is down: sets the labels of `whileDisrupted`, and keeps node
+/// repair from replacing it during a reboot.
+public final class DisruptionUpdate {
+  /// Unlike the other labels, this one leaves a failed node, which then needs its repair.
+  private static final String NO_REMEDIATION = "remediation.medik8s.io/exclude-from-remediation";
+
+  private final NodeContext node;
+  private final NodePlanBuilder work;
+  private final String name;
+
+  private DisruptionUpdate(NodeContext node, NodePlanBuilder work) {
+    this.node = node;
+    this.work = work;
+    this.name = node.context().name();
+  }
+
+  /// Call after the cordon edits, so that one patch has both.
+  ///
+  /// @param inUse whether the NodeWright needs the node, which decides under someone else's cordon
+  public static void run(NodeContext node, NodePlanBuilder work, boolean inUse) {
+    if (!work.staysUnschedulable() && !node.node().marks().disruption().present()) {
+      return;
+    }
+    DisruptionUpdate update = new DisruptionUpdate(node, work);
+    DisruptionRecord stored = node.node().disruption();
+    DisruptionRecord live = stored.retain(node.context().snapshot().nodeWrights()::containsKey);
+    DisruptionRecord labeled =
+        work.staysUnschedulable() && (work.holdsCordon() || inUse)
+            ? update.join(live)
+            : live.retain(each -> !each.equals(update.name));
+    DisruptionRecord next = labeled.withRebooting(update.rebooting(live.rebooting()));
+    if (!next.equals(stored)) {
+      work.edit(new NodeEdit.PutDisruption(next));
+    }
+  }
+
+  private DisruptionRecord join(DisruptionRecord stored) {
+    SortedMap<String, String> labels = new TreeMap<>(stored.labels());
+    List<String> holders = new ArrayList<>(stored.holders());
+    Instant since = stored.since();
+    WhileDisrupted wanted = DisruptionLabels.of(node);
+    if (!holders.contains(name) && !wanted.equals(WhileDisrupted.NONE) && !node.ignored()) {
+      wanted.labels().forEach((key, value) -> add(labels, key, value));
+      if (holders.isEmpty() || !labels.equals(stored.labels())) {
+        since = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+      }
+      holders.add(name);
+    }
+    if (labels.containsKey(NO_REMEDIATION)
+        && (FailedStages.anyFailed(node, work.entries()) || node.health().timedOut())) {
+      labels.remove(NO_REMEDIATION);
+    }
+    return new DisruptionRecord(holders, since, labels, stored.rebooting());
+  }
+
+  private void add(Map<String, String> labels, String key, String value) {
+    if (value.equals(node.node().disruption().labels().get(key))) {
+      labels.put(key, value);
+    } else if (!node.node().labels().containsKey(key)) {
+      DisruptionLabels.conflict(node, key, value)
+          .ifPresentOrElse(
+              user ->
+                  work.emit(
+                      EventType.LABEL_SKIPPED,
+                      "Node [%s] does not get the label %s of whileDisrupted, because %s selects nodes by it; use another label there"
+                          .formatted(node.name(), key, user)),
+              () -> labels.put(key, value));
+    }
+  }
+
+  /// The protection ends with the Job's deadline, so a host that never returns can be repaired.
+  private String rebooting(String stored) {
+    boolean reboots =
+        (work.startsReboot() && !node.context().refusedOn(node.name()))
+            || node.ownJobs().stream()
+                .anyMatch(
+                    job ->
+                        job.run().reboots()
+                            && job.phase() instanceof JobPhase.Unfinished
+                            && !job.suspended()
+                            && !job.deleting());
+    if (!stored.isEmpty()) {
+      return reboots || !stored.equals(name) ? stored : "";
+    }
+    return reboots && !node.node().marks().doNotRepair() ? name : "";
+  }
+}

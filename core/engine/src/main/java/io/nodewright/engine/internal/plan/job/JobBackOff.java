@@ -1,0 +1,167 @@
+package io.nodewright.engine.internal.plan.job;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.KubeletRejection;
+import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.RetriedJob;
+import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
+import io.nodewright.engine.lifecycle.Attempt;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.names.ByName;
+import io.nodewright.engine.snapshot.JobRetry;
+import io.nodewright.engine.status.Texts;
+import io.nodewright.engine.status.Verdict;
+import io.nodewright.engine.status.Verdict.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Slows down a stage or inspection whose Jobs end without a result, whatever the cause, and keeps
+/// one wait reason for it across those Jobs.
+public record JobBackOff(NodeContext node, NodePlanBuilder work) {
+  private static final int MAX_MESSAGE = 200;
+
+  /// Longer than any back-off. After it, something else must be delaying the Job.
+  private static final Duration REPORTED_FOR = Duration.ofMinutes(10);
+
+  private static final Duration FORGOTTEN_AFTER = Duration.ofHours(1);
+
+  /// The waits that each retry passes through.
+  private static final Set<Reason> STEPS =
+      EnumSet.of(
+          Reason.STARTING,
+          Reason.POD_PENDING,
+          Reason.POD_REJECTED,
+          Reason.WAITS_FOR_JOB_TO_GO,
+          Reason.WAITS_FOR_WRITE,
+          Reason.INSPECTING,
+          Reason.PREFLIGHT);
+
+  /// The wait reason if the Job may not be created yet.
+  public Optional<Verdict> delay(JobKey key) {
+    Optional<JobRetry> waiting =
+        find(key).filter(retry -> node.context().now().isBefore(retry.retryAt()));
+    waiting.map(JobRetry::retryAt).ifPresent(work::waitUntil);
+    return waiting.map(retry -> new RetriedJob(key, retry).waitReason());
+  }
+
+  /// Counts the creation of a stage's Job, unless it is the first.
+  public void stageStarts(JobKey key) {
+    PackageRecord stored = node.entries().get(key.ref());
+    // The API server's rejections have their own back-off.
+    if (stored != null
+        && stored.openAt(key.stage())
+        && !node.context().snapshot().refusals().containsKey(key)) {
+      count(key);
+    }
+  }
+
+  /// Counts the creation of a Job that is not the first.
+  public void count(JobKey key) {
+    JobRetry old =
+        find(key)
+            .filter(retry -> now().isBefore(retry.last().plus(FORGOTTEN_AFTER)))
+            .orElse(new JobRetry(0, now(), now(), "", ""));
+    put(key, new JobRetry(old.count() + 1, old.since(), now(), old.reason(), old.message()));
+  }
+
+  /// Records why the kubelet did not run the Job.
+  public void rejected(JobFacts job, KubeletRejection rejection) {
+    JobRetry old = find(job.key()).orElse(new JobRetry(0, job.created(), job.created(), "", ""));
+    JobRetry retry =
+        new JobRetry(
+            old.count(),
+            old.rejected() || old.backsOff() ? old.since() : job.created(),
+            rejection.at(),
+            rejection.reason(),
+            Texts.abridged(rejection.message(), MAX_MESSAGE));
+    put(job.key(), retry);
+    if (retry.nodeFull()) {
+      drainForRoom(job, retry);
+    }
+  }
+
+  /// Another of our pods would free its capacity without a drain.
+  private void drainForRoom(JobFacts job, JobRetry retry) {
+    if (!work.rollout().drain().makesRoom()
+        && !DisruptiveWork.begun(node)
+        && node.drain().declared()
+        && node.jobs().stream().noneMatch(JobBackOff::hasAdmittedPod)) {
+      work.put(
+          work.rollout()
+              .withDrain(work.rollout().drain().withFoundFull(now()))
+              .withRetries(ByName.empty()));
+      work.emit(
+          EventType.NODE_FULL,
+          "Package [%s] has no room on node [%s] (%s), so the node is drained first"
+              .formatted(job.key().ref().shown(), node.name(), retry.reason()));
+    }
+  }
+
+  public Optional<JobRetry> find(JobKey key) {
+    return work.rollout().retries().isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(work.rollout().retries().get(RetriedJob.id(node, key)));
+  }
+
+  /// Forgets the retries of an inspection that has a result.
+  public void clear(JobKey key) {
+    SortedMap<String, JobRetry> retries = new TreeMap<>(work.rollout().retries());
+    retries.remove(RetriedJob.id(node, key));
+    work.put(work.rollout().withRetries(retries));
+  }
+
+  /// Drops the retries that have ended, and reports the others. Call after all Jobs are planned.
+  public void finish() {
+    if (work.rollout().retries().isEmpty()) {
+      return;
+    }
+    List<RetriedJob> current = RetriedJob.of(node, work.rollout().retries(), work.entries());
+    work.put(work.rollout().withRetries(ByName.empty()));
+    for (RetriedJob each : current) {
+      JobRetry retry = each.retry();
+      if (node.jobs().stream()
+          .anyMatch(job -> job.key().equals(each.key()) && hasAdmittedPod(job))) {
+        put(each.key(), new JobRetry(retry.count(), retry.since(), retry.last(), "", ""));
+      } else {
+        put(each.key(), retry);
+        report(each);
+      }
+    }
+  }
+
+  private void report(RetriedJob job) {
+    Instant until = job.retry().last().plus(REPORTED_FOR);
+    if ((job.retry().rejected() || job.retry().backsOff())
+        && node.context().now().isBefore(until)) {
+      work.waitUntil(until);
+      work.reportInstead(STEPS, job.waitReason());
+    }
+  }
+
+  private static boolean hasAdmittedPod(JobFacts job) {
+    return job.unfinished()
+        && !job.deleting()
+        && job.attempts().stream()
+            .anyMatch(pod -> pod.phase() != Attempt.Phase.FAILED && !pod.containers().isEmpty());
+  }
+
+  private void put(JobKey key, JobRetry retry) {
+    SortedMap<String, JobRetry> retries = new TreeMap<>(work.rollout().retries());
+    retries.put(RetriedJob.id(node, key), retry);
+    work.put(work.rollout().withRetries(retries));
+  }
+
+  private Instant now() {
+    return node.context().now().truncatedTo(ChronoUnit.SECONDS);
+  }
+}

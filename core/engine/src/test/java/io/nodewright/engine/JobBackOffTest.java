@@ -1,0 +1,211 @@
+package io.nodewright.engine;
+
+import static io.nodewright.engine.Fixtures.aPackage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.JobFacts;
+import io.nodewright.engine.lifecycle.Resources;
+import io.nodewright.engine.lifecycle.Stage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/// Jobs that end without a result: on full nodes, and beside controllers that delete them.
+class JobBackOffTest extends InspectionFixture {
+  private static Fixtures.PackageBuilder live() {
+    return aPackage("app", "1.0.0");
+  }
+
+  /// Lets time pass, and gives each Job on the node to `fate`.
+  private void during(Duration time, String node, Consumer<JobFacts> fate) {
+    Instant end = fleet.now().plus(time);
+    while (fleet.now().isBefore(end)) {
+      fleet.settle().jobs().stream()
+          .filter(job -> job.unfinished() && job.key().node().equals(node))
+          .forEach(fate);
+      fleet.settle().wait(Duration.ofSeconds(10));
+    }
+    fleet.settle();
+  }
+
+  private void reject(JobFacts job, String reason) {
+    fleet
+        .attempt(job.key().node(), "app", -1, reason, false, false)
+        .failJob(job.key().node(), "app", "BackoffLimitExceeded");
+  }
+
+  private void fullFor(Duration time, String node) {
+    during(
+        time,
+        node,
+        job -> {
+          if (!fleet.view(node).unschedulable()) {
+            reject(job, "OutOfpods");
+          }
+        });
+  }
+
+  @Test
+  void aDeletedJobBacksOffAndStallsAcrossRestarts() {
+    Instant start = fleet.nodeWright(spec(app("1.0.0"))).now();
+
+    during(
+        Duration.ofMinutes(11),
+        "n1",
+        job -> fleet.deleteJob(job.name()).restartOperator().loseStatus("nw"));
+
+    assertTrue(ran("n1").size() < 12, ran("n1")::toString);
+    assertSays("Stalled", "JobBackOff on n1 (package app) since " + start);
+    runFor(Duration.ofMinutes(6));
+    assertComplete();
+    assertEquals(Map.of(), fleet.view("n1").record("nw").rollout().value().retries());
+  }
+
+  @Test
+  void aRejectedPodKeepsTheStartOfItsWait() {
+    Instant start = fleet.nodeWright(spec(app("1.0.0"))).now();
+
+    during(Duration.ofMinutes(11), "n1", job -> reject(job, "Evicted"));
+
+    assertSays("Stalled", "PodRejected on n1 (package app) since " + start);
+  }
+
+  @Test
+  void aDeletedInspectionBacksOff() {
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()));
+
+    during(Duration.ofMinutes(11), "n1", job -> fleet.deleteJob(job.name()));
+
+    assertTrue(inspected(Inspection.NEEDS_INTERRUPT).size() < 12);
+    assertSays("Stalled", "inspection needs-interrupt");
+    assertEquals(List.of(), cordons());
+  }
+
+  @Test
+  void anEditEndsTheBackOff() {
+    fleet.nodeWright(spec(live()));
+    during(Duration.ofMinutes(4), "n1", job -> fleet.deleteJob(job.name()));
+    assertEquals("none", fleet.running("n1", "app"));
+
+    assertEquals("apply", edit(spec(live().env("A", "b"))).running("n1", "app"));
+  }
+
+  @Test
+  void onlyAnUndrainedStageRequestsNothing() {
+    fleet.hosts().answer("n1", "live", "live");
+
+    fleet.nodeWright(spec(app("1.0.0").whenRequired())).runToCompletion();
+
+    assertEquals(
+        new Resources.Unreserved(),
+        fleet.built("n1", "app", Stage.APPLY).orElseThrow().spec().resources());
+    assertEquals(
+        new Resources.Unset(),
+        fleet.built("n2", "app", Stage.APPLY).orElseThrow().spec().resources());
+  }
+
+  @Test
+  void aFullNodeIsDrainedButNotRebooted() {
+    fleet.hosts().answer("n1", "live", "live");
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()));
+
+    fullFor(Duration.ofMinutes(3), "n1");
+
+    assertEquals(List.of("n1"), fleet.cordoned());
+    assertEquals(1, events(EventType.NODE_FULL).size());
+    fleet.runToCompletion();
+    assertEquals(List.of("apply app:1.0.0", "config app:1.0.0"), ran("n1"));
+    assertComplete();
+  }
+
+  @Test
+  void aBrieflyFullNodeIsNotDrained() {
+    fleet.hosts().answer("n1", "live", "live");
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()));
+
+    fullFor(Duration.ofSeconds(50), "n1");
+    runFor(Duration.ofMinutes(2));
+
+    assertFalse(cordons().contains("n1"));
+    assertComplete();
+  }
+
+  @Test
+  void aFullNodeWaitsForItsWindowAndThenTriesAgainWithoutADrain() {
+    NODES.forEach(node -> fleet.hosts().answer(node, "live", "live"));
+    closeWindowFor(Duration.ofHours(2));
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()));
+
+    fullFor(Duration.ofMinutes(3), "n1");
+    assertSays("NodesHeld", "MaintenanceWindow on n1");
+    runFor(Duration.ofHours(2));
+
+    assertEquals(List.of(), cordons());
+    assertComplete();
+  }
+
+  @Test
+  void aFullNodeIsNotDrainedForItsPreflight() {
+    fleet.nodeWright(spec(app("1.0.0")).preflight());
+
+    fullFor(Duration.ofMinutes(3), "n1");
+    fleet.runNodeToCompletion("n2");
+
+    assertEquals(List.of("n2"), cordons());
+    assertSays("NodesHeld", "OutOfpods");
+  }
+
+  @Test
+  void aBrokenPackageDrainsOnlyOneFullNode() {
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()));
+    fullFor(Duration.ofMinutes(3), "n1");
+
+    fleet.waiting("n1", "app", "ImagePullBackOff").settle();
+    fullFor(Duration.ofMinutes(3), "n2");
+
+    assertEquals(List.of("n1"), cordons());
+    assertEquals(List.of(), fleet.cordoned());
+  }
+
+  @Test
+  void withoutAnInterruptTheOtherNodesContinue() {
+    fleet.nodeWright(spec(live())).runNodeToCompletion("n1");
+
+    fullFor(Duration.ofMinutes(3), "n2");
+
+    assertEquals(List.of("n3"), fleet.nodesWithRunningJobs());
+    assertEquals(List.of(), cordons());
+    runFor(Duration.ofMinutes(6));
+    assertComplete();
+  }
+
+  @Test
+  void noNodeOvertakesTheFirst() {
+    fleet.nodeWright(spec(live()));
+
+    fullFor(Duration.ofMinutes(11), "n1");
+
+    assertEquals(List.of("n1"), reached());
+    assertSays("Stalled", "move a pod off the node");
+  }
+
+  @Test
+  void aNewAgentDoesNotReplaceAHealthyJob() {
+    fleet
+        .nodeWright(spec(live()))
+        .settle()
+        .settings(Fixtures.settings().toBuilder().agentImage("example/agent:8.0.0").build())
+        .settle();
+    assertEquals(1, ran("n1").size());
+
+    fleet.failAttempt("n1", "app").settle();
+    assertEquals(2, ran("n1").size());
+  }
+}
