@@ -8,6 +8,7 @@ import io.nodewright.e2e.cluster.TestImages;
 import io.nodewright.e2e.machine.Prerequisites;
 import io.nodewright.e2e.scenario.AlertsScenario;
 import io.nodewright.e2e.scenario.CacheCorrectionCheck;
+import io.nodewright.e2e.scenario.FullNodesScenario;
 import io.nodewright.e2e.scenario.HelmRelease;
 import io.nodewright.e2e.scenario.LostCanaryScenario;
 import io.nodewright.e2e.scenario.ManualChangesScenario;
@@ -101,6 +102,7 @@ public final class E2eMain implements Callable<Integer> {
     UPGRADE,
     AUTHORS,
     BY_HAND,
+    FULL_NODES,
     ALERTS,
     LOST_CANARY;
 
@@ -267,6 +269,10 @@ public final class E2eMain implements Callable<Integer> {
                         .run());
         case BY_HAND ->
             phases.run("changes by hand", () -> new ManualChangesScenario(cluster).run());
+        case FULL_NODES ->
+            phases.run(
+                "full nodes",
+                () -> new FullNodesScenario(cluster, project.resolve("README.md")).run());
         case LOST_CANARY ->
             phases.run("lost canary", () -> new LostCanaryScenario(cluster, install).run());
         case ALERTS -> {

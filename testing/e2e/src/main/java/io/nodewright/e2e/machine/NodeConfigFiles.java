@@ -88,6 +88,7 @@ final class NodeConfigFiles {
     failSwapOn: false
     oomScoreAdj: 0
     maxOpenFiles: 65536
+    maxPods: 16
     tlsCertFile: /etc/kubernetes/kubelet.crt
     tlsPrivateKeyFile: /etc/kubernetes/kubelet.key
     authentication:
