@@ -21,10 +21,11 @@ spec:
       - {apiGroups: [batch], apiVersions: [v1], resources: [jobs], operations: [CREATE]}
       - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
   validations:
-    # The Job controller's user name differs between distributions, so a pod only has to have its owner.
+    # The Job controller's user name differs between distributions. Unlike kubectl, it names no field manager.
     - expression: |-
-        has(object.metadata.ownerReferences) && (request.resource.resource == 'pods' ||
-          {{ printf "system:serviceaccounts:%s" .Release.Namespace | toJson }} in request.userInfo.groups)
+        has(object.metadata.ownerReferences) && (request.resource.resource == 'pods'
+          ? request.userInfo.username.startsWith('system:') || !has(request.options.fieldManager)
+          : {{ printf "system:serviceaccounts:%s" .Release.Namespace | toJson }} in request.userInfo.groups)
       reason: Forbidden
       message: >-
         a copy of a NodeWright Job or pod could change or reboot an undrained node; leave it out, because the

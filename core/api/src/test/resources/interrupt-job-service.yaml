@@ -5,7 +5,7 @@ metadata:
   name: gpu-tuning-interrupt-service-worker-7-39f0800c
   namespace: nodewright
   labels: &labels {nodewright.nvidia.com/name: gpu-tuning, nodewright.nvidia.com/package: dax-1.0.0, nodewright.nvidia.com/stage: interrupt,
-    nodewright.nvidia.com/node: worker-7, nodewright.nvidia.com/generation: "4", nodewright.nvidia.com/interrupt: "True"}
+    nodewright.nvidia.com/node: worker-7, nodewright.nvidia.com/generation: "4", velero.io/exclude-from-backup: "true", nodewright.nvidia.com/interrupt: "True"}
   annotations:
     nodewright.nvidia.com/resource-id: gpu-tuning-4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31-4
     nodewright.nvidia.com/requested-template: '{"initContainers":["interrupt"],"packageImage":"example/dax:1.0.0","agentImage":"example/agent:7.0.0","envHash":"cbf29ce484222325","resourcesHash":"45cd730bdcd53a1d"}'

@@ -5,7 +5,7 @@ metadata:
   name: gpu-tuning-tuning-1-2-3-apply-worker-7-32372943
   namespace: nodewright
   labels: &labels {nodewright.nvidia.com/name: gpu-tuning, nodewright.nvidia.com/package: tuning-1.2.3, nodewright.nvidia.com/stage: apply,
-    nodewright.nvidia.com/node: worker-7, nodewright.nvidia.com/generation: "4"}
+    nodewright.nvidia.com/node: worker-7, nodewright.nvidia.com/generation: "4", velero.io/exclude-from-backup: "true"}
   annotations:
     nodewright.nvidia.com/resource-id: gpu-tuning-4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31-4
     nodewright.nvidia.com/requested-template: '{"initContainers":["tuning-init","tuning-apply","tuning-applycheck"],"packageImage":"example/tuning:1.2.3","agentImage":"example/agent:7.0.0","envHash":"55843c3e04e816b0","resourcesHash":"6368b65bd6eb32ef"}'

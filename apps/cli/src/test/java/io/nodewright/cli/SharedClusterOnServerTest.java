@@ -161,19 +161,22 @@ record SharedClusterOnServerTest(PlanCluster cluster) {
         cluster.client().pods().inAnyNamespace().withLabels(labels).list().getItems().getFirst();
     assertEquals("nodewright-packages", pod.getSpec().getServiceAccountName());
     job.getSpec().setManualSelector(true);
-    pod.getMetadata().setOwnerReferences(List.of());
+    Pod ownerless = pod.edit().editMetadata().withOwnerReferences(List.of()).endMetadata().build();
 
-    for (HasMetadata copy : List.<HasMetadata>of(job, pod)) {
+    for (HasMetadata copy : List.<HasMetadata>of(job, pod, ownerless)) {
       copy.setMetadata(
           copy.getMetadata()
               .edit()
               .withName("copy")
               .withUid(null)
+              .withManagedFields(List.of())
               .withResourceVersion(null)
               .build());
       String error =
           String.valueOf(
-              assertThrows(KubernetesClientException.class, cluster.client().resource(copy)::create)
+              assertThrows(
+                      KubernetesClientException.class,
+                      cluster.client().resource(copy).fieldManager("kubectl")::serverSideApply)
                   .getMessage());
       assertTrue(error.contains("a copy of a NodeWright Job or pod"), error);
     }

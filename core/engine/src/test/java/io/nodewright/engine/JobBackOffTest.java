@@ -1,12 +1,14 @@
 package io.nodewright.engine;
 
 import static io.nodewright.engine.Fixtures.aPackage;
+import static io.nodewright.engine.drain.PodBuilder.aPod;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.lifecycle.Inspection;
+import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
@@ -207,5 +209,51 @@ class JobBackOffTest extends InspectionFixture {
 
     fleet.failAttempt("n1", "app").settle();
     assertEquals(2, ran("n1").size());
+  }
+
+  @Test
+  void anEditIsTriedOnAFullNodeBeforeItsWindow() {
+    closeWindowFor(DAY);
+    fleet.nodeWright(spec(app("1.0.0").whenRequired()));
+    fullFor(Duration.ofMinutes(3), "n1");
+    NODES.forEach(node -> fleet.hosts().answer(node, "live", "live"));
+
+    edit(spec(app("1.0.1").whenRequired())).runToCompletion();
+
+    assertComplete();
+  }
+
+  @Test
+  void aRejectedJobDoesNotLetADrainPassAClosedWindow() {
+    closeWindowFor(DAY);
+    fleet.hosts().answer("n1", "live", "live");
+    fleet.cordon("n1", true).pods().add(aPod("web"));
+    fleet
+        .nodeWright(
+            spec(app("1.0.0").whenRequired())
+                .with(aPackage("other", "1.0.0").interrupt(Interrupt.Type.REBOOT).whenRequired()))
+        .settle()
+        .complete("n1", "app")
+        .complete("n1", "other")
+        .settle()
+        .wait(Duration.ofMinutes(2));
+
+    reject(fleet.job("n1", "app").orElseThrow(), "OutOfpods");
+    fleet.settle();
+
+    assertEquals(1, events(EventType.NODE_FULL).size());
+    assertEquals(List.of(), fleet.pods().calls());
+  }
+
+  @Test
+  void retriesByHandAreNoStall() {
+    fleet.nodeWright(spec(app("1.0.0"))).settle();
+
+    for (int i = 0; i < 5; i++) {
+      fail("n1").wait(Duration.ofMinutes(15)).deleteJob(fleet.jobNames().getFirst()).settle();
+    }
+
+    assertEquals("apply", fleet.running("n1", "app"));
+    assertEquals("", message("Stalled"));
   }
 }

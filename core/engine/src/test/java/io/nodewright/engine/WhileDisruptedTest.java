@@ -143,4 +143,17 @@ class WhileDisruptedTest extends MaintenancePolicyFixture {
     assertFalse(fleet.view("n1").labels().containsKey(NO_REMEDIATION));
     assertTrue(labeled());
   }
+
+  @Test
+  void aRetryIsExcludedFromRemediationAgain() {
+    start(labeling(Duration.ZERO))
+        .failAttempt("n1", "kernel")
+        .failJob("n1", "kernel", "BackoffLimitExceeded")
+        .settle();
+    assertFalse(fleet.view("n1").labels().containsKey(NO_REMEDIATION));
+
+    fleet.deleteJob(fleet.jobNames().getFirst()).settle();
+
+    assertTrue(fleet.view("n1").labels().containsKey(NO_REMEDIATION));
+  }
 }

@@ -13,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /// How the JDK's HTTP client reaches a server: directly, or through the proxy of [ProxyRules].
 public final class HttpRoute {
-  static {
-    // Allow basic proxy authentication for HTTPS, as curl and Go do. Java disables it by default.
-    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-  }
-
   private final @Nullable URI proxy;
 
   private HttpRoute(@Nullable URI proxy) {
@@ -26,21 +21,15 @@ public final class HttpRoute {
 
   /// The route to a server.
   ///
-  /// @param named the kubeconfig's `proxy-url`; may be empty
   /// @throws IllegalArgumentException if the proxy is invalid, or of a kind that the client lacks
-  public static HttpRoute to(URI server, String named, Map<String, String> environment) {
-    URI proxy = ProxyRules.of(server, named, environment).orElse(null);
+  public static HttpRoute to(URI server, Map<String, String> environment) {
+    URI proxy = ProxyRules.of(server, "", environment).orElse(null);
     if (proxy != null && !proxy.getScheme().equals("http")) {
       throw new IllegalArgumentException(
           "%s proxies are not supported here; use an http:// proxy, or add the server to NO_PROXY"
               .formatted(proxy.getScheme()));
     }
     return new HttpRoute(proxy);
-  }
-
-  /// The proxy's URL, which may contain a password.
-  public Optional<URI> proxy() {
-    return Optional.ofNullable(proxy);
   }
 
   /// A builder of HTTP/1.1 clients that take this route.
@@ -54,7 +43,7 @@ public final class HttpRoute {
 
   /// The request with the proxy's credentials, if it has any.
   public HttpRequest authorize(HttpRequest request) {
-    return proxy()
+    return Optional.ofNullable(proxy)
         .map(URI::getUserInfo)
         .map(user -> Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)))
         .map(

@@ -14,6 +14,11 @@ public final class ProxyRules {
   private static final Map<String, Integer> PORTS =
       Map.of("http", 80, "https", 443, "socks5", 1080, "socks5h", 1080);
 
+  static {
+    // Allow basic proxy authentication for HTTPS, as curl and Go do. Java disables it by default.
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
+  }
+
   private ProxyRules() {}
 
   /// The proxy for a server; empty for a direct connection.

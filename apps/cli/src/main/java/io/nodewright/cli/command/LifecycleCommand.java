@@ -118,6 +118,13 @@ abstract class LifecycleCommand implements Callable<Integer> {
           .resultPrinter()
           .result("NodeWright \"%s\" %s".formatted(name, verb.alreadyAppliedMessage()));
       report.skipped(name, verb.alreadyAppliedMessage());
+      if (verb.sets() && GitOpsOwner.removesAnnotation(stored.json(), verb.key())) {
+        session
+            .console()
+            .warning(
+                "kubectl set the annotation %s, so Flux's next sync removes it; add it to Git, or suspend the sync"
+                    .formatted(verb.key()));
+      }
     } else {
       GitOpsOwner.ofAnnotation(stored.json(), verb.key())
           .ifPresent(

@@ -103,19 +103,23 @@ public final class NodeReset implements NodeChange {
   /// Whether the node has labels or repair protection that no NodeWright is left to remove.
   private boolean leftDisruption(NodeSummary node) {
     DisruptionRecord record = DisruptionAnnotation.read(node.annotations()).value();
-    return lookup instanceof Lookup.NotFound
-        && record.involves(nodeWright)
-        && record.retain(nodeWright::equals).equals(record);
+    return lookup instanceof Lookup.NotFound && record.involves(nodeWright);
   }
 
-  private static void removeDisruption(NodeSummary node, ObjectNode metadata) {
+  private void removeDisruption(NodeSummary node, ObjectNode metadata) {
     DisruptionRecord record = DisruptionAnnotation.read(node.annotations()).value();
-    ObjectNode nulls = metadata.withObjectProperty("annotations").putNull(Keys.DISRUPTION);
-    if (!record.rebooting().isEmpty()) {
-      nulls.putNull(DisruptionAnnotation.DO_NOT_REPAIR);
+    DisruptionRecord left = record.retain(each -> !each.equals(nodeWright));
+    ObjectNode changed =
+        metadata
+            .withObjectProperty("annotations")
+            .put(
+                Keys.DISRUPTION,
+                left.equals(DisruptionRecord.NONE) ? null : DisruptionAnnotation.write(left));
+    if (record.rebooting().equals(nodeWright)) {
+      changed.putNull(DisruptionAnnotation.DO_NOT_REPAIR);
     }
     record.labels().entrySet().stream()
-        .filter(node.labels().entrySet()::contains)
+        .filter(label -> left.holders().isEmpty() && node.labels().entrySet().contains(label))
         .forEach(label -> metadata.withObjectProperty("labels").putNull(label.getKey()));
   }
 

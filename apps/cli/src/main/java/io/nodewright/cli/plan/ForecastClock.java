@@ -85,6 +85,11 @@ final class ForecastClock {
         opened = policies;
       }
     }
+    Instant delayed = nextStepOfDrainDelay(decisions);
+    if (delayed.isBefore(next)) {
+      now = delayed;
+      return true;
+    }
     if (next.equals(Instant.MAX)) {
       return false;
     }
@@ -95,6 +100,18 @@ final class ForecastClock {
     }
     now = next;
     return true;
+  }
+
+  private Instant nextStepOfDrainDelay(Collection<Decision> decisions) {
+    return decisions.stream()
+        .filter(
+            each ->
+                each.verdicts().stream()
+                    .anyMatch(wait -> wait.reason() == Verdict.Reason.DRAIN_DELAY))
+        .map(Decision::requeueAt)
+        .filter(now::isBefore)
+        .min(Comparator.naturalOrder())
+        .orElse(Instant.MAX);
   }
 
   private static Stream<String> waitingNodes(Decision decision) {

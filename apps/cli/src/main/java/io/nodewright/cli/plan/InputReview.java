@@ -123,9 +123,11 @@ final class InputReview {
   private void reviewMaintenancePolicies(Instant now) {
     for (MaintenancePolicyView policy : cluster.maintenance().all().values()) {
       if (input.has(PlanInputKind.MAINTENANCE_POLICY, policy.name())) {
-        Stream.concat(
-                PolicyWarnings.ofSpec(policy.spec(), now).stream(),
-                PolicyWarnings.ofNodes(policy.spec(), cluster.nodes().all().values()).stream())
+        Stream.of(
+                PolicyWarnings.ofSpec(policy.spec(), now),
+                PolicyWarnings.ofWhileDisrupted(policy),
+                PolicyWarnings.ofNodes(policy.spec(), cluster.nodes().all().values()))
+            .flatMap(List::stream)
             .forEach(warning -> notices.warn(policy.name() + ": " + warning));
       }
     }

@@ -38,6 +38,18 @@ public final class GitOpsOwner {
     return owning(object, fields -> fields.at("/f:metadata/f:annotations").has("f:" + key));
   }
 
+  /// Whether Flux's next sync removes the annotation, because kubectl or an older plugin set it.
+  public static boolean removesAnnotation(JsonNode object, String key) {
+    return object.at("/metadata/labels").has("kustomize.toolkit.fluxcd.io/name")
+        && object
+            .at("/metadata/managedFields")
+            .valueStream()
+            .anyMatch(
+                entry ->
+                    entry.path("manager").stringValue("").startsWith("kubectl")
+                        && entry.at("/fieldsV1/f:metadata/f:annotations").has("f:" + key));
+  }
+
   private static Optional<String> owning(JsonNode object, Predicate<JsonNode> fields) {
     return object
         .at("/metadata/managedFields")

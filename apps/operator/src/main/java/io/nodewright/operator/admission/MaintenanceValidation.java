@@ -35,7 +35,7 @@ record MaintenanceValidation(ClusterWarnings cluster, Clock clock) implements Ad
         ExpressionErrors errors = expressionErrors(view.spec(), request.oldObject());
         problems.addAll(errors.rejected());
         warnings.addAll(errors.tolerated());
-        warnings.addAll(PolicyWarnings.ofLabels(view));
+        warnings.addAll(PolicyWarnings.ofWhileDisrupted(view));
         changed = view.spec();
       } catch (ObjectDecoder.DecodingException e) {
         problems.add(String.valueOf(e.getMessage()));

@@ -37,7 +37,7 @@ record PrometheusClient(PrometheusSettings settings) {
     }
     HttpRoute route;
     try {
-      route = HttpRoute.to(URI.create(settings.url()), "", System.getenv());
+      route = HttpRoute.to(URI.create(settings.url()), System.getenv());
     } catch (IllegalArgumentException e) {
       return Optional.of("cannot reach Prometheus: " + e.getMessage());
     }

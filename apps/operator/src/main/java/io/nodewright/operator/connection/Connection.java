@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.impl.BaseClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.nodewright.operator.settings.OperatorSettings;
-import io.nodewright.proxy.HttpRoute;
+import io.nodewright.proxy.ProxyRules;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -90,7 +90,7 @@ public final class Connection {
         server.getScheme().equals("http") ? config.getHttpProxy() : config.getHttpsProxy();
     String fromKubeconfig = found == null || environment.containsValue(found) ? "" : found;
     String proxy =
-        HttpRoute.to(server, fromKubeconfig, environment).proxy().map(URI::toString).orElse(null);
+        ProxyRules.of(server, fromKubeconfig, environment).map(URI::toString).orElse(null);
     config.setHttpProxy(proxy);
     config.setHttpsProxy(proxy);
     config.setNoProxy(new String[0]);

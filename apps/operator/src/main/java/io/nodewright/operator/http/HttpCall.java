@@ -53,7 +53,7 @@ public final class HttpCall {
 
   private static HttpRoute route(URI server) throws IOException {
     try {
-      return HttpRoute.to(server, "", System.getenv());
+      return HttpRoute.to(server, System.getenv());
     } catch (IllegalArgumentException e) {
       throw new IOException(e.getMessage(), e);
     }

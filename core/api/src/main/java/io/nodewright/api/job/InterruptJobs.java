@@ -64,7 +64,7 @@ public final class InterruptJobs {
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(wanted)));
     PinnedImages.pin(job, wanted.pulledImages(), wanted.host().agentImage(settings.agentImage()));
-    return RequestedTemplates.annotate(job, key.ref().name());
+    return RequestedTemplates.annotate(job, wanted.host());
   }
 
   private static Map<String, String> annotations(InterruptJob wanted, String identity) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.JobTemplate;
+import io.nodewright.engine.lifecycle.PackageSpec;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -21,17 +22,20 @@ final class RequestedTemplates {
   private RequestedTemplates() {}
 
   /// Adds the annotation to a Job that is about to be created.
-  static Job annotate(Job job, String packageName) {
+  static Job annotate(Job job, PackageSpec spec) {
     Map<String, String> annotations = job.getMetadata().getAnnotations();
     PodSpec pod = job.getSpec().getTemplate().getSpec();
     JobTemplate template =
-        JobTemplates.read(pod.getInitContainers(), pod, packageName, annotations);
+        JobTemplates.read(pod.getInitContainers(), pod, spec.name(), annotations);
     ObjectNode json = JSON.createObjectNode();
     template.initContainers().forEach(json.putArray("initContainers")::add);
     json.put("packageImage", template.packageImage())
         .put("agentImage", template.agentImage())
         .put("envHash", template.requested().env())
         .put("resourcesHash", template.requested().resources());
+    if (!spec.agentImageOverride().isEmpty()) {
+      json.put("ownAgent", true);
+    }
     annotations.put(Keys.REQUESTED_TEMPLATE, JSON.writeValueAsString(json));
     return job;
   }
@@ -56,8 +60,10 @@ final class RequestedTemplates {
             stored.resources(),
             stored.configKeys(),
             stored.inspectionId(),
-            new JobTemplate.Hashes(
-                json.path("envHash").stringValue(""), json.path("resourcesHash").stringValue("")));
+            new JobTemplate.Requested(
+                json.path("envHash").stringValue(""),
+                json.path("resourcesHash").stringValue(""),
+                json.has("ownAgent")));
   }
 
   private static JsonNode parse(String text) {

@@ -73,7 +73,7 @@ public final class StageJobs {
             .build();
     job.getSpec().setTemplate(PodTemplates.of(labels, identity, pod(stage, init)));
     PinnedImages.pin(job, stage.pulledImages(), stage.spec().agentImage(settings.agentImage()));
-    return RequestedTemplates.annotate(job, key.ref().name());
+    return RequestedTemplates.annotate(job, stage.spec());
   }
 
   private static PodFailurePolicy ignoringDisruptions() {

@@ -48,18 +48,28 @@ public final class PolicyWarnings {
     return found;
   }
 
-  /// A warning if the policy could take every node out of the load balancers at once.
-  public static List<String> ofLabels(MaintenancePolicyView policy) {
-    Budget limit = policy.spec().maxUnavailable();
-    return policy
-                .whileDisrupted()
-                .labels()
-                .containsKey("node.kubernetes.io/exclude-from-external-load-balancers")
-            && policy.spec().topologyKey().isEmpty()
-            && (limit instanceof Budget.Unset || limit.equals(new Budget.Percent(100)))
-        ? List.of(
-            "spec.whileDisrupted.labels: every selected node could leave the load balancers at once; set maxUnavailable, for example to 1")
-        : List.of();
+  /// The warnings about `whileDisrupted`.
+  public static List<String> ofWhileDisrupted(MaintenancePolicyView policy) {
+    List<String> found = new ArrayList<>();
+    Guardrails spec = policy.spec();
+    if (policy
+            .whileDisrupted()
+            .labels()
+            .containsKey("node.kubernetes.io/exclude-from-external-load-balancers")
+        && spec.topologyKey().isEmpty()
+        && (spec.maxUnavailable() instanceof Budget.Unset
+            || spec.maxUnavailable().equals(new Budget.Percent(100)))) {
+      found.add(
+          "spec.whileDisrupted.labels: every selected node could leave the load balancers at once; set maxUnavailable, for example to 1");
+    }
+    if (!spec.windows().isEmpty()
+        && spec.windows().stream()
+            .allMatch(
+                each -> each.duration().compareTo(policy.whileDisrupted().drainDelay()) <= 0)) {
+      found.add(
+          "spec.whileDisrupted.drainDelay: each window may close before its drain starts; shorten the delay");
+    }
+    return found;
   }
 
   /// The warnings about the nodes that the policy selects.

@@ -48,7 +48,8 @@ public final class DisruptionAnnotation {
     }
   }
 
-  private static String write(DisruptionRecord record) {
+  /// The text of the annotation; [NodeRecord#ABSENT] if nothing is left.
+  public static String write(DisruptionRecord record) {
     ObjectNode json = JSON.createObjectNode();
     if (!record.holders().isEmpty()) {
       record.holders().forEach(json.putArray("holders")::add);

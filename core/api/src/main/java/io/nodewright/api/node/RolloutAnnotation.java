@@ -62,6 +62,7 @@ public final class RolloutAnnotation {
             retries.put(
                 id,
                 new JobRetry(
+                    each.path("generation").longValue(0),
                     each.path("count").intValue(0),
                     time(each.path("since")),
                     time(each.path("last")),
@@ -126,7 +127,8 @@ public final class RolloutAnnotation {
   }
 
   private static void write(JobRetry retry, ObjectNode json) {
-    json.put("count", retry.count())
+    json.put("generation", retry.generation())
+        .put("count", retry.count())
         .put("since", Times.text(retry.since()))
         .put("last", Times.text(retry.last()));
     if (retry.rejected()) {

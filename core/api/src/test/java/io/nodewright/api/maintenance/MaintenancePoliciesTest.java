@@ -85,6 +85,7 @@ class MaintenancePoliciesTest {
     String labels =
         "whileDisrupted: {labels: {node.kubernetes.io/exclude-from-external-load-balancers: x}}";
     assertEquals(
-        warnings, PolicyWarnings.ofLabels(view(labels + ", maxUnavailable: " + limit)).size());
+        warnings,
+        PolicyWarnings.ofWhileDisrupted(view(labels + ", maxUnavailable: " + limit)).size());
   }
 }

@@ -101,6 +101,7 @@ public sealed interface JobFate {
     // An upgrade of the operator brings a new agent, which is no reason to kill a healthy stage.
     boolean keepsAgent =
         spec.get().agentImageOverride().isEmpty()
+            && !job.template().requested().ownAgent()
             && entry.get().restarts() == 0
             && PullFailure.of(job).isEmpty();
     return matches(

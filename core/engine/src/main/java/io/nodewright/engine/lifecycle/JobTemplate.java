@@ -22,10 +22,11 @@ public record JobTemplate(
     Resources resources,
     SortedSet<String> configKeys,
     String inspectionId,
-    Hashes requested) {
-  /// The hashes of a package's environment and resources.
-  public record Hashes(String env, String resources) {
-    static Hashes of(List<EnvEntry> env, Resources resources) {
+    Requested requested) {
+  /// What the package asked for: hashes of its `env` and `resources`, and whether it chose its
+  // agent.
+  public record Requested(String env, String resources, boolean ownAgent) {
+    static Requested of(List<EnvEntry> env, Resources resources) {
       Fingerprint variables = new Fingerprint();
       env.forEach(each -> variables.add(each.definition()));
       Fingerprint amounts = new Fingerprint();
@@ -33,7 +34,7 @@ public record JobTemplate(
           instanceof Resources.Given(var cpu, var cpuLimit, var memory, var memoryLimit)) {
         List.of(cpu, cpuLimit, memory, memoryLimit).forEach(each -> amounts.add(each.toString()));
       }
-      return new Hashes(variables.hex(), amounts.hex());
+      return new Requested(variables.hex(), amounts.hex(), false);
     }
   }
 
@@ -54,7 +55,7 @@ public record JobTemplate(
         resources,
         configKeys,
         inspectionId,
-        Hashes.of(env, resources));
+        Requested.of(env, resources));
   }
 
   /// The template of a stage or an interrupt.

@@ -5,13 +5,16 @@ import java.time.Instant;
 
 /// The Jobs of one stage or inspection that have ended without a result.
 ///
+/// @param generation the NodeWright's at the last try
 /// @param count how often the Job was created again
 /// @param last when it was last created or rejected
 /// @param reason why the kubelet last rejected its pod, such as `OutOfpods`; empty if it has not
 /// @param message the kubelet's message
-public record JobRetry(int count, Instant since, Instant last, String reason, String message) {
+public record JobRetry(
+    long generation, int count, Instant since, Instant last, String reason, String message) {
   /// A rerun, an edit or a restart of the operator can each cause one.
   private static final int IMMEDIATE_RETRIES = 3;
+
   private static final Duration MIN_BACK_OFF = Duration.ofSeconds(10);
   private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
   private static final Duration FULL_AFTER = Duration.ofMinutes(1);
@@ -21,18 +24,21 @@ public record JobRetry(int count, Instant since, Instant last, String reason, St
   }
 
   public boolean backsOff() {
-    return count >= (rejected() ? 1 : IMMEDIATE_RETRIES);
+    return doublings() >= 0;
   }
 
-  /// When the next Job may be created. The delay equals the time spent so far, so it doubles.
+  /// When the next Job may be created.
   public Instant retryAt() {
     return backsOff()
         ? last.plusSeconds(
-            Math.clamp(
-                Duration.between(since, last).toSeconds(),
-                MIN_BACK_OFF.toSeconds(),
-                MAX_BACK_OFF.toSeconds()))
+            Math.min(
+                MAX_BACK_OFF.toSeconds(),
+                MIN_BACK_OFF.toSeconds() << Math.min(doublings(), Short.SIZE)))
         : Instant.EPOCH;
+  }
+
+  private int doublings() {
+    return count - (rejected() ? 1 : IMMEDIATE_RETRIES);
   }
 
   /// Whether the node has lacked capacity for too long to wait for a workload to end.

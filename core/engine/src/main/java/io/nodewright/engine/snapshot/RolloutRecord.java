@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// @param disrupting whether a stage that needs a drained node has started since the node was last
 ///   cordoned
 /// @param bootId the last boot ID that `REAPPLY_ON_REBOOT` has handled; empty if none
-/// @param retries by package, stage and generation
+/// @param retries by package and stage
 public record RolloutRecord(
     SortedMap<String, NodeOrder> orders,
     boolean orderKept,

@@ -69,7 +69,7 @@ public final class RegistryHttp {
 
   private HttpRoute route(URI server) throws UnreachableServerException {
     try {
-      return HttpRoute.to(server, "", environment);
+      return HttpRoute.to(server, environment);
     } catch (IllegalArgumentException e) {
       throw new UnreachableServerException(server.getHost() + ": " + e.getMessage());
     }

@@ -23,6 +23,7 @@ final class ChurnInvariant implements Invariant {
 
   /// When the Jobs of the last hour were created, since the last one that succeeded.
   private final Map<JobKey, List<Instant>> created = new HashMap<>();
+
   private final Map<String, Instant> lastReport = new HashMap<>();
 
   @Override

@@ -47,7 +47,9 @@ public final class DisruptiveWork {
   private static boolean disrupts(NodeContext node, JobFacts job) {
     PackageSpec spec = node.packages().get(job.key().ref().name());
     PackageRecord entry = node.entries().get(job.key().ref());
-    return !job.processed()
+    // A Job that was rejected for lack of room precedes its drain.
+    return !node.rollout().drain().makesRoom()
+        && !job.processed()
         && !job.suspended()
         && spec != null
         && entry != null

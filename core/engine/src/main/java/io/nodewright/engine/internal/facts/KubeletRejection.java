@@ -28,7 +28,7 @@ public record KubeletRejection(String reason, String message, Instant at) {
     return reason.startsWith("OutOf");
   }
 
-  /// @param what the work, such as `stage apply`
+  /// The wait of `what`, such as `stage apply`
   public Verdict waitReason(JobKey key, String what, Instant since) {
     return new Verdict(
         key.node(),

@@ -13,22 +13,24 @@ import java.util.stream.Stream;
 
 /// A stage or inspection whose Jobs keep ending without a result.
 public record RetriedJob(JobKey key, JobRetry retry) {
-  /// The key of the stored [JobRetry]. It has the generation, so that an edit is tried at once.
-  public static String id(NodeContext node, JobKey key) {
-    return key.ref().key() + " " + key.word() + " " + node.context().view().generation();
+  /// The key of the stored [JobRetry].
+  public static String id(JobKey key) {
+    return key.ref().key() + " " + key.word();
   }
 
-  /// The stored retries whose work is still due.
+  /// The stored retries whose work is still due, unless the spec has been edited since.
   public static List<RetriedJob> of(NodeContext node) {
-    return of(node, node.rollout().retries(), node.entries());
+    return node.rollout().retries().isEmpty()
+        ? List.of()
+        : of(node, node.rollout().retries(), node.entries()).stream()
+            .filter(each -> each.retry().generation() == node.context().view().generation())
+            .toList();
   }
 
   /// Those of `retries` whose work is still due with these package records.
   public static List<RetriedJob> of(
       NodeContext node, Map<String, JobRetry> retries, Map<PackageRef, PackageRecord> entries) {
-    if (retries.isEmpty()) {
-      return List.of();
-    }
+
     Stream<JobKey> stages =
         entries.values().stream()
             .filter(entry -> entry.state() != StageState.COMPLETE)
@@ -37,9 +39,7 @@ public record RetriedJob(JobKey key, JobRetry retry) {
                     new JobKey(node.context().name(), entry.ref(), entry.stage(), node.name()));
     return Stream.concat(stages, PendingInspections.all(node).stream().map(PendingInspection::key))
         .flatMap(
-            key ->
-                Stream.ofNullable(retries.get(id(node, key)))
-                    .map(retry -> new RetriedJob(key, retry)))
+            key -> Stream.ofNullable(retries.get(id(key))).map(retry -> new RetriedJob(key, retry)))
         .toList();
   }
 

@@ -5,6 +5,7 @@ import io.nodewright.engine.action.NodeEdit;
 import io.nodewright.engine.internal.facts.DisruptionLabels;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.NodeSignals;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.lifecycle.JobPhase;
 import io.nodewright.engine.maintenance.WhileDisrupted;
@@ -65,11 +66,23 @@ public final class DisruptionUpdate {
       }
       holders.add(name);
     }
-    if (labels.containsKey(NO_REMEDIATION)
-        && (FailedStages.anyFailed(node, work.entries()) || node.health().timedOut())) {
+    String exclusion = wanted.labels().get(NO_REMEDIATION);
+    if ((exclusion != null || labels.containsKey(NO_REMEDIATION)) && needsRepair()) {
       labels.remove(NO_REMEDIATION);
+    } else if (exclusion != null
+        && holders.equals(List.of(name))
+        && DisruptionLabels.conflict(node, NO_REMEDIATION, exclusion).isEmpty()) {
+      add(labels, NO_REMEDIATION, exclusion); // a retry has ended the failure
     }
     return new DisruptionRecord(holders, since, labels, stored.rebooting());
+  }
+
+  private boolean needsRepair() {
+    return FailedStages.anyFailed(node, work.entries())
+        || node.health().timedOut()
+        || (NodeSignals.unreachable(node.node())
+            && node.jobs().stream()
+                .noneMatch(job -> job.active() && job.key().stage().isInterrupt()));
   }
 
   private void add(Map<String, String> labels, String key, String value) {

@@ -22,6 +22,7 @@ import io.nodewright.engine.snapshot.DrainRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +49,11 @@ public final class InspectionExpiry {
         || !(node.drain().step() instanceof QuietStep.Cordons)) {
       return false;
     }
-    if (confirmsDrift(node, work) || mayHaveRoomAgain(node, work)) {
+    if (confirmsDrift(node, work)
+        || retriesWithoutDrain(
+            work,
+            Collections.max(
+                List.of(lastEdit(node), node.context().now().minus(MAX_AGE_AT_CORDON))))) {
       return true;
     }
     // Expire `needs-interrupt` answers only together with the preflight, or two slow inspections
@@ -64,27 +69,29 @@ public final class InspectionExpiry {
         || expire(node, work, Inspection.PREFLIGHT);
   }
 
-  private static boolean mayHaveRoomAgain(NodeContext node, NodePlanBuilder work) {
+  /// Forgets that the node was full, if that was before `time`.
+  private static boolean retriesWithoutDrain(NodePlanBuilder work, Instant time) {
     DrainRecord drain = work.rollout().drain();
-    boolean old =
-        drain.makesRoom()
-            && drain.foundFull().plus(MAX_AGE_AT_CORDON).isBefore(node.context().now());
+    boolean old = drain.makesRoom() && drain.foundFull().isBefore(time);
     if (old) {
       work.put(work.rollout().withDrain(drain.withFoundFull(Instant.EPOCH)));
     }
     return old;
   }
 
+  private static Instant lastEdit(NodeContext node) {
+    CurrentRevision revision = node.context().revision();
+    return revision
+        .stored()
+        .find(revision.id())
+        .map(each -> each.state().started())
+        .orElse(Instant.EPOCH);
+  }
+
   /// Requests a recheck if the drift was found long ago, or before an edit such as the one that
   /// enabled repairs. Someone may have corrected the host since.
   private static boolean confirmsDrift(NodeContext node, NodePlanBuilder work) {
-    CurrentRevision revision = node.context().revision();
-    Instant edited =
-        revision
-            .stored()
-            .find(revision.id())
-            .map(each -> each.state().started())
-            .orElse(Instant.EPOCH);
+    Instant edited = lastEdit(node);
     boolean waits = false;
     for (PendingInspection recheck : Rechecks.of(node)) {
       PackageInspections stored = node.inspections(recheck.spec());
@@ -141,6 +148,9 @@ public final class InspectionExpiry {
   /// that these changes are in the same patch as the package records.
   public static void run(
       NodeContext node, NodePlanBuilder work, InspectionSchedule.Turn turn, Instant repairRound) {
+    if (node.rollout().drain().makesRoom() && !work.staysUnschedulable()) {
+      retriesWithoutDrain(work, lastEdit(node));
+    }
     for (PackageRef ref : work.rollout().inspections().packages().keySet()) {
       PackageSpec spec = node.packages().get(ref.name());
       PackageInspections stored = work.inspections(ref);

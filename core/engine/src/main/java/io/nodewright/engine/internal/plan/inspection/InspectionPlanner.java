@@ -69,7 +69,7 @@ public final class InspectionPlanner {
     for (PendingInspection each :
         node.context().view().paused() ? List.<PendingInspection>of() : pending) {
       if (startedBefore(each)) {
-        work.remember(RetriedJob.id(node, each.key()), each.id());
+        work.remember(RetriedJob.id(each.key()), each.id());
       }
       each.job().ifPresent(obsolete::remove);
       each.job().ifPresentOrElse(job -> follow(each, job), () -> consider(each));
@@ -105,7 +105,7 @@ public final class InspectionPlanner {
 
   /// An inspection's start is not stored, which saves a write to the Node.
   private boolean startedBefore(PendingInspection inspection) {
-    return work.remembered(RetriedJob.id(node, inspection.key()), inspection.id());
+    return work.remembered(RetriedJob.id(inspection.key()), inspection.id());
   }
 
   private void follow(PendingInspection inspection, JobFacts job) {
@@ -181,10 +181,12 @@ public final class InspectionPlanner {
 
   private void start(PendingInspection inspection) {
     boolean refused = node.context().snapshot().refusals().containsKey(inspection.key());
-    if (!refused && (startedBefore(inspection) || backOff.find(inspection.key()).isPresent())) {
-      backOff.count(inspection.key());
+    if (!refused
+        && (startedBefore(inspection)
+            || node.rollout().retries().containsKey(RetriedJob.id(inspection.key())))) {
+      backOff.inspectionRepeats(inspection.key());
     }
-    work.remember(RetriedJob.id(node, inspection.key()), inspection.id());
+    work.remember(RetriedJob.id(inspection.key()), inspection.id());
     started.add(inspection);
     work.metadata();
     work.then(new Action.CreateInspectionJob(job(inspection)));

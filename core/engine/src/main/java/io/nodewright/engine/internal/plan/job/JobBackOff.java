@@ -61,26 +61,44 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
     if (stored != null
         && stored.openAt(key.stage())
         && !node.context().snapshot().refusals().containsKey(key)) {
-      count(key);
+      count(key, find(key).filter(_ -> stored.restarts() == 0));
     }
   }
 
-  /// Counts the creation of a Job that is not the first.
-  public void count(JobKey key) {
-    JobRetry old =
-        find(key)
-            .filter(retry -> now().isBefore(retry.last().plus(FORGOTTEN_AFTER)))
-            .orElse(new JobRetry(0, now(), now(), "", ""));
-    put(key, new JobRetry(old.count() + 1, old.since(), now(), old.reason(), old.message()));
+  /// Counts the creation of an inspection's Job that is not the first.
+  public void inspectionRepeats(JobKey key) {
+    count(key, find(key));
+  }
+
+  /// @param ongoing empty if an edit or a failed step has ended the wait, which keeps the count
+  private void count(JobKey key, Optional<JobRetry> ongoing) {
+    JobRetry stored = work.rollout().retries().get(RetriedJob.id(key));
+    boolean recent = stored != null && now().isBefore(stored.last().plus(FORGOTTEN_AFTER));
+    JobRetry wait = ongoing.filter(_ -> recent).orElse(first(now()));
+    put(
+        key,
+        new JobRetry(
+            generation(),
+            stored != null && recent ? stored.count() + 1 : 1,
+            wait.since(),
+            now(),
+            wait.reason(),
+            wait.message()));
+  }
+
+  private JobRetry first(Instant at) {
+    return new JobRetry(generation(), 0, at, at, "", "");
   }
 
   /// Records why the kubelet did not run the Job.
   public void rejected(JobFacts job, KubeletRejection rejection) {
-    JobRetry old = find(job.key()).orElse(new JobRetry(0, job.created(), job.created(), "", ""));
+    JobRetry old =
+        work.rollout().retries().getOrDefault(RetriedJob.id(job.key()), first(job.created()));
     JobRetry retry =
         new JobRetry(
+            generation(),
             old.count(),
-            old.rejected() || old.backsOff() ? old.since() : job.created(),
+            old.rejected() ? old.since() : job.created(),
             rejection.at(),
             rejection.reason(),
             Texts.abridged(rejection.message(), MAX_MESSAGE));
@@ -107,16 +125,16 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
     }
   }
 
+  /// Empty after an edit of the spec, which is therefore tried at once.
   public Optional<JobRetry> find(JobKey key) {
-    return work.rollout().retries().isEmpty()
-        ? Optional.empty()
-        : Optional.ofNullable(work.rollout().retries().get(RetriedJob.id(node, key)));
+    return Optional.ofNullable(work.rollout().retries().get(RetriedJob.id(key)))
+        .filter(retry -> retry.generation() == generation());
   }
 
   /// Forgets the retries of an inspection that has a result.
   public void clear(JobKey key) {
     SortedMap<String, JobRetry> retries = new TreeMap<>(work.rollout().retries());
-    retries.remove(RetriedJob.id(node, key));
+    retries.remove(RetriedJob.id(key));
     work.put(work.rollout().withRetries(retries));
   }
 
@@ -131,7 +149,9 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
       JobRetry retry = each.retry();
       if (node.jobs().stream()
           .anyMatch(job -> job.key().equals(each.key()) && hasAdmittedPod(job))) {
-        put(each.key(), new JobRetry(retry.count(), retry.since(), retry.last(), "", ""));
+        put(
+            each.key(),
+            new JobRetry(retry.generation(), retry.count(), retry.since(), retry.last(), "", ""));
       } else {
         put(each.key(), retry);
         report(each);
@@ -141,7 +161,7 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
 
   private void report(RetriedJob job) {
     Instant until = job.retry().last().plus(REPORTED_FOR);
-    if ((job.retry().rejected() || job.retry().backsOff())
+    if (find(job.key()).filter(retry -> retry.rejected() || retry.backsOff()).isPresent()
         && node.context().now().isBefore(until)) {
       work.waitUntil(until);
       work.reportInstead(STEPS, job.waitReason());
@@ -157,11 +177,15 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
 
   private void put(JobKey key, JobRetry retry) {
     SortedMap<String, JobRetry> retries = new TreeMap<>(work.rollout().retries());
-    retries.put(RetriedJob.id(node, key), retry);
+    retries.put(RetriedJob.id(key), retry);
     work.put(work.rollout().withRetries(retries));
   }
 
   private Instant now() {
     return node.context().now().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private long generation() {
+    return node.context().view().generation();
   }
 }
