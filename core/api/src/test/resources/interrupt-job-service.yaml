@@ -56,7 +56,7 @@ spec:
         - {name: COPY_RESOLV, value: "false"}
         - {name: SKYHOOK_RESOURCE_ID, value: gpu-tuning-4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31-4_dax_1.0.0}
         - {name: SKYHOOK_NODE_ORDER, value: "0"}
-        securityContext: {privileged: true}
+        securityContext: {privileged: true, runAsUser: 0, runAsGroup: 0, runAsNonRoot: false}
         resources: {requests: {cpu: 500m, memory: 256Mi}, limits: {cpu: 500m, memory: 256Mi}}
         volumeMounts:
         - {name: root-mount, mountPath: /root, mountPropagation: HostToContainer}

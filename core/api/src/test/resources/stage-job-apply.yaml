@@ -52,7 +52,7 @@ spec:
         args: [-c, 'set -e; dst="/root${SKYHOOK_DIR:?}"; mkdir -p "$dst"; cp -R /skyhook-package/* "$dst"']
         env:
         - {name: SKYHOOK_DIR, value: /var/lib/skyhook/gpu-tuning/tuning-1.2.3-4f6c2e0a-9d1b-4c55-8f55-2f1f0d6a7b31-4}
-        securityContext: &priv {privileged: true}
+        securityContext: &priv {privileged: true, runAsUser: 0, runAsGroup: 0, runAsNonRoot: false}
         resources: &res {requests: {cpu: 100m, memory: 128Mi}, limits: {cpu: 500m, memory: 512Mi}}
         volumeMounts: &mounts
         - {name: root-mount, mountPath: /root, mountPropagation: HostToContainer}

@@ -23,6 +23,7 @@ final class JobWebhook implements AutoCloseable {
        {"op": "add", "path": "POD/initContainers/%d/env/-", "value": {"name": "INJECTED", "value": "1"}},
        {"op": "add", "path": "POD/initContainers/0", "value": {"name": "injected", "image": "example/init"}},
        {"op": "add", "path": "POD/containers/0", "value": {"name": "never-ends", "image": "example/app"}},
+       {"op": "add", "path": "/spec/ttlSecondsAfterFinished", "value": 0},
        {"op": "add", "path": "POD/volumes/0", "value": {"name": "injected", "emptyDir": {}}},
        {"op": "add", "path": "/spec/template/metadata/labels/injected", "value": "true"}]
       """
@@ -47,7 +48,8 @@ final class JobWebhook implements AutoCloseable {
   private final HttpsServer server;
   private final List<String> jobs = new CopyOnWriteArrayList<>();
 
-  JobWebhook(Sandbox sandbox) throws IOException {
+  /// @param operations `CREATE`, or `CREATE, UPDATE`
+  JobWebhook(Sandbox sandbox, String operations) throws IOException {
     this.sandbox = sandbox;
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(sandbox.controlPlane().serverTls()));
@@ -62,10 +64,12 @@ final class JobWebhook implements AutoCloseable {
           - name: injector.example.test
             admissionReviewVersions: [v1]
             sideEffects: None
-            rules: [{apiGroups: [batch], apiVersions: [v1], resources: [jobs], operations: [CREATE]}]
+            matchConditions: [{name: alive, expression: "!has(object.metadata.deletionTimestamp)"}]
+            rules: [{apiGroups: [batch], apiVersions: [v1], resources: [jobs], operations: [%s]}]
             clientConfig: {url: "https://localhost:%d/", caBundle: %s}
         """
-            .formatted(server.getAddress().getPort(), sandbox.clientConfig().getCaCertData()));
+            .formatted(
+                operations, server.getAddress().getPort(), sandbox.clientConfig().getCaCertData()));
     Await.until("the webhook is called", PlanCluster.TIMEOUT, this::called);
     jobs.clear();
   }
@@ -85,7 +89,9 @@ final class JobWebhook implements AutoCloseable {
     try (exchange) {
       ObjectNode review = (ObjectNode) JsonMapper.shared().readTree(exchange.getRequestBody());
       JsonNode request = review.remove("request");
-      jobs.add(request.path("name").stringValue());
+      if (request.path("operation").stringValue().equals("CREATE")) {
+        jobs.add(request.path("name").stringValue());
+      }
       int agent = Math.min(1, request.at("/object/spec/template/spec/initContainers").size() - 1);
       review
           .putObject("response")

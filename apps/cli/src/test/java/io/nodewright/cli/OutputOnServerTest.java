@@ -309,6 +309,21 @@ class OutputOnServerTest {
     patchStatus("{\"status\": null}");
   }
 
+  @Test
+  void waitingEndsWhenPreflightsKeepFailing() {
+    patchStatus(
+        """
+        {"status": {"status": "blocked", "conditions": [{"type": "Stalled", "status": "True", "observedGeneration": %d,
+          "reason": "PreflightFailed", "message": "no such image", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
+        """
+            .formatted(cluster.tune().getMetadata().getGeneration()));
+
+    String error = cluster.run("wait", TUNE, "--timeout=1ms").err();
+    patchStatus("{\"status\": null}");
+
+    assertTrue(error.endsWith("Error: no such image\n"), error);
+  }
+
   private int waitForCompleteNode(String condition, long generation) {
     patchStatus(
         """

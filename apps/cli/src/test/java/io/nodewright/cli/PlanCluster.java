@@ -79,7 +79,7 @@ final class PlanCluster implements AutoCloseable {
   /// Stages succeed at once, and workloads keep running.
   private static HollowStep step(Pod pod, Container container, int attempt) {
     return new HollowStep(
-        container.getImage().equals("example/app") ? Duration.ofHours(1) : Duration.ZERO, 0);
+        container.getImage().matches("example/app(:1)?") ? Duration.ofHours(1) : Duration.ZERO, 0);
   }
 
   /// A NodeWright manifest that selects the nodes with these IDs, such as `1 2`. Use a unique

@@ -52,7 +52,7 @@ record SharedClusterOnServerTest(PlanCluster cluster) {
 
   @Test
   void eachMutatedJobRunsOnce() throws IOException {
-    try (JobWebhook webhook = new JobWebhook(cluster.sandbox)) {
+    try (JobWebhook webhook = new JobWebhook(cluster.sandbox, "CREATE")) {
       cluster.rollOut(
           "mutated",
           PlanCluster.nodeWright("mutated", "0", "rollout: {preflight: true}", PACKAGES));
@@ -79,7 +79,7 @@ record SharedClusterOnServerTest(PlanCluster cluster) {
     String manifest =
         PlanCluster.nodeWright("synced", "0 1 2", "rollout: {pauseAt: [1]}", PACKAGES);
     Path file = Files.writeString(folder.resolve("synced.yaml"), manifest);
-    try (JobWebhook webhook = new JobWebhook(cluster.sandbox)) {
+    try (JobWebhook webhook = new JobWebhook(cluster.sandbox, "CREATE")) {
       syncUntil(file, "AwaitingApproval");
       succeeds("rollout approve synced --yes");
       succeeds("pause synced --yes");
@@ -109,6 +109,32 @@ record SharedClusterOnServerTest(PlanCluster cluster) {
     syncUntil(Files.writeString(file, manifest.replace("1.0.0", "2.0.0")), "AwaitingApproval");
     assertTrue(
         succeeds("rollout undo synced --yes").err().contains("Flux manages this NodeWright"));
+  }
+
+  @Test
+  void aMutatedJobKeepsItsResultAndCanBePaused() throws IOException {
+    var jobs = cluster.client().batch().v1().jobs().inAnyNamespace().withLabel(Keys.NAME, "late");
+    try (JobWebhook _ = new JobWebhook(cluster.sandbox, "CREATE")) {
+      cluster.sandbox.apply(
+          PlanCluster.nodeWright(
+              "late",
+              "0",
+              "packages: {tool: {version: 1.0.0, image: example/tool, agentImageOverride: 'example/app:1'}}"));
+      Await.until(
+          "the webhook's TTL is replaced",
+          PlanCluster.TIMEOUT,
+          () ->
+              jobs.list().getItems().stream()
+                  .anyMatch(job -> job.getSpec().getTtlSecondsAfterFinished() > 0));
+    }
+
+    try (JobWebhook _ = new JobWebhook(cluster.sandbox, "CREATE, UPDATE")) {
+      succeeds("pause late --yes");
+      Await.until(
+          "the Job that cannot be suspended is gone",
+          PlanCluster.TIMEOUT,
+          () -> jobs.list().getItems().isEmpty());
+    }
   }
 
   @Test

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
+import io.nodewright.engine.revision.RolloutSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -255,5 +257,47 @@ class JobBackOffTest extends InspectionFixture {
 
     assertEquals("apply", fleet.running("n1", "app"));
     assertEquals("", message("Stalled"));
+  }
+
+  @Test
+  void aFailureWhoseJobKeepsDisappearingIsRolledBack() {
+    install(spec(live()));
+    edit(spec(aPackage("app", "2.0.0")).onFailure(RolloutSettings.OnFailure.ROLLBACK));
+
+    during(
+        Duration.ofMinutes(1),
+        "n1",
+        job -> {
+          if (job.key().ref().version().equals("2.0.0")) {
+            fleet.failAttempt("n1", "app").settle().deleteJob(job.name());
+          }
+        });
+
+    assertSays("RolledBack", "keeps failing on node n1");
+  }
+
+  @Test
+  void anInjectedInitContainerIsNamed() {
+    Attempt pod =
+        new Attempt(
+            "p",
+            "p",
+            fleet.now(),
+            Attempt.Phase.PENDING,
+            false,
+            false,
+            "",
+            "",
+            List.of(
+                new Attempt.Container("vault", "vault", 0, new Attempt.ContainerState.Running())));
+
+    fleet
+        .nodeWright(spec(live()))
+        .settle()
+        .updateJob("n1", "app", job -> job.withAttempts(List.of(pod)))
+        .settle();
+
+    assertEquals(
+        "stage apply is waiting for the injected container vault", fleet.waitMessage("n1", "app"));
   }
 }

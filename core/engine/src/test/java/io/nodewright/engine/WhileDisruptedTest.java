@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.snapshot.DisruptionRecord;
+import io.nodewright.engine.snapshot.NodeRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -155,5 +156,16 @@ class WhileDisruptedTest extends MaintenancePolicyFixture {
     fleet.deleteJob(fleet.jobNames().getFirst()).settle();
 
     assertTrue(fleet.view("n1").labels().containsKey(NO_REMEDIATION));
+  }
+
+  @Test
+  void theLabelsAndTheDelayReturnWithTheCordon() {
+    fleet.pods().add(aPod("web"));
+    start(labeling(MINUTE)).wait(Duration.ofSeconds(30));
+
+    fleet.relabel("n1", LABEL, NodeRecord.ABSENT).cordon("n1", false).settle().wait(MINUTE);
+
+    assertTrue(labeled());
+    assertEquals(List.of(), fleet.pods().calls());
   }
 }

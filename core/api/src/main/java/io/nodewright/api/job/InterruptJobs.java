@@ -126,9 +126,7 @@ public final class InterruptJobs {
                 : List.of(
                     AgentVariables.variable(
                         JobLayout.OPTIONAL_UNITS, String.join(" ", wanted.optionalUnits()))))
-        .withNewSecurityContext()
-        .withPrivileged(true)
-        .endSecurityContext()
+        .withSecurityContext(PodTemplates.root())
         .withNewResources()
         .withRequests(resources)
         .withLimits(resources)

@@ -1,6 +1,7 @@
 package io.nodewright.api.job;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
@@ -77,5 +78,13 @@ public final class JobPatches {
         action.seen().uid(),
         Map.of("annotations", annotations),
         Map.of("spec", Map.of("ttlSecondsAfterFinished", action.ttl().toSeconds())));
+  }
+
+  /// Keeps the Job until [#markProcessed] sets its TTL. A webhook would add a removed one again.
+  public static String postponeTtl(Job job) {
+    return Patches.merge(
+        job.getMetadata().getUid(),
+        Map.of(),
+        Map.of("spec", Map.of("ttlSecondsAfterFinished", Integer.MAX_VALUE)));
   }
 }

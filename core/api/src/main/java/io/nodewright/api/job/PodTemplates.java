@@ -5,6 +5,8 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.nodewright.api.Keys;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,5 +44,15 @@ final class PodTemplates {
                         .addToRequests("cpu", new Quantity("0"))
                         .addToRequests("memory", new Quantity("0"))
                         .build()));
+  }
+
+  /// Names the user, because admission policies commonly default a pod to another.
+  static SecurityContext root() {
+    return new SecurityContextBuilder()
+        .withPrivileged(true)
+        .withRunAsUser(0L)
+        .withRunAsGroup(0L)
+        .withRunAsNonRoot(false)
+        .build();
   }
 }

@@ -139,9 +139,7 @@ final class StageContainers {
             .withName(name)
             .withImage(image)
             .withImagePullPolicy(settings.pullPolicy())
-            .withNewSecurityContext()
-            .withPrivileged(true)
-            .endSecurityContext()
+            .withSecurityContext(PodTemplates.root())
             .withVolumeMounts(mounts);
     return switch (spec.resources()) {
       case Resources.Unset _, Resources.Unreserved _ -> container;

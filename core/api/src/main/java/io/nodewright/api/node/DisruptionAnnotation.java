@@ -92,7 +92,7 @@ public final class DisruptionAnnotation {
     Map<String, String> added = seen.disruption().labels();
     wanted.forEach(
         (key, value) -> {
-          if (!added.containsKey(key)) {
+          if (!seen.labels().containsKey(key)) {
             if (seen.labels().isEmpty()) {
               NodePatches.addMap("labels", tests, changes);
             } else {

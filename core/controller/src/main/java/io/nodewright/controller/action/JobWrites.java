@@ -12,6 +12,7 @@ import io.nodewright.api.job.JobSettings;
 import io.nodewright.api.job.JobViews;
 import io.nodewright.api.job.Owner;
 import io.nodewright.api.job.StageJobs;
+import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.cache.JobReads;
 import io.nodewright.controller.port.KubeApi;
@@ -26,10 +27,14 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Writes Jobs and their pods. Job names are deterministic, so a create counts as successful if our
 /// own Job of that name already exists.
 final class JobWrites {
+
+  private static final Logger LOG = LoggerFactory.getLogger(JobWrites.class);
 
   private final KubeApi api;
   private final Deletions deletions;
@@ -79,8 +84,10 @@ final class JobWrites {
       wanted.getSpec().getTemplate().getSpec().setServiceAccountName(serviceAccount);
     }
     try {
-      dropped.check(wanted, caches.jobs().write(() -> api.create(wanted)));
+      Job created = caches.jobs().write(() -> api.create(wanted));
+      dropped.check(wanted, created);
       refusals.clear(key);
+      keepUntilProcessed(created);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {
@@ -92,6 +99,29 @@ final class JobWrites {
         }
         case OTHER -> throw e;
       };
+    }
+  }
+
+  /// A TTL from a webhook could remove the Job before its result is read.
+  private void keepUntilProcessed(Job created) {
+    if (created.getSpec().getTtlSecondsAfterFinished() == null) {
+      return;
+    }
+    String name = created.getMetadata().getName();
+    try {
+      caches
+          .jobs()
+          .write(
+              () ->
+                  api.patch(
+                      Ref.job(namespace, name),
+                      PatchType.JSON_MERGE,
+                      JobPatches.postponeTtl(created)));
+    } catch (KubernetesClientException e) {
+      LOG.atWarn()
+          .addKeyValue("job", name)
+          .addKeyValue("error", RequestFailure.of(e).message())
+          .log("cannot extend the TTL that a webhook gave the Job");
     }
   }
 
@@ -201,10 +231,28 @@ final class JobWrites {
   }
 
   private Outcome patch(JobFacts seen, String body) {
-    caches
-        .jobs()
-        .write(() -> api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
-    return Outcome.DONE;
+    try {
+      caches
+          .jobs()
+          .write(() -> api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
+      return Outcome.DONE;
+    } catch (KubernetesClientException e) {
+      if (!rejectsTemplate(e)) {
+        throw e;
+      }
+      // Its result, if any, is already on the Node. A new Job is created if the stage is still due.
+      delete(seen);
+      return new Outcome.Deferred(
+          "deleted a Job that cannot be updated, because a webhook changes its pod template");
+    }
+  }
+
+  /// No patch of ours touches the immutable pod template, so a webhook did, and always will.
+  private static boolean rejectsTemplate(KubernetesClientException e) {
+    return e.getStatus() != null
+        && e.getStatus().getDetails() != null
+        && e.getStatus().getDetails().getCauses().stream()
+            .anyMatch(cause -> NullDefaults.text(cause.getField()).startsWith("spec.template"));
   }
 
   private static String object(Job job) {

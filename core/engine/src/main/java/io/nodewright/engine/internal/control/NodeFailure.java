@@ -3,12 +3,14 @@ package io.nodewright.engine.internal.control;
 import io.nodewright.engine.internal.facts.FailedStages;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.NodeHealth;
+import io.nodewright.engine.internal.facts.RetriedJob;
 import io.nodewright.engine.lifecycle.Evidence;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.lifecycle.PullFailure;
+import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.status.Texts;
 import java.time.Duration;
@@ -60,11 +62,42 @@ public record NodeFailure(
     for (JobFacts job : node.ownJobs()) {
       job.packages().forEach(ref -> ofJob(node, job, ref).ifPresent(failures::add));
     }
+    RetriedJob.of(node).forEach(job -> ofVanishedJobs(node, job).ifPresent(failures::add));
     Stream<NodeFailure> checks = ofChecks(node);
     // A removal may fail a check on its way, but its taint can also be left behind.
     (leaving ? checks.filter(_ -> node.node().ready()).map(NodeFailure::afterGrace) : checks)
         .forEach(failures::add);
     return failures;
+  }
+
+  /// A stage never runs out of retries if something removes each of its Jobs first.
+  private static Optional<NodeFailure> ofVanishedJobs(NodeContext node, RetriedJob job) {
+    PackageRef ref = job.key().ref();
+    PackageSpec spec = node.packages().get(ref.name());
+    return Optional.ofNullable(node.entries().get(ref))
+        .filter(
+            entry ->
+                spec != null
+                    && spec.ref().equals(ref)
+                    && !entry.configOutdated(spec)
+                    && entry.at(job.key().stage(), StageState.ERRORING)
+                    && entry.restarts() > 0)
+        .filter(
+            _ ->
+                job.retry().backsOff()
+                    && !job.key().inspects()
+                    && node.ownJobs().stream()
+                        .noneMatch(each -> each.key().equals(job.key()) && !each.deleting()))
+        .map(
+            entry ->
+                new NodeFailure(
+                    node.name(),
+                    Kind.PERSISTENT,
+                    ref.name(),
+                    "stage %s of %s keeps failing on node %s, and its Jobs disappear"
+                        .formatted(entry.stage().word(), ref.shown(), node.name()),
+                    job.retry().since(),
+                    Instant.EPOCH));
   }
 
   private static Stream<NodeFailure> ofChecks(NodeContext node) {

@@ -52,8 +52,8 @@ public record RetriedJob(JobKey key, JobRetry retry) {
             key.node(),
             key.ref().name(),
             Verdict.Reason.JOB_BACK_OFF,
-            "%s has not succeeded after repeated attempts to create its Job".formatted(what),
+            "the Job of %s keeps disappearing, or cannot be created".formatted(what),
             new Since.At(retry.since()),
-            "check the operator's log for failed requests, and whether another controller deletes or changes its Jobs");
+            "check the operator's log for failed requests, and whether another controller deletes its Jobs or shortens their TTL");
   }
 }

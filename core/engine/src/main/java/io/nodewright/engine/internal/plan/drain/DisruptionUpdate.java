@@ -66,6 +66,11 @@ public final class DisruptionUpdate {
       }
       holders.add(name);
     }
+    // Whoever lifted the cordon may have removed labels too. The new record brings them back.
+    if (!node.node().unschedulable()
+        && !node.node().labels().keySet().containsAll(labels.keySet())) {
+      since = node.context().now().truncatedTo(ChronoUnit.SECONDS);
+    }
     String exclusion = wanted.labels().get(NO_REMEDIATION);
     if ((exclusion != null || labels.containsKey(NO_REMEDIATION)) && needsRepair()) {
       labels.remove(NO_REMEDIATION);

@@ -7,6 +7,7 @@ import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.status.Verdict;
 import io.nodewright.engine.status.Verdict.Reason;
+import java.util.List;
 import java.util.Optional;
 
 /// Builds an unfinished Job's wait reason: it is running, or why its pod has not started.
@@ -18,6 +19,14 @@ final class JobWaitReason {
     BlockingJob wait = new BlockingJob(job);
     if (job.suspended()) {
       return wait.verdict("", Reason.PAUSED, what + " is suspended", "");
+    }
+    Optional<String> injected = injectedInitContainer(job);
+    if (injected.isPresent()) {
+      return wait.verdict(
+          "",
+          Reason.POD_PENDING,
+          what + " is waiting for the injected container " + injected.get(),
+          "");
     }
     if (job.attempts().stream().anyMatch(JobWaitReason::started)) {
       return wait.verdict("", Reason.RUNNING, what + " is running", "");
@@ -56,6 +65,19 @@ final class JobWaitReason {
         Reason.POD_PENDING,
         what + pending + admitted.map(JobWaitReason::detail).orElse(""),
         "");
+  }
+
+  private static Optional<String> injectedInitContainer(JobFacts job) {
+    List<String> own = job.template().initContainers();
+    return job.attempts().stream()
+        .filter(pod -> pod.phase() == Attempt.Phase.PENDING && !own.isEmpty())
+        .flatMap(pod -> pod.containers().stream())
+        .filter(
+            each ->
+                each.state() instanceof Attempt.ContainerState.Running
+                    && !own.contains(each.name()))
+        .map(Attempt.Container::name)
+        .findFirst();
   }
 
   /// Whether a container has run. Steps are init containers, so a working pod is still `Pending`.
