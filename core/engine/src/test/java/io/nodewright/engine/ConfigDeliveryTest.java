@@ -122,4 +122,17 @@ class ConfigDeliveryTest {
         fleet.nodeWright("nw").uid(),
         fleet.snapshot().configMaps().firstEntry().getValue().ownerUid());
   }
+
+  @Test
+  void notWhileAWriteMayStartARevertedEdit() {
+    fleet.nodeWright(aNodeWright("nw").with(configured("1"))).runToCompletion().ignore("n2", true);
+    edit(configured("2"));
+    fleet.runToCompletion().ignore("n2", false).busy("n2", "nw");
+
+    edit(configured("1"));
+    assertDelivered("2");
+
+    fleet.idle();
+    assertDelivered("1");
+  }
 }

@@ -75,8 +75,15 @@ sealed interface ConfigStep {
     }
     // If no node has begun the previous edit, also wait for writes in flight: one of them may start
     // that edit on a node, even on a node that a reset has since removed from the batch.
+    // The same goes for a node that looks finished only because the edit was reverted.
     List<String> unprepared =
-        names(nodes, node -> !prepared(delivered, node) || (begun.isEmpty() && writing(node)));
+        names(
+            nodes,
+            node ->
+                !prepared(delivered, node)
+                    || (writing(node)
+                        && (begun.isEmpty()
+                            || (unfinished.isEmpty() && !hasBegun(delivered, node)))));
     return unprepared.isEmpty() ? new ReplaceData() : new AwaitConfigDigests(unprepared);
   }
 
