@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.nodewright.engine.lifecycle.Interrupt;
+import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;
@@ -294,5 +295,21 @@ class MaintenanceRulesTest extends MaintenancePolicyFixture {
         .runToCompletion();
     assertEquals(Set.of("n1"), fleet.slots("p").keySet());
     assertEquals(Set.of("n3"), fleet.wait(HOUR).settle().slots("p").keySet());
+  }
+
+  @Test
+  void begunWorkWaitsForADeletionWhoseRecordIsUnreadable() {
+    start(aPolicy("p"), aNodeWright("early").with(aPackage("tool", "1.0.0").uninstall(true, false)))
+        .runToCompletion()
+        .nodeWright(rebooting("nw"))
+        .settle();
+
+    fleet
+        .record("n1", "early", new NodeState.Unreadable("damaged"))
+        .delete("early")
+        .complete("n1", "kernel")
+        .settle();
+
+    assertEquals("none", fleet.running("n1", "kernel"));
   }
 }
