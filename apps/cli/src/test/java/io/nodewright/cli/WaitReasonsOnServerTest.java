@@ -62,7 +62,8 @@ class WaitReasonsOnServerTest {
             SandboxOptions.in(folder)
                 .withHollowNodes(8)
                 .withHollow(this::step, Reporting.EVERY_CHANGE));
-    ChartRelease release = ChartRelease.install(sandbox, List.of());
+    // The chart would reject the stray pod that a test needs.
+    ChartRelease release = ChartRelease.install(sandbox, List.of("packagePods.rejectCopies=false"));
     operator = release.startOperator();
     sandbox.apply(Files.readString(Path.of("src/test/resources/wait-reasons.yaml")));
     Config config = Config.empty();

@@ -69,6 +69,7 @@ class ChartTest {
       names.add(kind + " " + each.path("metadata").path("name").asString());
       if (!kind.startsWith("Cluster")
           && !kind.endsWith("WebhookConfiguration")
+          && !kind.startsWith("ValidatingAdmissionPolicy")
           && !kind.equals("CustomResourceDefinition")) {
         assertEquals("ns", each.path("metadata").path("namespace").asString(), each::toString);
       }
@@ -116,6 +117,8 @@ class ChartTest {
             "ServiceAccount %s-selector-migration",
             "ServiceAccount %s-skyhook-cleanup",
             "ServiceAccount %s-webhook-cleanup",
+            "ValidatingAdmissionPolicy %s-reject-copies",
+            "ValidatingAdmissionPolicyBinding %s-reject-copies",
             "ValidatingWebhookConfiguration %s-validating-webhook")
         .map(each -> each.formatted(fullname))
         .sorted();
