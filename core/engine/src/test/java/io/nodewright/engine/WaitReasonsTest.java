@@ -96,7 +96,7 @@ class WaitReasonsTest {
     fleet.nodeWright(reboot()).settle().waiting("n1", "a", "ContainerCreating").settle();
     assertEquals("POD_PENDING", fleet.waitReason("n1", "a"));
     assertEquals(Optional.empty(), fleet.condition("nw", "NodesHeld"));
-    fleet.interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "").settle();
+    fleet.updateJob("n1", "a", WaitReasonsTest::running).settle();
     assertEquals("RUNNING", fleet.waitReason("n1", "a"));
   }
 
@@ -261,10 +261,7 @@ class WaitReasonsTest {
 
   @Test
   void aRunningStageIsReportedOnlyOnceItsNodeIsUnreachable() {
-    fleet
-        .nodeWright(reboot())
-        .settle()
-        .interruptPod("n1", "a", 0, new Attempt.ContainerState.Running(), "");
+    fleet.nodeWright(reboot()).settle().updateJob("n1", "a", WaitReasonsTest::running);
     fleet.ready("n1", false).wait(Duration.ofMinutes(5)).settle();
     assertEquals("RUNNING", fleet.waitReason("n1", "a"));
 
@@ -301,5 +298,21 @@ class WaitReasonsTest {
         .map(Verdict::remedy)
         .distinct()
         .toList();
+  }
+
+  private static JobFacts running(JobFacts job) {
+    var step = new Attempt.Container("a-apply", "agent", 0, new Attempt.ContainerState.Running());
+    return job.withAttempts(
+        List.of(
+            new Attempt(
+                "pod",
+                "uid",
+                job.created(),
+                Attempt.Phase.PENDING,
+                false,
+                false,
+                "",
+                "",
+                List.of(step))));
   }
 }
