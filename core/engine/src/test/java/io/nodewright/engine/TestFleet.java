@@ -12,6 +12,7 @@ import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.checks.AdmissionChecks;
+import io.nodewright.engine.interrupt.InterruptEvidence;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;
@@ -21,6 +22,7 @@ import io.nodewright.engine.lifecycle.JobTemplate;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.lifecycle.StageState;
 import io.nodewright.engine.maintenance.Allocation;
@@ -1095,7 +1097,13 @@ public final class TestFleet {
         name,
         JobFacts.builder(key, name, "job-" + ++serial, now)
             .template(
-                JobTemplate.of(job.host(), key.stage(), "example/agent:7.0.0", new TreeSet<>()))
+                new JobTemplate(
+                    List.of(InterruptEvidence.CONTAINER),
+                    job.host().pulledImage(),
+                    job.host().agentImage("example/agent:7.0.0"),
+                    List.of(),
+                    new Resources.Unset(),
+                    new TreeSet<>()))
             .ownerUid(job.nodeWrightUid())
             .covers(job.covers())
             .restartAllowance(job.allowance())
