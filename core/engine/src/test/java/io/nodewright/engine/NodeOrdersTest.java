@@ -179,6 +179,21 @@ class NodeOrdersTest {
   }
 
   @Test
+  void theRevertAfterALostFirstNodeStartsFromZero() {
+    fleet.nodeWright(configured("one")).runToCompletion();
+    fleet
+        .edit("nw", configured("two"))
+        .settle()
+        .deleteNode("n1")
+        .ignore("n2", true)
+        .ignore("n3", true);
+
+    fleet.edit("nw", configured("one")).runToCompletion().nodes("n4").runToCompletion();
+
+    assertEquals(0, fleet.built("n4", "p", Stage.APPLY).orElseThrow().nodeOrder());
+  }
+
+  @Test
   void anEditThatAnEarlierReleaseBeganKeepsItsNumbers() {
     fleet.nodeWright(configured("one")).runToCompletion().edit("nw", configured("two")).settle();
     Map.of("n1", 2, "n2", 0, "n3", 1)

@@ -84,15 +84,15 @@ final class PackageOrderAssigner {
     if (latest == 0 && inheritedOpen && !editNotBegun()) {
       latest = INHERITED;
       open = true;
-    } else if (claim.started()
-        && claim.rollout() > latest
-        && claimant().isEmpty()
-        && !spec.checksum().differsFrom(claim.configHash())) {
-      // The node with number 0 was deleted before any other node started, so keep 0 taken.
-      latest = claim.rollout();
-      open = true;
-      taken.clear();
-      taken.add(0);
+    } else if (claim.started() && claim.rollout() > latest && claimant().isEmpty()) {
+      // Every node of the last rollout was deleted. It keeps 0 taken, unless its config is
+      // replaced.
+      open = !spec.checksum().differsFrom(claim.configHash());
+      if (open) {
+        latest = claim.rollout();
+        taken.clear();
+        taken.add(0);
+      }
     }
     next = Math.max(inherited + taken.size(), taken.isEmpty() ? 0 : taken.last() + 1);
     if (lastAssigned.rollout() == latest) {
