@@ -153,4 +153,18 @@ class ApprovalTest extends RevisionFixture {
     edit(canary("1.0.0", "1")).nodes("n5").reset("n2", "nw").runToCompletion();
     assertEquals(Status.COMPLETE, fleet.published("nw").status());
   }
+
+  @Test
+  void aNewNodeWhoseTaintIsDueToGoWaitsForApproval() {
+    fleet.nodeWright(Fixtures.aNodeWright("setup").priority(1).runtimeRequired());
+    fleet.nodeWright(canary("1.0.0", "1")).runToCompletion();
+
+    fleet.taint("n2", Fixtures.settings().runtimeRequiredTaint());
+    for (int i = 0; i < 4; i++) {
+      fleet.reconcile("nw");
+    }
+    fleet.runToCompletion();
+
+    assertEquals(List.of("n1"), reached());
+  }
 }

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.control;
 
+import io.nodewright.engine.gate.TaintStep;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
@@ -130,9 +131,12 @@ public final class ApprovalCheck implements AdmissionCheck {
   }
 
   /// Whether the node may start without counting against the `pauseAt` step. That includes a node
-  /// that an earlier revision left out of service, which would otherwise stay cordoned.
+  /// that an earlier revision left out of service, which would otherwise stay cordoned. A new node
+  /// counts once its taint is due to go.
   private boolean passes(NodeContext node) {
-    return !limited.test(node) || DisruptiveWork.begun(node) || PolicyExemption.applies(node);
+    return !limited.test(node)
+        || DisruptiveWork.begun(node)
+        || (PolicyExemption.applies(node) && !(node.taintStep() instanceof TaintStep.Remove));
   }
 
   @Override
