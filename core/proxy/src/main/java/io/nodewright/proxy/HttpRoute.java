@@ -60,4 +60,9 @@ public final class HttpRoute {
         ? ""
         : " through the proxy %s:%d".formatted(proxy.getHost(), proxy.getPort());
   }
+
+  /// The error message, with the proxy that the request was sent through, if any.
+  public String explain(String error) {
+    return proxy == null ? error : error + " (sent" + via() + ")";
+  }
 }

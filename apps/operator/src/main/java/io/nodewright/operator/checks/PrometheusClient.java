@@ -47,9 +47,7 @@ record PrometheusClient(PrometheusSettings settings) {
       try {
         return new PrometheusResponse(send(route, query, credentials), quoting)
             .failure()
-            .map(
-                failure ->
-                    route.via().isEmpty() ? failure : failure + " (sent" + route.via() + ")");
+            .map(route::explain);
       } catch (ExecutionException e) {
         return Optional.of(
             "the request to %s failed: %s"

@@ -12,6 +12,7 @@ import io.nodewright.operator.settings.OperatorSettings;
 import io.nodewright.proxy.ProxyRules;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
@@ -89,8 +90,12 @@ public final class Connection {
     String found =
         server.getScheme().equals("http") ? config.getHttpProxy() : config.getHttpsProxy();
     String fromKubeconfig = found == null || environment.containsValue(found) ? "" : found;
-    String proxy =
-        ProxyRules.of(server, fromKubeconfig, environment).map(URI::toString).orElse(null);
+    // Unlike kubectl, earlier releases reached the API server through ALL_PROXY, so that stays.
+    Map<String, String> variables = new HashMap<>(environment);
+    if (found != null) {
+      variables.putIfAbsent(server.getScheme() + "_proxy", found);
+    }
+    String proxy = ProxyRules.of(server, fromKubeconfig, variables).map(URI::toString).orElse(null);
     config.setHttpProxy(proxy);
     config.setHttpsProxy(proxy);
     config.setNoProxy(new String[0]);

@@ -41,8 +41,7 @@ public final class HttpCall {
     } catch (TimeoutException e) {
       throw new IOException("no response within " + TIMEOUT.toSeconds() + "s" + route.via(), e);
     } catch (ExecutionException e) {
-      throw new IOException(
-          describe(e) + (route.via().isEmpty() ? "" : " (sent" + route.via() + ")"), e);
+      throw new IOException(route.explain(describe(e)), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the request was interrupted", e);

@@ -22,14 +22,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The proxy variables apply to each of the operator's clients. A JVM cannot change its own
 /// environment, so the clients run in another.
 class ProxiedClientsTest {
+  @TempDir Path folder;
+
   @Test
-  void everyClientFollowsTheSameRules(@TempDir Path folder)
+  void everyClientFollowsTheSameRules() throws IOException, InterruptedException {
+    assertProxied("http_proxy", "api.test", "prometheus.test", "hooks.test");
+  }
+
+  @Test
+  void allProxyStillAppliesToTheApiServer() throws IOException, InterruptedException {
+    assertProxied("ALL_PROXY", "api.test");
+  }
+
+  private void assertProxied(String variable, String... hosts)
       throws IOException, InterruptedException {
     Set<String> requests = ConcurrentHashMap.newKeySet();
     HttpServer proxy =
@@ -63,7 +76,7 @@ class ProxiedClientsTest {
         .environment()
         .putAll(
             Map.of(
-                "http_proxy",
+                variable,
                 "a:b@127.0.0.1:" + proxy.getAddress().getPort(),
                 "NO_PROXY",
                 "*.corp.test, 10.0.0.0/8,::1",
@@ -84,7 +97,7 @@ class ProxiedClientsTest {
     }
 
     assertEquals(
-        Set.of("api.test Basic YTpi", "prometheus.test Basic YTpi", "hooks.test Basic YTpi"),
+        Stream.of(hosts).map(host -> host + " Basic YTpi").collect(Collectors.toSet()),
         requests,
         Files.readString(folder.resolve("log")));
   }
