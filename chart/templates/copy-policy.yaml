@@ -21,10 +21,12 @@ spec:
       - {apiGroups: [batch], apiVersions: [v1], resources: [jobs], operations: [CREATE]}
       - {apiGroups: [""], apiVersions: [v1], resources: [pods], operations: [CREATE]}
   validations:
-    # The Job controller's user name differs between distributions. Unlike kubectl, it names no field manager.
+    # Some distributions give the Job controller another user name, and others another field manager.
     - expression: |-
         has(object.metadata.ownerReferences) && (request.resource.resource == 'pods'
-          ? request.userInfo.username.startsWith('system:') || !has(request.options.fieldManager)
+          ? request.userInfo.username in ['system:serviceaccount:kube-system:job-controller', 'system:kube-controller-manager']
+            || has(object.metadata.managedFields) && size(object.metadata.managedFields) == 1
+              && object.metadata.managedFields.all(entry, has(entry.manager) && entry.manager == 'kube-controller-manager')
           : {{ printf "system:serviceaccounts:%s" .Release.Namespace | toJson }} in request.userInfo.groups)
       reason: Forbidden
       message: >-
