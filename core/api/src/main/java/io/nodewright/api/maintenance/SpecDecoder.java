@@ -115,9 +115,7 @@ final class SpecDecoder {
         || key.startsWith(Keys.LEGACY_PREFIX)
         || ControlPlane.isMember(Map.of(key, value))) {
       problems.add("spec.%s: the operator acts on this label; use another key".formatted(path));
-    } else if (key.equals(spec.topologyKey())
-        || spec.nodeSelector().matchLabels().containsKey(key)
-        || spec.nodeSelector().expressions().stream().anyMatch(each -> each.key().equals(key))) {
+    } else if (key.equals(spec.topologyKey()) || spec.nodeSelector().uses(key)) {
       problems.add(
           "spec.%s: the policy's nodeSelector or topology uses this label; use another key"
               .formatted(path));

@@ -80,8 +80,7 @@ public final class NodeLabels {
   /// label. Otherwise its own work would change the label and deselect the node, in an endless
   /// loop.
   public static boolean selectsByStatus(LabelSelector selector) {
-    return selector.matchLabels().containsKey(STATUS)
-        || selector.expressions().stream().anyMatch(each -> each.key().equals(STATUS));
+    return selector.uses(STATUS);
   }
 
   /// Whether [#BOOTSTRAPPED] must wait until the runtime-required taint is removed. If a

@@ -60,4 +60,10 @@ public record LabelSelector(SortedMap<String, String> matchLabels, List<Requirem
     }
     return true;
   }
+
+  /// Whether any requirement is about this label key.
+  public boolean uses(String key) {
+    return matchLabels.containsKey(key)
+        || expressions.stream().anyMatch(each -> each.key().equals(key));
+  }
 }

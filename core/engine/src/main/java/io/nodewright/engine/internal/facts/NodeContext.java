@@ -248,9 +248,13 @@ public final class NodeContext {
   }
 
   /// Whether the NodeWright is being deleted and has nothing left to run on this node, even if an
-  /// install is incomplete.
+  /// install is incomplete. An unreadable record may hide a package to uninstall.
   public boolean deletionFinished() {
-    return context.view().deleting() && !uninstallWork() && !unfinishedJob() && !busy();
+    return context.view().deleting()
+        && !uninstallWork()
+        && !unfinishedJob()
+        && !busy()
+        && (unreadable().isEmpty() || !Predecessors.mayUninstall(context.view(), record()));
   }
 
   /// Whether no stage is left to run with the config that the ConfigMaps have now. After its health

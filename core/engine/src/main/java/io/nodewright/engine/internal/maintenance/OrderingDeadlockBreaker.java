@@ -3,7 +3,6 @@ package io.nodewright.engine.internal.maintenance;
 import io.nodewright.engine.internal.admission.RolloutNodes;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.Predecessors;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -86,10 +85,6 @@ public final class OrderingDeadlockBreaker {
   private static boolean finishedHere(NodeContext earlier) {
     NodeWrightView view = earlier.context().view();
     return !view.paused()
-        && (view.disabled()
-            || earlier.settled()
-            || (RolloutNodes.releasedByDeletion(earlier)
-                && (earlier.unreadable().isEmpty()
-                    || !Predecessors.mayUninstall(view, earlier.record()))));
+        && (view.disabled() || earlier.settled() || RolloutNodes.releasedByDeletion(earlier));
   }
 }
