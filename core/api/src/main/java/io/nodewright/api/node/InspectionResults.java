@@ -8,6 +8,7 @@ import io.nodewright.engine.inspection.PackageInspections;
 import io.nodewright.engine.inspection.Repairs;
 import io.nodewright.engine.lifecycle.Inspection;
 import io.nodewright.engine.lifecycle.PackageRef;
+import io.nodewright.engine.snapshot.JobRetry;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,7 +42,7 @@ final class InspectionResults {
     for (Inspection kind : Inspection.values()) {
       JsonNode result = json.path(kind.word());
       InspectionOutcome outcome = InspectionOutcome.of(kind, result.path("result").stringValue(""));
-      if (outcome != InspectionOutcome.NONE) {
+      if (outcome != InspectionOutcome.NONE && !blamesFullNode(kind, result)) {
         results.put(
             kind,
             new InspectionResult(
@@ -69,6 +70,14 @@ final class InspectionResults {
             RolloutAnnotation.time(repairs.path("last")),
             RolloutAnnotation.time(repairs.path("round")),
             repairs.path("verified").booleanValue(false)));
+  }
+
+  /// Earlier releases stored a node's lack of room as a package that cannot run there, with the
+  /// kubelet's reason first. That would keep the node from being drained for room.
+  private static boolean blamesFullNode(Inspection kind, JsonNode result) {
+    return kind == Inspection.NEEDS_INTERRUPT
+        && result.path("result").stringValue("").equals(InspectionOutcome.INVALID.word())
+        && JobRetry.lacksCapacity(result.path("message").stringValue(""));
   }
 
   static void write(NodeInspections inspections, ObjectNode json) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.nodewright.engine.snapshot.RolloutRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InspectionResultsTest {
@@ -34,5 +35,21 @@ class InspectionResultsTest {
         RolloutAnnotation.read(
             ("{'disrupting':true,'inspections':" + inspections + "}").replace('\'', '"'));
     assertEquals(RolloutRecord.NONE.withDisrupting(true), read);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'OutOfpods: Pod was rejected', true",
+    "'the node has no room: OutOfpods: Pod was rejected', false",
+    "ImagePullBackOff, false"
+  })
+  void aFullNodeThatAnEarlierReleaseTookForABrokenPackageIsAskedAgain(
+      String message, boolean forgotten) {
+    String text =
+        """
+        {"inspections":{"app|1.0.0":{"needs-interrupt":{"result":"invalid","message":"%s"}}}}"""
+            .formatted(message);
+
+    assertEquals(forgotten, RolloutAnnotation.read(text).inspections().isEmpty());
   }
 }

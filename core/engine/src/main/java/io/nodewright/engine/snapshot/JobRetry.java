@@ -19,6 +19,9 @@ public record JobRetry(
   private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
   private static final Duration FULL_AFTER = Duration.ofMinutes(1);
 
+  /// Their back-offs add up to [#FULL_AFTER]. Time alone would also count a pause.
+  private static final int FULL_AFTER_RETRIES = 4;
+
   public boolean rejected() {
     return !reason.isEmpty();
   }
@@ -41,8 +44,17 @@ public record JobRetry(
     return count - (rejected() ? 1 : IMMEDIATE_RETRIES);
   }
 
+  /// Whether the kubelet gives this reason when the node has no room for a pod.
+  public static boolean lacksCapacity(String reason) {
+    return reason.startsWith("OutOf");
+  }
+
+  public boolean lacksCapacity() {
+    return lacksCapacity(reason);
+  }
+
   /// Whether the node has lacked capacity for too long to wait for a workload to end.
   public boolean nodeFull() {
-    return reason.startsWith("OutOf") && !last.isBefore(since.plus(FULL_AFTER));
+    return lacksCapacity() && count >= FULL_AFTER_RETRIES && !last.isBefore(since.plus(FULL_AFTER));
   }
 }

@@ -4,6 +4,7 @@ import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.AttemptClass;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
+import io.nodewright.engine.snapshot.JobRetry;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Verdict;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public record KubeletRejection(String reason, String message, Instant at) {
   }
 
   public boolean lacksCapacity() {
-    return reason.startsWith("OutOf");
+    return JobRetry.lacksCapacity(reason);
   }
 
   /// The wait of `what`, such as `stage apply`

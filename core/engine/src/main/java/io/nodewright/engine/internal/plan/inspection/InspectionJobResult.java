@@ -3,6 +3,7 @@ package io.nodewright.engine.internal.plan.inspection;
 import io.nodewright.engine.action.InspectionJob;
 import io.nodewright.engine.inspection.InspectionOutcome;
 import io.nodewright.engine.internal.facts.DisruptiveWork;
+import io.nodewright.engine.internal.facts.KubeletRejection;
 import io.nodewright.engine.internal.facts.PendingInspection;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.Evidence;
@@ -106,6 +107,9 @@ record InspectionJobResult(
       PendingInspection inspection, JobFacts job, Attempt pod, String cause) {
     if (!(container(pod, InspectionJob.CONTAINER).map(Attempt.Container::state).orElse(null)
         instanceof Attempt.ContainerState.Terminated agent)) {
+      if (KubeletRejection.of(pod).filter(KubeletRejection::lacksCapacity).isPresent()) {
+        return notStarted(inspection, "the node has no room: " + cause);
+      }
       return notStarted(inspection, cause.isEmpty() ? "its pod failed" : cause);
     }
     Matcher first = RESULT.matcher(agent.message().lines().findFirst().orElse(""));
