@@ -1,11 +1,8 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
-import io.nodewright.api.job.AttemptViews;
-import io.nodewright.api.job.OwnedAttempt;
 import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.value.NullDefaults;
@@ -20,13 +17,11 @@ import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /// Invariant `V-budget`: no more nodes join a batch than the compartment's batch size allows.
 ///
@@ -38,9 +33,6 @@ final class BatchSizeInvariant implements Invariant {
   /// The longest wait before the operator rechecks a Job name that an unrelated Job has taken.
   private static final Duration NAME_RECHECK_INTERVAL = Duration.ofSeconds(30);
 
-  /// The stages whose latest pod the kubelet rejected for lack of capacity.
-  private final Set<JobKey> withoutRoom = new HashSet<>();
-
   @Override
   public String id() {
     return "V-budget";
@@ -48,9 +40,6 @@ final class BatchSizeInvariant implements Invariant {
 
   @Override
   public void changed(CheckContext context, Change<?> change, Findings findings) {
-    if (change.after() instanceof Pod pod) {
-      observe(pod, change.before() == null);
-    }
     if (change.kind() != Kind.NODEWRIGHT
         || !CheckContext.byOperator(change)
         || !(change.before() instanceof NodeWright before)
@@ -66,34 +55,6 @@ final class BatchSizeInvariant implements Invariant {
     for (String compartment : compartments.names()) {
       check(context, view, before, after, compartments, compartment, findings);
     }
-  }
-
-  private void observe(Pod pod, boolean created) {
-    if (created && !withoutRoom.isEmpty()) {
-      AttemptViews.of(pod)
-          .map(OwnedAttempt::key)
-          .ifPresent(
-              key ->
-                  withoutRoom.removeIf(
-                      old ->
-                          old.node().equals(key.node())
-                              && old.nodeWright().equals(key.nodeWright())
-                              && old.ref().name().equals(key.ref().name())));
-    } else if (pod.getStatus() != null
-        && NullDefaults.text(pod.getStatus().getReason()).startsWith("OutOf")) {
-      AttemptViews.of(pod).map(OwnedAttempt::key).ifPresent(withoutRoom::add);
-    }
-  }
-
-  /// Whether the node is blocked as a tainted one is: it is in service, and can run no pod.
-  private boolean full(ClusterState state, NodeWrightView view, Node node) {
-    Predicate<JobKey> here =
-        key ->
-            key.node().equals(node.getMetadata().getName()) && key.nodeWright().equals(view.name());
-    return withoutRoom.stream().anyMatch(here)
-        && !node.getMetadata().getAnnotations().containsKey(Keys.cordon(view.name()))
-        && state.jobs().stream()
-            .noneMatch(job -> here.test(job.key()) && job.active() && !job.deleting());
   }
 
   private void check(
@@ -208,7 +169,6 @@ final class BatchSizeInvariant implements Invariant {
             || (context.possible(TrackedFlag.lost(name)) && !begun(state, view, node))
             || context.possible(TrackedFlag.unreadable(view.name(), name))
             || nameTaken(context, view, node)
-            || full(state, view, node)
             || FailedInspectionInvariant.blocks(view, node)
             || (mayAwaitMaintenance(state, view, node)
                 && !state.runsUnderCordon(view.name(), node));

@@ -35,6 +35,8 @@ enum NamedScenario {
           .faultsEndAt(600)
           .from(0, new Fault.FullNode("n0", "pods"))
           .from(0, new Fault.FullNode("n1", "cpu"))),
+  FULL_NODE_WITHOUT_AN_INTERRUPT(
+      nodes(3).budget(1).faultsEndAt(900).from(0, new Fault.FullNode("n1", "pods"))),
   SLOW_LOAD_BALANCER(
       nodes(2).interrupt("reboot").policy(0).from(0, new Fault.LoadBalancer(ofSeconds(20)))),
   TWO_LEADERS_WANT_THE_LAST_SLOT(

@@ -7,7 +7,6 @@ import io.nodewright.engine.internal.admission.Admission.Held;
 import io.nodewright.engine.internal.admission.AdmissionCheck;
 import io.nodewright.engine.internal.admission.BatchCheck;
 import io.nodewright.engine.internal.admission.FailureThresholdCheck;
-import io.nodewright.engine.internal.admission.FullNodeCheck;
 import io.nodewright.engine.internal.admission.NodeQueue;
 import io.nodewright.engine.internal.admission.PreflightChecks;
 import io.nodewright.engine.internal.control.ApprovalCheck;
@@ -58,7 +57,6 @@ public final class AdmissionChecks {
             AdmissionChecks::taintsTolerated,
             AdmissionChecks::namesAvailable,
             AdmissionChecks::predecessorsComplete,
-            FullNodeCheck::check,
             everyNode(policyExists(context)));
     List<AdmissionCheck> all = new ArrayList<>(checks);
     if (PreflightChecks.apply(context)) {
