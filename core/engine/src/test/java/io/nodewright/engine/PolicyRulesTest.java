@@ -112,6 +112,15 @@ class PolicyRulesTest {
               assertFalse(batch(fleet).lastBatchFailed());
             }),
         row(
+            "a stopped rollout says when its failed nodes have recovered",
+            () -> {
+              TestFleet fleet = stopped();
+              fleet.deleteJob(fleet.jobNames().getFirst()).runNodeToCompletion("n01").settle();
+              assertTrue(
+                  stop(fleet).orElseThrow().message().contains("(no node is failing now)"),
+                  stop(fleet)::toString);
+            }),
+        row(
             "a stopped rollout reports why and how to resume, and admits no node",
             () -> {
               TestFleet fleet = stopped();

@@ -50,6 +50,7 @@ class WhileDisruptedTest extends MaintenancePolicyFixture {
     start(labeling(MINUTE).maxUnavailable(2), oneByOne()).wait(MINUTE).restartOperator();
     assertTrue(labeled());
     assertEquals(List.of(), fleet.pods().calls());
+    assertTrue(fleet.waitMessage("n1", "kernel").contains("the drainDelay of MaintenancePolicy p"));
 
     assertEquals(1, fleet.wait(Duration.ofSeconds(1)).settle().pods().calls().size());
     fleet.pods().gone("web");

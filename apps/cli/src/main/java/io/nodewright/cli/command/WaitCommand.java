@@ -107,10 +107,9 @@ final class WaitCommand implements Callable<Integer> {
       }
       if (expired) {
         throw new Failure(
-            "timed out after %s; for details, run kubectl nodewright explain %s"
-                .formatted(timeout.text(), name));
+            "timed out after %s; for details, run kubectl nodewright explain %s%s"
+                .formatted(timeout.text(), name, heldNodes(now)));
       }
-
       pause();
     }
   }
@@ -172,11 +171,13 @@ final class WaitCommand implements Callable<Integer> {
             stopped -> {
               throw new Failure(
                   stopped.message()
-                      + current(nodeWright, HeldNodes.CONDITION)
-                          .filter(_ -> stopped.reason().equals("FailureThreshold"))
-                          .map(held -> "\n" + held.message())
-                          .orElse(""));
+                      + (stopped.reason().equals("FailureThreshold") ? heldNodes(nodeWright) : ""));
             });
+  }
+
+  /// Further lines for an error message.
+  private static String heldNodes(NodeWrightView nodeWright) {
+    return current(nodeWright, HeldNodes.CONDITION).map(held -> "\n" + held.message()).orElse("");
   }
 
   /// The condition, if it is true and describes the current spec.

@@ -3,10 +3,13 @@ package io.nodewright.cli.plan;
 import io.nodewright.api.admission.ControlPlaneWarning;
 import io.nodewright.api.admission.GroupWarning;
 import io.nodewright.api.maintenance.PolicyWarnings;
+import io.nodewright.engine.drain.DrainTexts;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
+import io.nodewright.engine.maintenance.WhileDisrupted;
 import io.nodewright.engine.snapshot.NodeView;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -79,6 +82,9 @@ final class InputReview {
         new HealthCheckReview(cluster.nodes(), notices).review(policy, nodes);
         relevant.add(policy.name());
       }
+      if (nodes.stream().anyMatch(affected::contains)) {
+        reviewWhileDisrupted(policy);
+      }
     }
     forecast.neverOpen().stream()
         .filter(names -> !Collections.disjoint(names, relevant))
@@ -89,8 +95,21 @@ final class InputReview {
                         + ": no time was found at which all of these MaintenancePolicies are open; a node that they share needs that, so make their windows overlap"));
   }
 
-  private void reviewSpecs() {
+  private void reviewWhileDisrupted(MaintenancePolicyView policy) {
+    WhileDisrupted wanted = policy.whileDisrupted();
+    List<String> effects = new ArrayList<>();
+    wanted.labels().forEach((key, value) -> effects.add("gets the label " + key + "=" + value));
+    if (wanted.drainDelay().isPositive()) {
+      effects.add("waits %s before its drain".formatted(DrainTexts.shown(wanted.drainDelay())));
+    }
+    if (!effects.isEmpty()) {
+      notices.skip(
+          "How other controllers react to MaintenancePolicy " + policy.name(),
+          "each cordoned node " + String.join(", and ", effects));
+    }
+  }
 
+  private void reviewSpecs() {
     Collection<NodeWrightView> all = cluster.nodeWrights().all().values();
     ControlPlaneWarning controlPlane =
         new ControlPlaneWarning(

@@ -10,6 +10,7 @@ import io.nodewright.engine.snapshot.FleetSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,16 +27,27 @@ public final class DisruptionLabels {
   public static WhileDisrupted of(NodeContext node) {
     SortedMap<String, String> labels = new TreeMap<>();
     Duration delay = Duration.ZERO;
-    for (MaintenancePolicyView policy : node.context().snapshot().maintenancePolicies().values()) {
-      WhileDisrupted wanted = policy.whileDisrupted();
-      if (!wanted.equals(WhileDisrupted.NONE)
-          && policy.spec().nodeSelector().matches(node.node().labels())
-          && !PolicyExemption.applies(node)) {
-        wanted.labels().forEach(labels::putIfAbsent);
-        delay = Collections.max(List.of(delay, wanted.drainDelay()));
-      }
+    for (MaintenancePolicyView policy : policies(node)) {
+      policy.whileDisrupted().labels().forEach(labels::putIfAbsent);
+      delay = Collections.max(List.of(delay, policy.whileDisrupted().drainDelay()));
     }
     return new WhileDisrupted(labels, delay);
+  }
+
+  /// The name of the policy with the longest delay; empty if there is none.
+  public static String delayedBy(NodeContext node) {
+    return policies(node).stream()
+        .max(Comparator.comparing(policy -> policy.whileDisrupted().drainDelay()))
+        .map(MaintenancePolicyView::name)
+        .orElse("");
+  }
+
+  private static List<MaintenancePolicyView> policies(NodeContext node) {
+    return node.context().snapshot().maintenancePolicies().values().stream()
+        .filter(policy -> !policy.whileDisrupted().equals(WhileDisrupted.NONE))
+        .filter(policy -> policy.spec().nodeSelector().matches(node.node().labels()))
+        .filter(_ -> !PolicyExemption.applies(node))
+        .toList();
   }
 
   /// The step of a cordoned node whose labels are not stored, or not old enough.

@@ -112,8 +112,13 @@ record BatchReport(ReconcileContext context, Batches batches) {
 
   private static String stoppedText(
       String compartment, int failedBatches, int failedNodes, int population) {
-    return "compartment %s stopped after %d consecutive failed batches (%d/%d nodes failed)"
-        .formatted(compartment, failedBatches, failedNodes, population);
+    return "compartment %s stopped after %d consecutive failed batches (%s)"
+        .formatted(
+            compartment,
+            failedBatches,
+            failedNodes == 0
+                ? "no node is failing now"
+                : "%d/%d nodes failed".formatted(failedNodes, population));
   }
 
   List<Action> events() {

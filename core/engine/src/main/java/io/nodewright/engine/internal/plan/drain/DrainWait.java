@@ -9,6 +9,7 @@ import io.nodewright.engine.drain.PodView;
 import io.nodewright.engine.drain.QuietStep;
 import io.nodewright.engine.internal.admission.Admission;
 import io.nodewright.engine.internal.admission.Holds;
+import io.nodewright.engine.internal.facts.DisruptionLabels;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.status.Since;
 import io.nodewright.engine.status.Texts;
@@ -84,7 +85,8 @@ public final class DrainWait {
       case QuietStep.Delayed(var since, var until) ->
           verdict(
               Reason.DRAIN_DELAY,
-              "the drain starts at %s, after whileDisrupted.drainDelay".formatted(until),
+              "the drain starts at %s, after the drainDelay of MaintenancePolicy %s"
+                  .formatted(until, DisruptionLabels.delayedBy(node)),
               new Since.At(since),
               "");
       case QuietStep.Unseen _ ->
