@@ -11,6 +11,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -198,13 +202,84 @@ record SharedClusterOnServerTest(PlanCluster cluster) {
               .withManagedFields(List.of())
               .withResourceVersion(null)
               .build());
-      String error =
-          String.valueOf(
-              assertThrows(
-                      KubernetesClientException.class,
-                      cluster.client().resource(copy).fieldManager("kubectl")::serverSideApply)
-                  .getMessage());
-      assertTrue(error.contains("a copy of a NodeWright Job or pod"), error);
+      assertRejectedAsACopy(
+          cluster.client().resource(copy).fieldManager("kubectl")::serverSideApply);
+      assertRejectedAsACopy(cluster.client().resource(copy)::create);
+      try (KubernetesClient restorer = asServiceAccount("system:serviceaccount:velero:velero")) {
+        assertRejectedAsACopy(restorer.resource(copy)::create);
+      }
+    }
+  }
+
+  private KubernetesClient asServiceAccount(String user) {
+    return new KubernetesClientBuilder()
+        .withConfig(
+            new ConfigBuilder(cluster.sandbox.clientConfig())
+                .withImpersonateUsername(user)
+                .withImpersonateGroups("system:masters")
+                .build())
+        .build();
+  }
+
+  private static void assertRejectedAsACopy(Executable create) {
+    String error =
+        String.valueOf(assertThrows(KubernetesClientException.class, create).getMessage());
+    assertTrue(error.contains("a copy of a NodeWright Job or pod"), error);
+  }
+
+  @Test
+  void aDeniedNodeUpdateIsQuoted() {
+    String policy =
+        """
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: no-cordons}
+        spec:
+          matchConstraints:
+            resourceRules:
+              - {apiGroups: [""], apiVersions: [v1], resources: [nodes], operations: [UPDATE]}
+          validations:
+            - {expression: "!has(object.spec.unschedulable)", message: cordons need a ticket}
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata: {name: no-cordons}
+        spec: {policyName: no-cordons, validationActions: [Deny]}
+        """;
+    String manifest = PlanCluster.nodeWright("denied", "5", PACKAGES);
+    cluster.sandbox.apply(policy);
+    try {
+      Await.until("the policy is in effect", PlanCluster.TIMEOUT, this::deniesCordons);
+      cluster.sandbox.apply(manifest);
+
+      Await.until(
+          "explain quotes the denial",
+          PlanCluster.TIMEOUT,
+          () -> succeeds("explain denied").out().contains("cordons need a ticket"));
+      assertTrue(cluster.run("wait", "denied", "--timeout", "1s").err().contains("need a ticket"));
+    } finally {
+      cluster.client().resourceList(policy).delete();
+    }
+
+    cluster.rollOut("denied", manifest);
+    assertFalse(succeeds("explain denied").out().contains("ticket"));
+  }
+
+  private boolean deniesCordons() {
+    try {
+      cluster
+          .client()
+          .nodes()
+          .withName("hollow-5")
+          .patch(
+              new PatchContext.Builder()
+                  .withPatchType(PatchType.JSON_MERGE)
+                  .withDryRun(List.of("All"))
+                  .build(),
+              "{\"spec\":{\"unschedulable\":true}}");
+      return false;
+    } catch (KubernetesClientException _) {
+      return true;
     }
   }
 
@@ -223,6 +298,7 @@ record SharedClusterOnServerTest(PlanCluster cluster) {
     cluster.startPod("served", 6);
     String plan = cluster.plan(manifest).out();
     assertTrue(plan.contains("1 reboot") && !plan.contains("Blockers"), plan);
+    assertTrue(plan.contains(EXCLUDED + "=true") && plan.contains("1h"), plan);
 
     cluster.sandbox.apply(manifest);
     Await.until(

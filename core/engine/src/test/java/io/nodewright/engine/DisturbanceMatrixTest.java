@@ -64,7 +64,7 @@ class DisturbanceMatrixTest {
               TestFleet fleet = applying();
               String job = jobUid(fleet);
               for (int i = 0; i < 4; i++) {
-                fleet.attempt("n1", "p", -1, "OutOfpods", false, false).settle();
+                fleet.attempt("n1", "p", -1, "UnexpectedAdmissionError", false, false).settle();
                 assertUnchanged(fleet, job);
               }
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();

@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// Jobs that end without a result: on full nodes, and beside controllers that delete them.
@@ -101,18 +104,42 @@ class JobBackOffTest extends InspectionFixture {
     assertEquals("apply", edit(spec(live().env("A", "b"))).running("n1", "app"));
   }
 
+  private Resources requested() {
+    return fleet.settle().built("n1", "app", Stage.APPLY).orElseThrow().spec().resources();
+  }
+
   @Test
-  void onlyAnUndrainedStageRequestsNothing() {
+  void aStageRequestsNothingOnlyAfterItFoundNoRoom() {
+    fleet.nodeWright(spec(live()));
+    assertEquals(new Resources.Unset(), requested());
+
+    fleet.attempt("n1", "app", -1, "OutOfcpu", false, false);
+
+    assertEquals(new Resources.Unreserved(), requested());
+    assertEquals("apply", fleet.running("n1", "app"));
+  }
+
+  @Test
+  void aLimitRangeThatForbidsZeroRequestsHoldsOnlyAFullNode() {
+    fleet.nodeWright(spec(live())).settle().attempt("n1", "app", -1, "OutOfcpu", false, false);
+    assertEquals(new Resources.Unreserved(), requested());
+
+    fleet.wait(Duration.ofMinutes(2)).settle().wait(Duration.ofSeconds(10));
+
+    assertEquals(new Resources.Unset(), requested());
+  }
+
+  @Test
+  void aPauseDoesNotCountAsTimeWithoutRoom() {
     fleet.hosts().answer("n1", "live", "live");
+    fleet.nodeWright(spec(app("1.0.0").whenRequired())).settle();
+    reject(fleet.job("n1", "app").orElseThrow(), "OutOfpods");
+    fleet.settle().edit("nw", spec(app("1.0.0").whenRequired()).paused()).settle();
+    fleet.wait(Duration.ofMinutes(5)).edit("nw", spec(app("1.0.0").whenRequired()));
 
-    fleet.nodeWright(spec(app("1.0.0").whenRequired())).runToCompletion();
+    fullFor(Duration.ofSeconds(10), "n1");
 
-    assertEquals(
-        new Resources.Unreserved(),
-        fleet.built("n1", "app", Stage.APPLY).orElseThrow().spec().resources());
-    assertEquals(
-        new Resources.Unset(),
-        fleet.built("n2", "app", Stage.APPLY).orElseThrow().spec().resources());
+    assertEquals(List.of(), cordons());
   }
 
   @Test
@@ -127,6 +154,17 @@ class JobBackOffTest extends InspectionFixture {
     fleet.runToCompletion();
     assertEquals(List.of("apply app:1.0.0", "config app:1.0.0"), ran("n1"));
     assertComplete();
+  }
+
+  @Test
+  void aHostThatHasAnsweredLiveIsNotDrainedForRoom() {
+    fleet.hosts().answer("n1", "live", "live");
+    fleet.nodeWright(spec(app("1.0.0").whenRequired())).settle().complete("n1", "app");
+
+    fullFor(Duration.ofMinutes(11), "n1");
+
+    assertEquals(List.of(), cordons());
+    assertSays("Stalled", "move a pod off the node");
   }
 
   @Test
@@ -179,15 +217,43 @@ class JobBackOffTest extends InspectionFixture {
   }
 
   @Test
-  void withoutAnInterruptTheOtherNodesContinue() {
-    fleet.nodeWright(spec(live())).runNodeToCompletion("n1");
+  void withAPreflightTheOtherNodesContinue() {
+    fleet.nodeWright(spec(live()).preflight()).runNodeToCompletion("n1");
 
     fullFor(Duration.ofMinutes(3), "n2");
+    fleet.runNodeToCompletion("n3");
 
-    assertEquals(List.of("n3"), fleet.nodesWithRunningJobs());
-    assertEquals(List.of(), cordons());
+    assertEquals(List.of("n1", "n3"), reached());
     runFor(Duration.ofMinutes(6));
     assertComplete();
+  }
+
+  @Test
+  void aJobThatMayHaveAnotherPodByNowIsKept() {
+    String job = fleet.nodeWright(spec(live())).settle().job("n1", "app").orElseThrow().uid();
+
+    fleet.attempt("n1", "app", -1, "OutOfcpu", false, false).wait(Duration.ofSeconds(10)).settle();
+
+    assertEquals(job, fleet.job("n1", "app").orElseThrow().uid());
+  }
+
+  @Test
+  void aLackOfRoomDoesNotHideALaterDenial() {
+    fleet.nodeWright(spec(live())).settle().attempt("n1", "app", -1, "OutOfcpu", false, false);
+
+    during(Duration.ofMinutes(5), "n1", _ -> {});
+
+    assertSays("NodesHeld", "allow the pod in the operator's namespace");
+  }
+
+  @Test
+  void aHalfChangedNodeKeepsItsBatch() {
+    fleet.nodeWright(spec(live())).runNodeToCompletion("n1").settle().complete("n2", "app");
+
+    fullFor(Duration.ofMinutes(11), "n2");
+
+    assertEquals(List.of("n1", "n2"), reached());
+    assertSays("Stalled", "PodRejected on n2");
   }
 
   @Test
@@ -236,12 +302,12 @@ class JobBackOffTest extends InspectionFixture {
                 .with(aPackage("other", "1.0.0").interrupt(Interrupt.Type.REBOOT).whenRequired()))
         .settle()
         .complete("n1", "app")
-        .complete("n1", "other")
-        .settle()
-        .wait(Duration.ofMinutes(2));
+        .settle();
 
-    reject(fleet.job("n1", "app").orElseThrow(), "OutOfpods");
-    fleet.settle();
+    during(
+        Duration.ofMinutes(2),
+        "n1",
+        job -> fleet.attempt("n1", job.key().ref().name(), -1, "OutOfpods", false, false));
 
     assertEquals(1, events(EventType.NODE_FULL).size());
     assertEquals(List.of(), fleet.pods().calls());
@@ -299,5 +365,39 @@ class JobBackOffTest extends InspectionFixture {
 
     assertEquals(
         "stage apply is waiting for the injected container vault", fleet.waitMessage("n1", "app"));
+  }
+
+  @Test
+  void aNewAgentReplacesAJobWhoseContainerCannotBeCreated() {
+    fleet.nodeWright(spec(live())).settle().waiting("n1", "app", "CreateContainerError").settle();
+
+    fleet.settings(Fixtures.settings().toBuilder().agentImage("example/agent:8.0.0").build());
+    fleet.settle();
+
+    assertEquals(2, ran("n1").size());
+  }
+
+  @Test
+  void theLastErrorOutlivesItsPod() {
+    fleet.nodeWright(spec(live())).settle().failAttempt("n1", "app").settle();
+
+    fleet.loseAttempts("n1", "app").settle().failJob("n1", "app", "BackoffLimitExceeded").settle();
+    assertContains(fleet.waitMessage("n1", "app"), "last error: container app-apply: exit code 1");
+
+    fleet.restartOperator().settle();
+    assertContains(fleet.waitMessage("n1", "app"), "its pod was deleted");
+  }
+
+  @Test
+  void aTtlFromAWebhookIsPostponedUntilThatWriteSucceeds() {
+    fleet.nodeWright(spec(live())).settle();
+    UnaryOperator<JobFacts> mutated =
+        job -> job.toBuilder().hasTtl(true).notes(new TreeSet<>()).build();
+
+    for (int lostWrites = 0; lostWrites < 2; lostWrites++) {
+      fleet.updateJob("n1", "app", mutated).settle();
+      assertEquals(Set.of("TTLPostponed"), fleet.job("n1", "app").orElseThrow().notes());
+      fleet.wait(Duration.ofSeconds(30));
+    }
   }
 }

@@ -167,7 +167,7 @@ class JobRulesTest {
             () -> {
               TestFleet fleet = oneNodeFleet().settle();
               for (int i = 0; i < 4; i++) {
-                fleet.attempt("n1", "p", -1, "OutOfmemory", false, false).settle();
+                fleet.attempt("n1", "p", -1, "UnexpectedAdmissionError", false, false).settle();
               }
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));

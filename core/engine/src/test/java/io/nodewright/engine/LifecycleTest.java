@@ -498,7 +498,7 @@ class LifecycleTest {
             () -> {
               TestFleet fleet = oneNodeFleet("1.0.0").settle();
               for (int i = 0; i < 4; i++) {
-                fleet.attempt("n1", "p", -1, "OutOfcpu", false, false).settle();
+                fleet.attempt("n1", "p", -1, "UnexpectedAdmissionError", false, false).settle();
               }
               String before = fleet.job("n1", "p").orElseThrow().uid();
               fleet.failJob("n1", "p", "BackoffLimitExceeded").settle();

@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 
 /// Explains what nodes are waiting for by running the engine on the current cluster state. It uses
@@ -156,8 +157,11 @@ public final class Explanation {
         HeldNodes.of(
             nodeWright(nodeWright).map(NodeWrightView::status).orElse(PublishedStatus.NONE));
     List<Finding> findings =
-        decision.verdicts().stream()
-            .map(each -> new Finding(nodeWright, withStoredDetails(nodeWright, each, stored)))
+        Stream.concat(
+                stored.rejectedForNode().stream(),
+                decision.verdicts().stream()
+                    .map(each -> withStoredDetails(nodeWright, each, stored)))
+            .map(each -> new Finding(nodeWright, each))
             .toList();
     return new Report(nodeWright, findings, decision.drift());
   }

@@ -201,7 +201,7 @@ final class Forecast {
           && !pending.equals(view.annotations().approved())) {
         decision.verdicts().stream()
             .filter(wait -> wait.reason() == Reason.APPROVAL)
-            .forEach(wait -> waits.delays().add(view.name(), wait));
+            .forEach(wait -> waits.addApproval(view, wait));
         cluster.nodeWrights().approve(view, pending);
         approved = true;
       }

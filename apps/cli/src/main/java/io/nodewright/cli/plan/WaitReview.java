@@ -1,6 +1,8 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.engine.Decision;
+import io.nodewright.engine.revision.Approval;
+import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Verdict;
@@ -12,6 +14,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Classifies the wait reasons that occur during a forecast as delays or blockers.
@@ -32,18 +35,20 @@ final class WaitReview {
   private final WaitReasonLog delays = new WaitReasonLog();
   private final ClosedWindowWaitLog windows;
 
+  /// The NodeWrights before the forecast.
+  private final Map<String, NodeWrightView> stored;
+
   WaitReview(ClusterModel cluster) {
     this.cluster = cluster;
     this.windows = new ClosedWindowWaitLog(cluster);
-    // The forecast assumes that every request succeeds, so only the stored status has this wait.
-    cluster
-        .nodeWrights()
-        .all()
-        .forEach(
-            (name, view) ->
-                HeldNodes.of(view.status())
-                    .find(Reason.OVERDUE)
-                    .ifPresent(wait -> blockers.add(name, wait)));
+    this.stored = cluster.nodeWrights().all();
+    // The forecast assumes that every request succeeds, so only the stored status has these waits.
+    stored.forEach(
+        (name, view) -> {
+          HeldNodes held = HeldNodes.of(view.status());
+          held.find(Reason.OVERDUE).ifPresent(wait -> blockers.add(name, wait));
+          held.rejectedForNode().ifPresent(wait -> blockers.add(name, wait));
+        });
   }
 
   WaitReasonLog blockers() {
@@ -98,6 +103,35 @@ final class WaitReview {
     }
     reported.computeIfAbsent(view.name(), _ -> EnumSet.noneOf(Reason.class)).addAll(found);
     return unblocked;
+  }
+
+  /// Records the wait for an approval. Only the stored status knows whether canaries are healthy,
+  /// because the forecast assumes that they pass.
+  void addApproval(NodeWrightView view, Verdict forecast) {
+    String pending = view.status().rollout().pendingApproval();
+    Verdict wait =
+        Optional.ofNullable(stored.get(view.name()))
+            .filter(before -> before.status().rollout().pendingApproval().equals(pending))
+            .flatMap(before -> HeldNodes.of(before.status()).find(Reason.APPROVAL))
+            .or(() -> futureApproval(view, forecast))
+            .orElse(forecast);
+    delays.add(view.name(), wait.on(forecast.node()));
+  }
+
+  /// Empty if the forecast itself has found a reason to doubt the canaries.
+  private static Optional<Verdict> futureApproval(NodeWrightView view, Verdict forecast) {
+    return view.status()
+        .trueCondition(RolloutStatus.AWAITING_APPROVAL)
+        .filter(condition -> !condition.reason().equals(RolloutStatus.CANARY_UNHEALTHY))
+        .flatMap(_ -> Approval.parse(view.status().rollout().pendingApproval()))
+        .map(
+            approval ->
+                Verdict.onAllNodes(
+                    "",
+                    Reason.APPROVAL,
+                    "the rollout will wait for approval at its pauseAt step "
+                        + approval.step().text(),
+                    forecast.remedy()));
   }
 
   private boolean isNewDelay(String nodeWright, Verdict wait) {

@@ -209,4 +209,16 @@ class ForecastTest {
   static <T> T parse(String yaml, Class<T> type) {
     return YAMLMapper.shared().readValue(yaml, type);
   }
+
+  @Test
+  void aCanaryThatHasNotRunIsNotCalledHealthy() {
+    ClusterModel cluster = cluster("");
+    change(cluster, "first", "rollout: {pauseAt: [1]}", "install");
+
+    Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
+
+    assertEquals(
+        List.of("the rollout will wait for approval at its pauseAt step 1"),
+        result.waits().of("first").stream().map(Plan.WaitCause::message).toList());
+  }
 }

@@ -1,7 +1,6 @@
 package io.nodewright.api.job;
 
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
 import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
@@ -47,7 +46,10 @@ public final class JobPatches {
     return Patches.merge(
         action.seen().uid(),
         Map.of("annotations", Map.of(Keys.TOLD, String.join("\n", action.notes()))),
-        Map.of());
+        // A webhook would add a removed TTL again.
+        action.postponesTtl()
+            ? Map.of("spec", Map.of("ttlSecondsAfterFinished", Integer.MAX_VALUE))
+            : Map.of());
   }
 
   /// Like [#note(Action.NoteOnJob)], and also stores why the Job's pod cannot be created.
@@ -78,13 +80,5 @@ public final class JobPatches {
         action.seen().uid(),
         Map.of("annotations", annotations),
         Map.of("spec", Map.of("ttlSecondsAfterFinished", action.ttl().toSeconds())));
-  }
-
-  /// Keeps the Job until [#markProcessed] sets its TTL. A webhook would add a removed one again.
-  public static String postponeTtl(Job job) {
-    return Patches.merge(
-        job.getMetadata().getUid(),
-        Map.of(),
-        Map.of("spec", Map.of("ttlSecondsAfterFinished", Integer.MAX_VALUE)));
   }
 }

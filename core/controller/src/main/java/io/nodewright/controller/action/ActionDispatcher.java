@@ -34,7 +34,7 @@ public final class ActionDispatcher implements ActionExecutor {
       String serviceAccount,
       StatusWriter statuses,
       EventWriter events) {
-    this.nodes = new NodeWrites(api, caches, events, clock);
+    this.nodes = new NodeWrites(api, caches, refusals, events, clock);
     this.metadata = new NodeMetadataWrites(api, caches, refusals, settings);
     this.pods = new PodWrites(api, settings.namespace(), watched, events, clock);
     this.jobs = new JobWrites(api, caches, refusals, settings, serviceAccount);

@@ -84,10 +84,8 @@ final class JobWrites {
       wanted.getSpec().getTemplate().getSpec().setServiceAccountName(serviceAccount);
     }
     try {
-      Job created = caches.jobs().write(() -> api.create(wanted));
-      dropped.check(wanted, created);
+      dropped.check(wanted, caches.jobs().write(() -> api.create(wanted)));
       refusals.clear(key);
-      keepUntilProcessed(created);
       return Outcome.DONE;
     } catch (KubernetesClientException e) {
       return switch (CreateFailure.of(e)) {
@@ -99,29 +97,6 @@ final class JobWrites {
         }
         case OTHER -> throw e;
       };
-    }
-  }
-
-  /// A TTL from a webhook could remove the Job before its result is read.
-  private void keepUntilProcessed(Job created) {
-    if (created.getSpec().getTtlSecondsAfterFinished() == null) {
-      return;
-    }
-    String name = created.getMetadata().getName();
-    try {
-      caches
-          .jobs()
-          .write(
-              () ->
-                  api.patch(
-                      Ref.job(namespace, name),
-                      PatchType.JSON_MERGE,
-                      JobPatches.postponeTtl(created)));
-    } catch (KubernetesClientException e) {
-      LOG.atWarn()
-          .addKeyValue("job", name)
-          .addKeyValue("error", RequestFailure.of(e).message())
-          .log("cannot extend the TTL that a webhook gave the Job");
     }
   }
 
@@ -146,7 +121,27 @@ final class JobWrites {
     return patch(action.seen(), JobPatches.markProcessed(action));
   }
 
+  /// A Job whose TTL cannot be changed still runs, and its result is usually read in time.
+  private Outcome postponeTtl(Action.NoteOnJob action) {
+    try {
+      return send(action.seen(), JobPatches.note(action));
+    } catch (KubernetesClientException e) {
+      RequestFailure failure = RequestFailure.of(e);
+      if (failure.kind() != RequestFailure.Kind.REFUSED) {
+        throw e;
+      }
+      LOG.atWarn()
+          .addKeyValue("job", action.seen().name())
+          .addKeyValue("error", failure.message())
+          .log("cannot extend the TTL that a webhook gave the Job");
+      return Outcome.UNCHANGED;
+    }
+  }
+
   Outcome note(Action.NoteOnJob action) {
+    if (action.postponesTtl()) {
+      return postponeTtl(action);
+    }
     List<Event> events = action.wantsPodRejection() ? failedCreates(action.seen()) : List.of();
     return patch(action.seen(), JobPatches.note(action, events));
   }
@@ -232,10 +227,7 @@ final class JobWrites {
 
   private Outcome patch(JobFacts seen, String body) {
     try {
-      caches
-          .jobs()
-          .write(() -> api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, body));
-      return Outcome.DONE;
+      return send(seen, body);
     } catch (KubernetesClientException e) {
       if (!rejectsTemplate(e)) {
         throw e;
@@ -245,6 +237,13 @@ final class JobWrites {
       return new Outcome.Deferred(
           "deleted a Job that cannot be updated, because a webhook changes its pod template");
     }
+  }
+
+  private Outcome send(JobFacts seen, String patch) {
+    caches
+        .jobs()
+        .write(() -> api.patch(Ref.job(namespace, seen.name()), PatchType.JSON_MERGE, patch));
+    return Outcome.DONE;
   }
 
   /// No patch of ours touches the immutable pod template, so a webhook did, and always will.

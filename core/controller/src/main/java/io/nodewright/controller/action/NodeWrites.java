@@ -16,7 +16,9 @@ import io.nodewright.controller.port.RequestFailure;
 import io.nodewright.controller.publish.EventWriter;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
+import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.snapshot.NodeView;
+import io.nodewright.engine.snapshot.Refusal;
 import io.nodewright.engine.status.Texts;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -33,11 +35,18 @@ final class NodeWrites {
 
   private final KubeApi api;
   private final Caches caches;
+  private final RejectedCreates refusals;
   private final EventWriter events;
   private final InstantSource clock;
   private final NodeViews views = new NodeViews();
 
-  NodeWrites(KubeApi api, Caches caches, EventWriter events, InstantSource clock) {
+  NodeWrites(
+      KubeApi api,
+      Caches caches,
+      RejectedCreates refusals,
+      EventWriter events,
+      InstantSource clock) {
+    this.refusals = refusals;
     this.api = api;
     this.caches = caches;
     this.events = events;
@@ -71,7 +80,17 @@ final class NodeWrites {
     if (patch.empty()) {
       return Outcome.UNCHANGED;
     }
-    send(action.seen(), patch, () -> NodePatches.ofUnannotated(action), context);
+    JobKey key = Refusal.nodeKey(action.nodeWright(), action.seen().name());
+    try {
+      send(action.seen(), patch, () -> NodePatches.ofUnannotated(action), context);
+    } catch (KubernetesClientException e) {
+      RequestFailure failure = RequestFailure.of(e);
+      if (failure.kind() == RequestFailure.Kind.REFUSED) {
+        refusals.record(key, Refusal.Kind.REJECTED, "Node " + key.node(), failure.message());
+      }
+      throw e;
+    }
+    refusals.clear(key);
     return Outcome.DONE;
   }
 

@@ -11,12 +11,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Tracks rejected creates and their retry times in memory. If the operator restarts, it tries each
-/// create again.
+/// Tracks rejected creates and Node updates, and their retry times, in memory. If the operator
+/// restarts, it tries each again.
 public final class RejectedCreates {
 
   private static final Duration MIN_BACK_OFF = Duration.ofSeconds(1);
   private static final Duration MAX_BACK_OFF = Duration.ofSeconds(30);
+
+  /// A Node update that has not been sent again for this long is no longer needed.
+  private static final Duration NODE_UPDATE_ABANDONED = Duration.ofMinutes(2);
 
   private final InstantSource clock;
   private final Consumer<Refusal> onFirstRejection;
@@ -33,6 +36,14 @@ public final class RejectedCreates {
   /// Returns the rejections, after dropping those whose node or NodeWright is gone.
   public Map<JobKey, Refusal> current(Predicate<JobKey> stillExists) {
     refusals.keySet().removeIf(stillExists.negate());
+    Instant abandoned = clock.instant().minus(NODE_UPDATE_ABANDONED);
+    refusals
+        .values()
+        .removeIf(
+            each ->
+                each.retryAt().isBefore(abandoned)
+                    && each.key()
+                        .equals(Refusal.nodeKey(each.key().nodeWright(), each.key().node())));
     return new HashMap<>(refusals);
   }
 

@@ -3,11 +3,10 @@ package io.nodewright.controller.publish;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.engine.action.Action.Subject;
 import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.snapshot.Refusal;
 import java.util.function.Consumer;
 
-/// Emits an event the first time the API server rejects a create.
+/// Emits an event the first time the API server rejects a create or a Node update.
 public final class RejectedCreateEvents implements Consumer<Refusal> {
 
   private final EventWriter events;
@@ -46,11 +45,12 @@ public final class RejectedCreateEvents implements Consumer<Refusal> {
         switch (refusal.kind()) {
           case NAME_TAKEN -> EventType.NAME_CONFLICT;
           case REJECTED ->
-              refusal.key().equals(RevisionView.refusalKey(refusal.key().nodeWright()))
-                  ? EventType.REVISION_REJECTED
-                  : refusal.object().startsWith("ConfigMap")
-                      ? EventType.CONFIG_MAP_REJECTED
-                      : EventType.JOB_REJECTED;
+              switch (refusal.object().split(" ", 2)[0]) {
+                case "ControllerRevision" -> EventType.REVISION_REJECTED;
+                case "ConfigMap" -> EventType.CONFIG_MAP_REJECTED;
+                case "Node" -> EventType.NODE_UPDATE_REJECTED;
+                default -> EventType.JOB_REJECTED;
+              };
         };
     events.record(
         type.event(

@@ -32,7 +32,13 @@ class NodeWritesTest {
   private final FakeKubeApi server = new FakeKubeApi();
   private final Caches caches = TestCaches.empty();
   private final EventWriter events = new EventWriter(server, TestSchedulers.inline(), "operator-0");
-  private final NodeWrites writes = new NodeWrites(server, caches, events, Clock.systemUTC());
+  private final NodeWrites writes =
+      new NodeWrites(
+          server,
+          caches,
+          new RejectedCreates(Clock.systemUTC(), _ -> {}),
+          events,
+          Clock.systemUTC());
 
   @Test
   @DisplayName("nodes that are missing from both the cache and the API server are confirmed gone")

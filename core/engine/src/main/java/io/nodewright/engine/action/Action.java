@@ -158,8 +158,15 @@ public sealed interface Action {
   ///
   /// @param notes all notes, including the existing ones
   record NoteOnJob(JobFacts seen, SortedSet<String> notes) implements Action {
+    /// The note whose write also keeps the Job until [MarkJobProcessed] sets its TTL.
+    public static final String TTL_POSTPONED = "TTLPostponed";
+
     public NoteOnJob {
       notes = Collections.unmodifiableSortedSet(new TreeSet<>(notes));
+    }
+
+    public boolean postponesTtl() {
+      return notes.contains(TTL_POSTPONED) && !seen.notes().contains(TTL_POSTPONED);
     }
 
     /// Whether the controller should read the Job's `FailedCreate` events and add the latest

@@ -19,12 +19,14 @@ public enum EventType {
   CONTAINER_NOT_STARTED(Type.WARNING, On.BOTH, "Apply", "ContainerNotStarted"),
   /// A Job has had no pod for two minutes.
   POD_REJECTED(Type.WARNING, On.BOTH, "Apply", "PodRejected"),
-  /// A node has no room for live work, so it is drained.
+  /// A node has no room for a `needs-interrupt` step, so it is drained.
   NODE_FULL(Type.WARNING, On.BOTH, "Drain", "NodeFull"),
   /// The API server rejects a Job.
   JOB_REJECTED(Type.WARNING, On.BOTH, "Apply", "JobRejected"),
   /// The API server rejects a ConfigMap.
   CONFIG_MAP_REJECTED(Type.WARNING, On.BOTH, "Apply", "ConfigMapRejected"),
+  /// The API server rejects an update of a Node.
+  NODE_UPDATE_REJECTED(Type.WARNING, On.BOTH, "Apply", "NodeUpdateRejected"),
   /// A stage's pod cannot pull an image.
   IMAGE_PULL_FAILED(Type.WARNING, On.NODEWRIGHT, "ImagePullFailed", "Apply"),
   /// Another object has the name of a Job or ConfigMap.

@@ -15,6 +15,7 @@ import io.nodewright.engine.internal.control.AttemptLogUpdate;
 import io.nodewright.engine.internal.facts.DeletionReadiness;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
+import io.nodewright.engine.internal.facts.RejectedRequests;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.plan.IdleNodes;
 import io.nodewright.engine.internal.plan.NodePlans;
@@ -166,9 +167,11 @@ public final class Reconcile {
     Set<String> remaining = new TreeSet<>(context.snapshot().busyNodes().keySet());
     for (NodeContext node : cleanup.touchedAnywhere(scope).values()) {
       cleanup.releaseNode(node).ifPresent(nodeActions::add);
-      List<Verdict> waits = cleanup.blockingJob(node).stream().toList();
+      List<Verdict> waits = new ArrayList<>(cleanup.blockingJob(node).stream().toList());
+      boolean done = cleanup.released(node);
+      RejectedRequests.ofNodeUpdate(node).filter(_ -> !done).ifPresent(waits::add);
       verdicts.addAll(waits);
-      if (!cleanup.released(node)) {
+      if (!done) {
         released = false;
         idle.observeRelease(node, waits).ifPresent(verdicts::add);
         remaining.add(node.name());

@@ -78,7 +78,7 @@ public record Evidence(
     return earliest;
   }
 
-  private static boolean awaitsCreation(Attempt attempt) {
+  static boolean awaitsCreation(Attempt attempt) {
     for (Attempt.Container container : attempt.containers()) {
       if (waits(container, CREATE_REASONS)) {
         return true;

@@ -103,7 +103,8 @@ public sealed interface JobFate {
         spec.get().agentImageOverride().isEmpty()
             && !job.template().requested().ownAgent()
             && entry.get().restarts() == 0
-            && PullFailure.of(job).isEmpty();
+            && PullFailure.of(job).isEmpty()
+            && job.attempts().stream().noneMatch(Evidence::awaitsCreation);
     return matches(
             job, keepsAgent ? template.withAgentImage(job.template().agentImage()) : template)
         ? new Keep()

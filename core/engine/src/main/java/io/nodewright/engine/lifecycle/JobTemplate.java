@@ -23,8 +23,7 @@ public record JobTemplate(
     SortedSet<String> configKeys,
     String inspectionId,
     Requested requested) {
-  /// What the package asked for: hashes of its `env` and `resources`, and whether it chose its
-  // agent.
+  /// Hashes of the package's `env` and `resources`, and whether it chose its agent.
   public record Requested(String env, String resources, boolean ownAgent) {
     static Requested of(List<EnvEntry> env, Resources resources) {
       Fingerprint variables = new Fingerprint();

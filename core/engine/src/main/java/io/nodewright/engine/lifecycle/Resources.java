@@ -9,8 +9,7 @@ public sealed interface Resources {
   /// None is set, so the namespace's LimitRange may supply defaults.
   record Unset() implements Resources {}
 
-  /// None is set, and the pod requests nothing, so that it fits on a full node. Only a Job has
-  // this.
+  /// Only for a Job: its pod requests nothing, so that it fits on a full node.
   record Unreserved() implements Resources {}
 
   /// All four are set. CPU is in cores, and memory in bytes.

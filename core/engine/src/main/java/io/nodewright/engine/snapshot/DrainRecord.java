@@ -11,7 +11,8 @@ import java.time.Instant;
 /// @param elapsed how long the drain ran before it was suspended; counts towards its timeout
 /// @param volumesSince when the reboot began to wait for volumes to detach; otherwise
 ///   [Instant#EPOCH]
-/// @param foundFull when the node proved to have no room for live work; otherwise [Instant#EPOCH]
+/// @param foundFull when the node proved to have no room for an inspection; otherwise
+///   [Instant#EPOCH]
 public record DrainRecord(
     boolean serving, Instant suspended, Duration elapsed, Instant volumesSince, Instant foundFull) {
   /// The record of a node that has room.

@@ -34,6 +34,12 @@ public record HeldNodes(List<Verdict> waits) {
     return waits.stream().filter(each -> each.reason() == reason).findFirst();
   }
 
+  /// A rejected write that holds a whole node, whatever its packages. Only the operator can see it.
+  public Optional<Verdict> rejectedForNode() {
+    return find(Reason.REFUSED)
+        .filter(wait -> wait.packageName().isEmpty() && !wait.node().isEmpty());
+  }
+
   /// If `wait` has no start time, uses that of the matching stored wait, or else `otherwise`.
   public Verdict dated(Verdict wait, Since otherwise) {
     if (wait.since() instanceof Since.At) {

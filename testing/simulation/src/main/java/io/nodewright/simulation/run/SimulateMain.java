@@ -39,6 +39,7 @@ public final class SimulateMain {
                       inspections (preflight, when: Required, recheck)
                       remedies (for a failing shared interrupt),
                       harm (a change that breaks hosts, with node auto-repair),
+                      controllers (a webhook, a Job cleaner, full nodes, a load balancer),
                       or scheduling (Rolling, LeastDisruptive, groupBy)
         --mutant NAME disable one safeguard, which should cause a violation. One of:
       """;

@@ -57,8 +57,7 @@ public sealed interface Fault {
   /// Another controller deletes each new Job on a node.
   record DeletedJobs(String node, Duration after) implements Fault {}
 
-  /// A load balancer needs this long to notice a label, which every MaintenancePolicy therefore
-  // sets.
+  /// Every MaintenancePolicy sets a label, which a load balancer needs this long to notice.
   record LoadBalancer(Duration lag) implements Fault {
     public static final String LABEL = "node.kubernetes.io/exclude-from-external-load-balancers";
   }

@@ -54,8 +54,7 @@ public record PendingInspection(
     return last().outcome() == InspectionOutcome.INVALID;
   }
 
-  /// Whether a full node may be drained for it. Never for a preflight, which must precede the
-  // drain.
+  /// Whether a full node may be drained for it. A preflight must precede the drain.
   public boolean mayDrainForRoom() {
     return (kind == Inspection.NEEDS_INTERRUPT || kind == Inspection.STILL_NEEDS_INTERRUPT)
         && !failed();

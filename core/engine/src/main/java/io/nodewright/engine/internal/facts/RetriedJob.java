@@ -30,15 +30,22 @@ public record RetriedJob(JobKey key, JobRetry retry) {
   /// Those of `retries` whose work is still due with these package records.
   public static List<RetriedJob> of(
       NodeContext node, Map<String, JobRetry> retries, Map<PackageRef, PackageRecord> entries) {
-
     Stream<JobKey> stages =
         entries.values().stream()
             .filter(entry -> entry.state() != StageState.COMPLETE)
             .map(
                 entry ->
                     new JobKey(node.context().name(), entry.ref(), entry.stage(), node.name()));
-    return Stream.concat(stages, PendingInspections.all(node).stream().map(PendingInspection::key))
-        .flatMap(
+    List<RetriedJob> ofStages = find(stages, retries);
+    if (ofStages.size() == retries.size()) {
+      return ofStages;
+    }
+    Stream<JobKey> inspections = PendingInspections.all(node).stream().map(PendingInspection::key);
+    return Stream.concat(ofStages.stream(), find(inspections, retries).stream()).toList();
+  }
+
+  private static List<RetriedJob> find(Stream<JobKey> keys, Map<String, JobRetry> retries) {
+    return keys.flatMap(
             key -> Stream.ofNullable(retries.get(id(key))).map(retry -> new RetriedJob(key, retry)))
         .toList();
   }

@@ -10,6 +10,7 @@ import io.nodewright.engine.internal.facts.DisruptiveWork;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.PackageRecordBackup;
 import io.nodewright.engine.internal.facts.PolicyExemption;
+import io.nodewright.engine.internal.facts.RejectedRequests;
 import io.nodewright.engine.internal.plan.config.ConfigReset;
 import io.nodewright.engine.internal.plan.drain.DisruptionUpdate;
 import io.nodewright.engine.internal.plan.drain.DrainPlanner;
@@ -207,6 +208,9 @@ public final class NodePlanner {
   }
 
   private void reportWait(Progress progress) {
+    RejectedRequests.ofNodeUpdate(node)
+        .filter(_ -> node.busy() || work.patches())
+        .ifPresent(work::report);
     for (JobFacts job : node.ownJobs()) {
       BlockingJob blocking = new BlockingJob(job);
       if (blocking.leftover()) {

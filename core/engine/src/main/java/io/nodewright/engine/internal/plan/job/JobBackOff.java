@@ -10,6 +10,7 @@ import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
+import io.nodewright.engine.lifecycle.PodRejection;
 import io.nodewright.engine.names.ByName;
 import io.nodewright.engine.snapshot.JobRetry;
 import io.nodewright.engine.status.Texts;
@@ -92,18 +93,19 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
 
   /// Records why the kubelet did not run the Job.
   public void rejected(JobFacts job, KubeletRejection rejection) {
-    JobRetry old =
-        work.rollout().retries().getOrDefault(RetriedJob.id(job.key()), first(job.created()));
+    Instant start = rejection.lacksCapacity() ? rejection.at() : job.created();
+    JobRetry old = work.rollout().retries().getOrDefault(RetriedJob.id(job.key()), first(start));
     JobRetry retry =
         new JobRetry(
             generation(),
             old.count(),
-            old.rejected() ? old.since() : job.created(),
+            old.rejected() ? old.since() : start,
             rejection.at(),
             rejection.reason(),
             Texts.abridged(rejection.message(), MAX_MESSAGE));
     put(job.key(), retry);
-    if (retry.nodeFull()) {
+    // A host that has answered `live` is not drained, so only the unanswered question counts.
+    if (retry.nodeFull() && job.key().inspects()) {
       drainForRoom(job, retry);
     }
   }
@@ -161,7 +163,14 @@ public record JobBackOff(NodeContext node, NodePlanBuilder work) {
 
   private void report(RetriedJob job) {
     Instant until = job.retry().last().plus(REPORTED_FOR);
-    if (find(job.key()).filter(retry -> retry.rejected() || retry.backsOff()).isPresent()
+    // The API server's rejection of the current Job's pod is the newer cause.
+    boolean podless =
+        node.ownJobs().stream()
+            .filter(each -> each.key().equals(job.key()) && work.relevant(each))
+            .anyMatch(
+                each -> each.attempts().isEmpty() && PodRejection.of(each.notes()).isPresent());
+    if (!podless
+        && find(job.key()).filter(retry -> retry.rejected() || retry.backsOff()).isPresent()
         && node.context().now().isBefore(until)) {
       work.waitUntil(until);
       work.reportInstead(STEPS, job.waitReason());

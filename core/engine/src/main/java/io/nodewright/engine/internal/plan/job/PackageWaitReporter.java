@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.facts.NodeContext;
+import io.nodewright.engine.internal.facts.RejectedRequests;
 import io.nodewright.engine.internal.plan.config.ConfigDelivery;
 import io.nodewright.engine.internal.plan.drain.DrainWait;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
@@ -53,6 +54,7 @@ public final class PackageWaitReporter {
     Evidence evidence = Evidence.of(job, node.context().now());
     Instant since = job.created();
     if (record.state() == StageState.ERRORING) {
+      String cause = LastError.of(work, job, evidence);
       report(
           spec,
           Reason.RETRYING,
@@ -64,7 +66,7 @@ public final class PackageWaitReporter {
                       record.restarts() == 0
                           ? "could not start"
                           : "failed %d time(s)".formatted(record.restarts()),
-                      evidence.cause().isEmpty() ? "" : "; last error: " + evidence.cause()),
+                      cause.isEmpty() ? "" : "; last error: " + cause),
           new Since.At(since),
           "");
     } else {
@@ -105,7 +107,7 @@ public final class PackageWaitReporter {
 
   private String causeOf(JobFacts job) {
     if (!job.key().stage().isInterrupt()) {
-      return Evidence.of(job, node.context().now()).cause();
+      return LastError.of(work, job, Evidence.of(job, node.context().now()));
     }
     if (unreachable(job)) {
       return UNREACHABLE_CAUSE;
@@ -270,15 +272,7 @@ public final class PackageWaitReporter {
   }
 
   public Verdict rejected(Refusal refusal) {
-    // Pass no start time, so that the start time in the stored status is kept. `refusal.since()` is
-    // held only in memory, and would change when the operator restarts.
-    return new Verdict(
-        node.name(),
-        "",
-        refusal.kind() == Refusal.Kind.NAME_TAKEN ? Reason.NAME_TAKEN : Reason.REFUSED,
-        refusal.object() + ": " + refusal.message(),
-        new Since.Unknown(),
-        "fix the reported error; the operator retries automatically");
+    return RejectedRequests.waitReason(node, refusal);
   }
 
   public static String shown(List<PackageRef> refs) {

@@ -2,11 +2,11 @@ package io.nodewright.engine.internal.plan.stage;
 
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
-import io.nodewright.engine.internal.facts.KubeletRejection;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.plan.interrupt.InterruptResultRecorder;
-import io.nodewright.engine.internal.plan.job.JobBackOff;
+import io.nodewright.engine.internal.plan.job.ForeignTtl;
+import io.nodewright.engine.internal.plan.job.LastError;
 import io.nodewright.engine.internal.plan.job.StuckPods;
 import io.nodewright.engine.internal.plan.work.NodePlanBuilder;
 import io.nodewright.engine.interrupt.InterruptResult;
@@ -21,11 +21,9 @@ import io.nodewright.engine.lifecycle.JobResult;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.snapshot.JobRetry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Records the results of a node's Jobs, then deletes those that are obsolete.
@@ -51,10 +49,11 @@ public final class JobResultRecorder {
       if (review.ours(job) && work.relevant(job)) {
         review.record(job);
         review.stopSidecar(job);
-        review.recordRejection(job);
+        PodRejections.review(node, work, job);
       }
     }
     review.interrupts.completeSkipped();
+    ForeignTtl.postpone(node, work);
     if (compare) {
       for (JobFacts job : node.ownJobs()) {
         if (work.relevant(job)) {
@@ -70,6 +69,7 @@ public final class JobResultRecorder {
 
   private void record(JobFacts job) {
     Evidence evidence = Evidence.of(job, node.context().now());
+    LastError.keep(work, job, evidence);
     RollbackResults.of(job, node, work).ifPresent(result -> apply(job, result, evidence));
     if (job.key().stage().isInterrupt() && !job.processed()) {
       recordInterrupt(job, evidence);
@@ -91,23 +91,6 @@ public final class JobResultRecorder {
       if (!job.hasTtl()) {
         work.then(new Action.MarkJobProcessed(job, ttl(job)));
       }
-    }
-  }
-
-  /// A node that is known to be full gets one pod for each Job, so that it holds its batch only
-  // briefly.
-  private void recordRejection(JobFacts job) {
-    Optional<KubeletRejection> rejection = KubeletRejection.of(job);
-    if (rejection.isEmpty() || job.processed() || job.key().stage().isInterrupt()) {
-      return;
-    }
-    JobBackOff backOff = new JobBackOff(node, work);
-    if (!job.unfinished()) {
-      backOff.rejected(job, rejection.get());
-    } else if (job.active() && backOff.find(job.key()).filter(JobRetry::nodeFull).isPresent()) {
-      backOff.rejected(job, rejection.get());
-      work.then(new Action.DeleteJob(job, "the kubelet rejected its pod again"));
-      work.discarded(job);
     }
   }
 
@@ -181,6 +164,7 @@ public final class JobResultRecorder {
     // Use the record's count if it is higher: it includes attempts whose pods are gone.
     int attempts = Math.max(evidence.restarts(), entry == null ? 0 : entry.restarts());
     String reason = job.phase() instanceof JobPhase.Failed failed ? failed.reason() : "Failed";
+    String error = LastError.of(work, job, evidence);
     String note =
         "Package [%s] stage [%s] failed on node [%s] after %d attempt(s), Job %s: %s%s"
             .formatted(
@@ -190,7 +174,7 @@ public final class JobResultRecorder {
                 Math.max(1, attempts),
                 job.name(),
                 reason,
-                evidence.cause().isEmpty() ? "" : ". Last: " + evidence.cause());
+                error.isEmpty() ? "" : ". Last: " + error);
     work.emit(EventType.STAGE_FAILED, note);
   }
 

@@ -2,14 +2,11 @@ package io.nodewright.engine.internal.plan.stage;
 
 import io.nodewright.engine.action.StageJob;
 import io.nodewright.engine.action.StageJobBuilder;
-import io.nodewright.engine.internal.facts.DisruptiveWork;
-import io.nodewright.engine.internal.facts.InterruptNeed;
 import io.nodewright.engine.internal.facts.NodeContext;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageSpec;
-import io.nodewright.engine.lifecycle.Resources;
 import io.nodewright.engine.lifecycle.Stage;
 
 /// Collects what a stage's Job is built from.
@@ -19,11 +16,12 @@ final class StageJobInputs {
   static StageJob of(NodeContext node, PackageSpec spec, PackageRecord record, int nodeOrder) {
     ReconcileContext context = node.context();
     PackageSpec wanted = context.packages().getOrDefault(spec.name(), spec);
+    JobKey key = new JobKey(context.name(), spec.ref(), record.stage(), node.name());
     return StageJobBuilder.builder()
-        .key(new JobKey(context.name(), spec.ref(), record.stage(), node.name()))
+        .key(key)
         .nodeWrightUid(context.view().uid())
         .generation(context.view().generation())
-        .spec(withRequests(node, spec, record))
+        .spec(PodRejections.withRequests(node, spec, key))
         .nodeOrder(nodeOrder)
         .timeout(spec.stageTimeout().or(context.settings().stageTimeout()))
         .backoffLimit(context.settings().backoffLimit())
@@ -35,16 +33,6 @@ final class StageJobInputs {
         .rollback(context.view().rollback().active() || spec.undo() != PackageSpec.Undo.NONE)
         .pulledImages(node.inspections(spec).pulledImages())
         .build();
-  }
-
-  /// Workloads may have requested all of an undrained node.
-  private static PackageSpec withRequests(
-      NodeContext node, PackageSpec spec, PackageRecord record) {
-    boolean drained =
-        DisruptiveWork.begun(node) || new InterruptNeed(node, spec, record).needsDrain();
-    return !drained && spec.resources() instanceof Resources.Unset
-        ? spec.toBuilder().resources(new Resources.Unreserved()).build()
-        : spec;
   }
 
   /// Whether the agent must rerun steps that it has marked as done on the host. An older agent (see

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -249,7 +250,12 @@ public final class NodePlanBuilder {
 
   /// Whether the previous reconcile passed this text.
   public boolean remembered(String topic, String text) {
-    return text.equals(node.context().emittedBefore().get(node.name() + " " + topic));
+    return recall(topic).filter(text::equals).isPresent();
+  }
+
+  /// The text that the previous reconcile passed, if any.
+  public Optional<String> recall(String topic) {
+    return Optional.ofNullable(node.context().emittedBefore().get(node.name() + " " + topic));
   }
 
   /// Emits an event once the patch is stored.
