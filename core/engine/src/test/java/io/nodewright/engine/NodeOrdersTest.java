@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which `SKYHOOK_NODE_ORDER` each node's Jobs get.
 class NodeOrdersTest {
@@ -178,8 +180,9 @@ class NodeOrdersTest {
     assertEquals(List.of(0, 1), orders("p", Stage.CONFIG).subList(1, 3));
   }
 
-  @Test
-  void theRevertAfterALostFirstNodeStartsFromZero() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theRevertAfterALostFirstNodeStartsFromZero(boolean interruptedAfterTheClaim) {
     fleet.nodeWright(configured("one")).runToCompletion();
     fleet
         .edit("nw", configured("two"))
@@ -188,7 +191,17 @@ class NodeOrdersTest {
         .ignore("n2", true)
         .ignore("n3", true);
 
-    fleet.edit("nw", configured("one")).runToCompletion().nodes("n4").runToCompletion();
+    fleet
+        .edit("nw", configured("one"))
+        .runToCompletion()
+        .maxStarts(0)
+        .nodes("n4")
+        .settle()
+        .maxStarts(3);
+    if (interruptedAfterTheClaim) {
+      fleet.killAfter(1).reconcile("nw");
+    }
+    fleet.runToCompletion();
 
     assertEquals(0, fleet.built("n4", "p", Stage.APPLY).orElseThrow().nodeOrder());
   }

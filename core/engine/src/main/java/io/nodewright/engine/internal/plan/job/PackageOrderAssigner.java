@@ -93,6 +93,10 @@ final class PackageOrderAssigner {
         taken.clear();
         taken.add(0);
       }
+    } else if (!claim.started()
+        && claim.rollout() > latest
+        && spec.checksum().matches(claim.configHash())) {
+      open = false; // a node is storing number 0 of the next rollout
     }
     next = Math.max(inherited + taken.size(), taken.isEmpty() ? 0 : taken.last() + 1);
     if (lastAssigned.rollout() == latest) {
