@@ -1,8 +1,6 @@
 package io.nodewright.cli.plan;
 
 import io.nodewright.engine.Decision;
-import io.nodewright.engine.revision.Approval;
-import io.nodewright.engine.revision.RolloutStatus;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.HeldNodes;
 import io.nodewright.engine.status.Verdict;
@@ -113,25 +111,13 @@ final class WaitReview {
         Optional.ofNullable(stored.get(view.name()))
             .filter(before -> before.status().rollout().pendingApproval().equals(pending))
             .flatMap(before -> HeldNodes.of(before.status()).find(Reason.APPROVAL))
-            .or(() -> futureApproval(view, forecast))
-            .orElse(forecast);
+            .orElseGet(() -> withoutHealth(forecast));
     delays.add(view.name(), wait.on(forecast.node()));
   }
 
-  /// Empty if the forecast itself has found a reason to doubt the canaries.
-  private static Optional<Verdict> futureApproval(NodeWrightView view, Verdict forecast) {
-    return view.status()
-        .trueCondition(RolloutStatus.AWAITING_APPROVAL)
-        .filter(condition -> !condition.reason().equals(RolloutStatus.CANARY_UNHEALTHY))
-        .flatMap(_ -> Approval.parse(view.status().rollout().pendingApproval()))
-        .map(
-            approval ->
-                Verdict.onAllNodes(
-                    "",
-                    Reason.APPROVAL,
-                    "the rollout will wait for approval at its pauseAt step "
-                        + approval.step().text(),
-                    forecast.remedy()));
+  private static Verdict withoutHealth(Verdict wait) {
+    return Verdict.onAllNodes(
+        "", wait.reason(), wait.message().replaceFirst(" \\(healthy: [^)]*\\)", ""), wait.remedy());
   }
 
   private boolean isNewDelay(String nodeWright, Verdict wait) {

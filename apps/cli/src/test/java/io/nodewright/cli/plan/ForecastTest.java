@@ -218,7 +218,7 @@ class ForecastTest {
     Forecast.Result result = new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run();
 
     assertEquals(
-        List.of("the rollout will wait for approval at its pauseAt step 1"),
+        List.of("revision 1 has reached 1 node(s) and waits for approval"),
         result.waits().of("first").stream().map(Plan.WaitCause::message).toList());
   }
 }
