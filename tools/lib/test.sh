@@ -70,7 +70,8 @@ test_first() {
   lint
   note 'building with static analysis, and running the first tier of tests'
   # The operator starts too few times in this tier to repay the training of its AOT cache.
-  NODEWRIGHT_TEST_AOT=false run_tier "$SECOND_TIER | $THIRD_TIER" "$@"
+  # The nodes get an ordinary user's namespace even as root, so that CI tests that case too.
+  NODEWRIGHT_TEST_AOT=false NODEWRIGHT_SANDBOX_SINGLE_ID=true run_tier "$SECOND_TIER | $THIRD_TIER" "$@"
   finish test "$NOT_SECOND" "$NOT_THIRD"
 }
 

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /// setting the clock, creating devices or remounting the local file systems.
 ///
 /// If the sandbox runs as root, every user ID maps to itself. Otherwise only root is mapped, to the
-/// current user. If root cannot create a user namespace, the nodes run without one.
+/// current user. `NODEWRIGHT_SANDBOX_SINGLE_ID=true` gives root that mapping too, so that tests see
+/// what an ordinary user does. If root cannot create a user namespace, the nodes run without one.
 public final class UserNamespace implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(UserNamespace.class);
   private static final String ALL_IDS = "0 0 4294967295";
@@ -39,7 +40,7 @@ public final class UserNamespace implements AutoCloseable {
     boolean root = isRoot();
     Process holder = hold(List.of(HostPrograms.path("unshare"), "--user", "--"));
     if (joins(holder)) {
-      map(holder.pid(), root);
+      map(holder.pid(), root && !"true".equals(System.getenv("NODEWRIGHT_SANDBOX_SINGLE_ID")));
       return new UserNamespace(holder, true);
     }
     String problem = errors(holder);
@@ -100,9 +101,9 @@ public final class UserNamespace implements AutoCloseable {
     }
   }
 
-  private static void map(long pid, boolean root) throws IOException {
+  private static void map(long pid, boolean allIds) throws IOException {
     Path process = Path.of("/proc", Long.toString(pid));
-    if (root) {
+    if (allIds) {
       Files.writeString(process.resolve("uid_map"), ALL_IDS);
       Files.writeString(process.resolve("gid_map"), ALL_IDS);
     } else {

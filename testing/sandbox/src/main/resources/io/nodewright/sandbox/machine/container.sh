@@ -147,8 +147,12 @@ shift "$count"
 check_program "$search" "$1"
 inside "$workdir"
 [ -d "$REPLY" ] || mkdir -p "$REPLY"
-trap - ERR
 identity=()
-[ -z "$user" ] || identity=(--setgid "${user#*:}" --setuid "${user%:*}")
+# Root needs no change of identity, and an ordinary user's namespace permits none.
+if [ "${user:-0:0}" != 0:0 ]; then
+  [ "$(</proc/self/setgroups)" = allow ] || fail "cannot run as $user: start the sandbox as root, or run the pod as 0:0"
+  identity=(--setgid "${user#*:}" --setuid "${user%:*}")
+fi
+trap - ERR
 exec /usr/bin/env -i "${environment[@]}" \
   /usr/bin/unshare --root "$root" --wd "$workdir" "${identity[@]}" -- "$@"
