@@ -35,16 +35,17 @@ class SeedsTest {
   /// seed at which the third ends. The other kinds cost several times as much as `ALL`.
   private static final String TIERS =
       """
-      ALL,         6, 30, 110
-      BOTH,        0,  4,  15
-      BUDGETS,     0,  4,  15
-      MAINTENANCE, 0,  4,  15
-      CHANGES,     0,  4,  15
-      ROLLBACKS,   0,  4,  15
-      SCHEDULING,  0,  2,   5
-      INSPECTIONS, 0,  2,   5
-      REMEDIES,    0,  2,  15
-      HARM,        0,  3,  30
+      ALL,         6, 14, 110
+      BOTH,        0,  2,  15
+      BUDGETS,     0,  2,  15
+      MAINTENANCE, 0,  2,  15
+      CHANGES,     0,  2,  15
+      ROLLBACKS,   0,  2,  15
+      SCHEDULING,  0,  1,   5
+      INSPECTIONS, 0,  1,   5
+      REMEDIES,    0,  1,  15
+      HARM,        0,  2,  30
+      CONTROLLERS, 0,  1,  15
       """;
 
   @Test

@@ -85,6 +85,7 @@ class OperatorMetricsTest {
       assertTrue(scraper.scrape(token).hasSeries("skyhook_status{skyhook_name=\"idle\""));
       assertTrue(scraper.scrape(token).hasSeries("operator_pass_duration_seconds_count"));
       assertTrue(scraper.scrape(token).hasSeries("workqueue_depth{name=\"passes\"}"));
+      assertPromtoolAccepts(scraper.scrape(token).body());
 
       sandbox
           .client()
@@ -95,22 +96,7 @@ class OperatorMetricsTest {
     }
   }
 
-  @Test
-  @DisplayName("promtool accepts a scrape, except for the metric names inherited from upstream")
-  void acceptable() throws Exception {
-    sandbox.apply(IDLE);
-    String token = MetricsReaderAccount.token(sandbox);
-    sandbox.apply(MetricsReaderAccount.ROLE);
-    String address = OperatorProcess.freeAddress();
-    String scrape;
-    try (OperatorProcess _ = operator(address);
-        Scraper scraper = new Scraper(address)) {
-      until(
-          "the NodeWright has its series",
-          () -> scraper.scrape(token).hasSeries("nodewright_status{nodewright_name=\"idle\""));
-      scrape = scraper.scrape(token).body();
-    }
-
+  private static void assertPromtoolAccepts(String scrape) throws Exception {
     Promtool.Result result = new Promtool().checkMetrics(scrape);
 
     assertEquals(
