@@ -156,15 +156,19 @@ class ApprovalTest extends RevisionFixture {
 
   @Test
   void aNewNodeWhoseTaintIsDueToGoWaitsForApproval() {
-    fleet.nodeWright(Fixtures.aNodeWright("setup").priority(1).runtimeRequired());
+    Fixtures.NodeWrightBuilder later =
+        Fixtures.aNodeWright("later")
+            .priority(900)
+            .runtimeRequired()
+            .with(Fixtures.aPackage("base", "1.0.0"));
+    fleet.nodeWright(Fixtures.aNodeWright("setup").priority(1).runtimeRequired()).nodeWright(later);
     fleet.nodeWright(canary("1.0.0", "1")).runToCompletion();
+    fleet.nodes("n5").taint("n5", Fixtures.settings().runtimeRequiredTaint());
+    fleet.settleUntil(() -> fleet.published("nw").nodePriority().containsKey("n5"));
 
-    fleet.taint("n2", Fixtures.settings().runtimeRequiredTaint());
-    for (int i = 0; i < 4; i++) {
-      fleet.reconcile("nw");
-    }
-    fleet.runToCompletion();
+    fleet.edit("later", later.disabled()).reconcile("nw");
 
-    assertEquals(List.of("n1"), reached());
+    assertEquals(List.of(), fleet.cordoned());
+    assertEquals("none", fleet.runToCompletion().at("n5", "nw", "app|1.0.0"));
   }
 }

@@ -181,8 +181,8 @@ class NodeOrdersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theRevertAfterALostFirstNodeStartsFromZero(boolean interruptedAfterTheClaim) {
+  @ValueSource(ints = {0, 3, 4, 5, 100})
+  void theRevertAfterALostFirstNodeStartsFromZero(int writesBeforeACrash) {
     fleet.nodeWright(configured("one")).runToCompletion();
     fleet
         .edit("nw", configured("two"))
@@ -198,9 +198,7 @@ class NodeOrdersTest {
         .nodes("n4")
         .settle()
         .maxStarts(3);
-    if (interruptedAfterTheClaim) {
-      fleet.killAfter(1).reconcile("nw");
-    }
+    fleet.killAfter(writesBeforeACrash).reconcile("nw");
     fleet.runToCompletion();
 
     assertEquals(0, fleet.built("n4", "p", Stage.APPLY).orElseThrow().nodeOrder());
