@@ -73,17 +73,23 @@ public final class RebootReset {
   }
 
   /// The value for `rebooted_<name>`: the version and config of each package that the host has
-  /// booted with, in this boot or an earlier one.
+  /// booted with, in this boot or an earlier one. An earlier one does not count if the host has
+  /// since booted with that package half reapplied.
   private static String bootedWith(NodeContext node) {
     Stream<PackageRecord> current =
         node.entries().values().stream()
-            .filter(entry -> configured(entry) || alreadyRebooted(node, entry));
+            .filter(entry -> configured(entry) || stillBooted(node, entry));
     Stream<PackageRecord> cleared =
-        node.cleared().values().stream().filter(entry -> alreadyRebooted(node, entry));
+        node.cleared().values().stream().filter(entry -> stillBooted(node, entry));
     return Stream.concat(current, cleared)
         .map(RebootReset::mark)
         .sorted()
         .collect(Collectors.joining(","));
+  }
+
+  private static boolean stillBooted(NodeContext node, PackageRecord entry) {
+    return alreadyRebooted(node, entry)
+        && (entry.stage().after(Stage.CONFIG) || !entry.state().open());
   }
 
   private static boolean configured(PackageRecord entry) {
