@@ -40,12 +40,25 @@ class OwedRebootTest {
   }
 
   @Test
-  void aSecondRebootDuringAReapplyCausesNoThird() {
+  void aBootWithAHalfReappliedPackageIsFollowedByOneMoreReboot() {
     fleet
         .settings(Fixtures.reapplying())
         .nodeWright(aNodeWright("nw").with(rebooting("p")))
         .runToCompletion();
     fleet.reboot("n1").settle().reboot("n1");
+    complete("p", 2);
+    assertEquals("interrupt", fleet.running("n1", "p"));
+
+    fleet.reboot("n1");
+    complete("p", 2);
+    assertEquals("post-interrupt", fleet.running("n1", "p"));
+  }
+
+  @Test
+  void aSecondRebootBeforeAReapplyCausesNoThird() {
+    Fixtures.NodeWrightBuilder spec = aNodeWright("nw").with(rebooting("p"));
+    fleet.settings(Fixtures.reapplying()).nodeWright(spec).runToCompletion().ignore("n1", true);
+    fleet.reboot("n1").settle().reboot("n1").settle().ignore("n1", false);
     complete("p", 2);
     assertEquals("post-interrupt", fleet.running("n1", "p"));
   }

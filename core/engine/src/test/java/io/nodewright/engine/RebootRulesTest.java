@@ -187,21 +187,6 @@ class RebootRulesTest {
               assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
             }),
         row(
-            "a host that boots with a half-reapplied package is rebooted once that is complete",
-            () -> {
-              TestFleet fleet = fleet(true).edit("nw", rebooting(false)).runToCompletion();
-              fleet.reboot("n1").runToCompletion();
-              assertEquals(1, reboots(fleet));
-
-              fleet.reboot("n1").settle();
-              assertEquals("apply/in_progress", fleet.at("n1", "nw", P));
-              fleet.reboot("n1").runToCompletion();
-              assertEquals(2, reboots(fleet));
-
-              fleet.reboot("n1").runToCompletion();
-              assertEquals(2, reboots(fleet));
-            }),
-        row(
             "a paused NodeWright's node is reset too, and starts after unpausing",
             () -> {
               TestFleet fleet = fleet(true).runToCompletion().edit("nw", nw().paused()).settle();
@@ -233,10 +218,6 @@ class RebootRulesTest {
         .settings(s.toBuilder().reapplyOnReboot(reapply).build())
         .nodes("n1")
         .nodeWright(nw());
-  }
-
-  private static long reboots(TestFleet fleet) {
-    return fleet.allActions().stream().filter(Action.CreateInterruptJob.class::isInstance).count();
   }
 
   private static int events(TestFleet fleet) {
