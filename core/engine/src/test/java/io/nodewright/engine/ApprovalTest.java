@@ -170,5 +170,6 @@ class ApprovalTest extends RevisionFixture {
 
     assertEquals(List.of(), fleet.cordoned());
     assertEquals("none", fleet.runToCompletion().at("n5", "nw", "app|1.0.0"));
+    assertEquals(List.of("n1"), reached());
   }
 }
