@@ -24,9 +24,9 @@
     <module>core/controller</module>
     <module>apps/operator</module>
     <module>apps/agent</module>
+    <module>apps/packages</module>
     <module>apps/cli</module>
     <module>packaging/oci</module>
-    <module>packaging/packages</module>
     <module>packaging/images</module>
     <module>testing/simulation</module>
     <module>testing/sandbox</module>

@@ -55,6 +55,11 @@ public final class ConfigKey {
     return schema.get("Interrupt");
   }
 
+  /// The key whose lines must refer to this one; empty if there is none.
+  String listedIn() {
+    return schema.get("Listed-In");
+  }
+
   public boolean matches(String key) {
     return name.matches(key);
   }

@@ -25,6 +25,8 @@ public record LibraryPackage(
     boolean judgesEdits,
     List<ConfigKey> keys) {
 
+  private static final String RESTART = "restart=";
+
   public LibraryPackage {
     keys = List.copyOf(keys);
   }
@@ -50,6 +52,22 @@ public record LibraryPackage(
   /// The description of a `configMap` key; empty if the package does not know the key.
   public Optional<ConfigKey> key(String key) {
     return keys.stream().filter(each -> each.matches(key)).findFirst();
+  }
+
+  /// The key that lists `key`, if a change of `key` needs an interrupt only when its line there
+  /// names a unit to restart, and that line names none.
+  public Optional<String> lacksRestartIn(String key, Map<String, String> configMap) {
+    return key(key)
+        .map(ConfigKey::listedIn)
+        .filter(
+            list ->
+                key(list).filter(each -> each.schema().get("Line").contains(RESTART)).isPresent())
+        .filter(
+            list ->
+                Objects.requireNonNullElse(configMap.get(list), "")
+                    .lines()
+                    .filter(line -> line.contains(RESTART))
+                    .noneMatch(line -> List.of(line.split("\\h+", -1)).contains(key)));
   }
 
   /// The first few errors that can be found without a host.

@@ -8,6 +8,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -26,6 +31,33 @@ class ModulesTest {
   @ArchTest
   static void packagesHaveNoCycles(JavaClasses all) {
     slices().matching("io.nodewright.(*).(*)..").should().beFreeOfCycles().check(all);
+  }
+
+  /// A module may use the modules of its own top-level folder and of the folders listed after it.
+  @ArchTest
+  static void foldersDependOneWay(JavaClasses all) throws IOException {
+    List<String> above = new ArrayList<>();
+    for (String folder : List.of("testing", "apps", "packaging", "core")) {
+      List<String> modules = packagesIn(folder);
+      noClasses()
+          .that()
+          .resideInAnyPackage(modules.toArray(String[]::new))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(above.toArray(String[]::new))
+          .check(all);
+      above.addAll(modules);
+    }
+  }
+
+  private static List<String> packagesIn(String folder) throws IOException {
+    try (Stream<Path> modules = Files.list(Path.of("../..", folder))) {
+      return modules
+          .filter(module -> Files.exists(module.resolve("pom.xml")))
+          .map(module -> "io.nodewright." + module.getFileName() + "..")
+          .filter(name -> !name.contains("-")) // system-tests has only tests
+          .toList();
+    }
   }
 
   @ArchTest

@@ -1,5 +1,6 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.library.LibraryPackage;
 import io.nodewright.api.resource.LibrarySpecs;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
@@ -33,14 +34,9 @@ final class LibraryRules {
                       problem ->
                           found.add(
                               new Violation("V29", path + problem.field(), problem.message())));
-              for (String key : neverRequired(each)) {
-                found.add(
-                    new Violation(
-                        "V29",
-                        path + "configInterrupts",
-                        "the interrupt for %s would never be required; add restart=UNIT to its line in files.conf, or remove when: Required"
-                            .formatted(key)));
-              }
+              neverRequired(each)
+                  .forEach(
+                      message -> found.add(new Violation("V29", path + "configInterrupts", message)));
               if (replacesImageInPlace(write.storedPackages().get(name), each)
                   && !write.context().recorded().nodesWith(name).isEmpty()) {
                 found.add(
@@ -116,33 +112,32 @@ final class LibraryRules {
         .toList();
   }
 
-  /// The `file_*` keys of the `host` package whose `when: Required` interrupt would never run,
-  /// because their line in `files.conf` has no `restart=`.
+  /// An error for each key whose `when: Required` interrupt would never run.
   private static List<String> neverRequired(PackageDefinition stored) {
-    if (LibrarySpecs.find(stored).filter(found -> found.name().equals("host")).isEmpty()) {
-      return List.of();
-    }
-    List<String> withReader =
-        NullDefaults.text(NullDefaults.map(stored.configMap()).get("files.conf"))
-            .lines()
-            .filter(line -> line.contains("restart="))
-            .flatMap(line -> Stream.of(line.split("\\h+", -1)))
+    Map<String, String> config = NullDefaults.map(stored.configMap());
+    List<String> patterns =
+        NullDefaults.map(stored.configInterrupts()).entrySet().stream()
+            .filter(each -> each.getValue() != null && "Required".equals(each.getValue().when()))
+            .map(Map.Entry::getKey)
             .toList();
-    return NullDefaults.map(stored.configInterrupts()).entrySet().stream()
-        .filter(
-            each ->
-                each.getKey().startsWith("file_")
-                    && each.getValue() != null
-                    && "Required".equals(each.getValue().when()))
-        .map(Map.Entry::getKey)
-        .flatMap(
-            pattern ->
-                NullDefaults.map(stored.configMap()).keySet().stream()
-                    .filter(key -> ConfigKeyPattern.matches(pattern, key)))
-        .filter(key -> !withReader.contains(key))
-        .distinct()
-        .sorted()
-        .toList();
+    List<String> errors = new ArrayList<>();
+    for (String key : new TreeSet<>(config.keySet())) {
+      LibrarySpecs.find(stored)
+          .filter(found -> patterns.stream().anyMatch(pattern -> singlesOut(found, pattern, key)))
+          .flatMap(found -> found.lacksRestartIn(key, config))
+          .map(
+              list ->
+                  "the interrupt for %s would never be required; add restart=UNIT to its line in %s, or remove when: Required"
+                      .formatted(key, list))
+          .ifPresent(errors::add);
+    }
+    return errors;
+  }
+
+  /// Whether the pattern matches `key`, and only keys of the same family.
+  private static boolean singlesOut(LibraryPackage in, String pattern, String key) {
+    return ConfigKeyPattern.matches(pattern, key)
+        && in.key(key).filter(family -> ConfigKeyPattern.matches(family.glob(), pattern)).isPresent();
   }
 
   private static boolean provides(@Nullable InterruptDefinition interrupt, String needed) {

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.plan.config;
 
+import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.action.EventType;
 import io.nodewright.engine.configgate.ConfigBounds;
@@ -23,10 +24,6 @@ import java.util.stream.Stream;
 /// Decides when a `configMap` edit is delivered, which means replacing the data of its package's
 /// ConfigMap. No other write is needed: each node then finds that its stored digest is outdated.
 public final class ConfigDelivery {
-
-  /// The `configMap` keys of the uninstall scripts, in the `script` package and in upstream's
-  /// `shellscript`.
-  private static final Set<String> UNINSTALL_SCRIPTS = Set.of("uninstall.sh", "uninstall_check.sh");
 
   private final ReconcileContext context;
 
@@ -52,14 +49,14 @@ public final class ConfigDelivery {
     }
   }
 
-  /// Whether the package is being uninstalled and the edit changes only its uninstall scripts.
-  /// Other edits wait for the uninstall, but a broken script could then never be fixed.
+  /// Whether the package is being uninstalled and the edit changes only keys that are named after
+  /// that stage. Other edits wait for the uninstall, but a broken script could then never be fixed.
   private boolean fixesUninstall(PackageSpec spec) {
     return context.uninstalls(spec)
         && context
             .configMap(spec.ref())
             .map(stored -> ConfigDifference.keys(stored.data(), spec.configMap()))
-            .filter(keys -> !keys.isEmpty() && UNINSTALL_SCRIPTS.containsAll(keys))
+            .filter(keys -> !keys.isEmpty() && keys.stream().allMatch(key -> key.startsWith(Stage.UNINSTALL.word())))
             .isPresent();
   }
 
