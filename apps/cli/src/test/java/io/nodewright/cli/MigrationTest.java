@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.MigrationHold;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.nodewright.cli;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.sandbox.ChartRelease;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;

@@ -5,7 +5,7 @@ import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelException;
 import dev.cel.runtime.CelRuntime;
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.api.value.Utf8;
+import io.nodewright.api.internal.Utf8;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,7 +2,7 @@ package io.nodewright.cel;
 
 import dev.cel.common.values.NullValue;
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.api.value.Utf8;
+import io.nodewright.api.internal.Utf8;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

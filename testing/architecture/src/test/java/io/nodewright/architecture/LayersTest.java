@@ -1,5 +1,7 @@
 package io.nodewright.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 /// The dependencies between the packages of a module.
 @AnalyzeClasses(packages = "io.nodewright", importOptions = DoNotIncludeTests.class)
 class LayersTest {
+
+  private static final String SHARED = "io.nodewright.engine.internal.shared";
 
   @ArchTest
   static final ArchRule ENGINE_HAS_NO_CYCLES =
@@ -54,6 +58,8 @@ class LayersTest {
     classes()
         .that()
         .resideInAPackage("..engine.internal..")
+        .and()
+        .resideOutsideOfPackage(SHARED)
         .should()
         .resideInAnyPackage(layers.toArray(String[]::new))
         .check(all);
@@ -65,8 +71,8 @@ class LayersTest {
           .that()
           .resideOutsideOfPackage("io.nodewright.engine..")
           .should()
-          .dependOnClassesThat()
-          .resideInAPackage("..engine.internal..");
+          .dependOnClassesThat(
+              resideInAPackage("..engine.internal..").and(resideOutsideOfPackage(SHARED)));
 
   @ArchTest
   static final ArchRule ENGINE_ROOT_HAS_ONLY_ENTRY_TYPES =

@@ -2,13 +2,13 @@ package io.nodewright.cli.migrate;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.legacy.Conversion;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;

@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.ItemStore;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Query;

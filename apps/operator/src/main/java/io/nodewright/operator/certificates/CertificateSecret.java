@@ -3,7 +3,7 @@ package io.nodewright.operator.certificates;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Times;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 package io.nodewright.operator.checks;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.api.value.Utf8;
+import io.nodewright.api.internal.Utf8;
 import io.nodewright.cel.NodeExpressions;
 import io.nodewright.controller.port.HealthProbe;
 import io.nodewright.operator.settings.PrometheusSettings;

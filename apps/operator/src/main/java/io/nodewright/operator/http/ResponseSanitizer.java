@@ -1,6 +1,6 @@
 package io.nodewright.operator.http;
 
-import io.nodewright.api.value.Utf8;
+import io.nodewright.api.internal.Utf8;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

@@ -2,12 +2,12 @@ package io.nodewright.operator.legacy;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.legacy.LegacyKeys;
 import io.nodewright.api.legacy.LegacyKind;
 import io.nodewright.api.legacy.LegacyPods;
 import io.nodewright.api.legacy.MigrationHold;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.action.EventType;

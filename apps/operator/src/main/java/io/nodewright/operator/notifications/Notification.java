@@ -1,6 +1,6 @@
 package io.nodewright.operator.notifications;
 
-import io.nodewright.api.value.Utf8;
+import io.nodewright.api.internal.Utf8;
 import java.time.Instant;
 
 /// One message about a rollout.

@@ -3,7 +3,7 @@ package io.nodewright.operator.silences;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.SilenceRule.LabelMatcher;
 import io.nodewright.engine.snapshot.NodeView;

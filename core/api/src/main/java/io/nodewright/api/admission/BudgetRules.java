@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
-import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 
 /// A NodeWright may set only one of `interruptionBudget.percent`, `interruptionBudget.count` and

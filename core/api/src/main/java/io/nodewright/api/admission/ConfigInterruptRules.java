@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.resource.RolloutSpecs;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.ResourceOverrides;
 import io.nodewright.api.v1alpha1.RolloutOptions;
 import io.nodewright.api.value.Durations;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Quantities;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 

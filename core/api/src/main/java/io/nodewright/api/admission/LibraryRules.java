@@ -1,18 +1,17 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.library.LibraryPackage;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.resource.LibrarySpecs;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.library.ConfigKey;
+import io.nodewright.library.LibraryPackage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the packages that use the standard library.
@@ -36,7 +35,8 @@ final class LibraryRules {
                               new Violation("V29", path + problem.field(), problem.message())));
               neverRequired(each)
                   .forEach(
-                      message -> found.add(new Violation("V29", path + "configInterrupts", message)));
+                      message ->
+                          found.add(new Violation("V29", path + "configInterrupts", message)));
               if (replacesImageInPlace(write.storedPackages().get(name), each)
                   && !write.context().recorded().nodesWith(name).isEmpty()) {
                 found.add(
@@ -137,7 +137,9 @@ final class LibraryRules {
   /// Whether the pattern matches `key`, and only keys of the same family.
   private static boolean singlesOut(LibraryPackage in, String pattern, String key) {
     return ConfigKeyPattern.matches(pattern, key)
-        && in.key(key).filter(family -> ConfigKeyPattern.matches(family.glob(), pattern)).isPresent();
+        && in.key(key)
+            .filter(family -> ConfigKeyPattern.matches(family.glob(), pattern))
+            .isPresent();
   }
 
   private static boolean provides(@Nullable InterruptDefinition interrupt, String needed) {

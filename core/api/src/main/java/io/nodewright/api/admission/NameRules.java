@@ -1,6 +1,6 @@
 package io.nodewright.api.admission;
 
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.List;
 
 /// The referenced DeploymentPolicy must exist, and the NodeWright's name must fit into annotation

@@ -1,11 +1,11 @@
 package io.nodewright.api.admission;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.labels.NodeLabels;
 import io.nodewright.engine.lifecycle.PackageRef;

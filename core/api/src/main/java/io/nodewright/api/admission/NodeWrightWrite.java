@@ -2,13 +2,13 @@ package io.nodewright.api.admission;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.resource.RollbackAnnotations;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.PackageSpec;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.revision.RevisionId;

@@ -1,7 +1,7 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Version;
 import java.util.ArrayList;
 import java.util.List;

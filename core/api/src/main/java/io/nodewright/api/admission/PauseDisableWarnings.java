@@ -2,7 +2,7 @@ package io.nodewright.api.admission;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

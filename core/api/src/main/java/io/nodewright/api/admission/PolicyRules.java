@@ -1,12 +1,12 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.Compartment;
 import io.nodewright.api.v1alpha1.DefaultCompartment;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.DeploymentPolicySpec;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.rollout.CompartmentSpec;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.nodewright.api.admission;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.PackageStatus;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.PackageRef;

@@ -2,7 +2,7 @@ package io.nodewright.api.job;
 
 import io.nodewright.api.Keys;
 import io.nodewright.api.Names;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.lifecycle.JobKey;
 import io.nodewright.engine.lifecycle.PackageRef;
 import io.nodewright.engine.lifecycle.Stage;

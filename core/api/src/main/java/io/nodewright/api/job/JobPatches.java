@@ -2,7 +2,7 @@ package io.nodewright.api.job;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.lifecycle.PodRejection;

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.InterruptRun;
 import io.nodewright.engine.lifecycle.JobFacts;

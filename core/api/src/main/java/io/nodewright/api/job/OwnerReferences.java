@@ -3,7 +3,7 @@ package io.nodewright.api.job;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.Optional;
 
 /// Finds an object's controller owner reference.

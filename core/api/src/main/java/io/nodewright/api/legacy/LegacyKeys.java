@@ -1,7 +1,7 @@
 package io.nodewright.api.legacy;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

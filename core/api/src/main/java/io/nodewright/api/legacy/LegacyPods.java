@@ -1,7 +1,7 @@
 package io.nodewright.api.legacy;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 
 /// Classifies the package pods of a Skyhook operator, which ran stages without Jobs.
 public final class LegacyPods {

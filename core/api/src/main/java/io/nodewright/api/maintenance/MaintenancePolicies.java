@@ -1,11 +1,11 @@
 package io.nodewright.api.maintenance;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.resource.Conditions;
 import io.nodewright.api.v1alpha1.MaintenancePolicy;
 import io.nodewright.api.v1alpha1.MaintenancePolicyStatus;
 import io.nodewright.api.v1alpha1.MaintenancePolicyStatus.SlotStatus;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Patches;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.maintenance.Guardrails;

@@ -3,7 +3,7 @@ package io.nodewright.api.maintenance;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import java.util.Collection;
 import java.util.SortedMap;

@@ -2,7 +2,7 @@ package io.nodewright.api.node;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.snapshot.NodeRecord;
 import io.nodewright.engine.snapshot.NodeView;
 

@@ -1,7 +1,7 @@
 package io.nodewright.api.pod;
 
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.rollout.LabelSelector;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.nodewright.api.resource;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.status.Condition;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.nodewright.api.resource;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.RecheckSettings;
 import io.nodewright.api.value.Durations;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.InspectionSettings;
 import java.time.Duration;
 import java.util.Optional;

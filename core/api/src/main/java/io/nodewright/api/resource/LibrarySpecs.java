@@ -1,8 +1,8 @@
 package io.nodewright.api.resource;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigKeyPattern;
 import io.nodewright.library.Catalog;
 import io.nodewright.library.LibraryPackage;

@@ -2,13 +2,13 @@ package io.nodewright.api.resource;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
 import io.nodewright.api.v1alpha1.DrainConfig;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.NodeWrightSpecBuilder;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.api.value.Tolerations;
 import io.nodewright.engine.drain.DrainSettings;

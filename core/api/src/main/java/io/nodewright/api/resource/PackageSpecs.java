@@ -1,11 +1,11 @@
 package io.nodewright.api.resource;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.ResourceOverrides;
 import io.nodewright.api.v1alpha1.UninstallSettings;
 import io.nodewright.api.value.EnvEntries;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Quantities;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.Limit;

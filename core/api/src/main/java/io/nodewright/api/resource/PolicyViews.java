@@ -1,5 +1,6 @@
 package io.nodewright.api.resource;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.Compartment;
 import io.nodewright.api.v1alpha1.DefaultCompartment;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
@@ -9,7 +10,6 @@ import io.nodewright.api.v1alpha1.FixedStrategy;
 import io.nodewright.api.v1alpha1.LinearStrategy;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Selectors;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.rollout.CompartmentSpec;

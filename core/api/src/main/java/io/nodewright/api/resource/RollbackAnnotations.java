@@ -1,7 +1,7 @@
 package io.nodewright.api.resource;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.revision.AutomaticRollback;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.nodewright.api.resource;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.RolloutOptions;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.revision.PauseStep;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.revision.RolloutSettings.OnFailure;

@@ -1,12 +1,12 @@
 package io.nodewright.api.resource;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
 import io.nodewright.api.v1alpha1.PackageStatus;
 import io.nodewright.api.v1alpha1.RevisionStatus;
 import io.nodewright.api.v1alpha1.WaitStatus;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;

@@ -2,7 +2,7 @@ package io.nodewright.api.seen;
 
 /// Remembers recently deleted objects. This is the former name of [Tombstones].
 ///
-/// @deprecated use [Tombstones]
+/// @deprecated an internal utility, kept only for existing programs
 @Deprecated
 public final class Ends extends Tombstones {
   public void ended(String name, String uid, long version, boolean confirmed) {

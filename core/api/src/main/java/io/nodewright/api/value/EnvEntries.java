@@ -1,6 +1,7 @@
 package io.nodewright.api.value;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.lifecycle.EnvEntry;
 import java.util.ArrayList;
 import java.util.List;

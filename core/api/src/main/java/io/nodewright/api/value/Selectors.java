@@ -2,6 +2,7 @@ package io.nodewright.api.value;
 
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.rollout.LabelSelector;
 import io.nodewright.engine.rollout.LabelSelector.Operator;
 import io.nodewright.engine.rollout.LabelSelector.Requirement;

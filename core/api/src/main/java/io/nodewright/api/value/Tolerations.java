@@ -1,5 +1,6 @@
 package io.nodewright.api.value;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.rollout.Toleration;
 

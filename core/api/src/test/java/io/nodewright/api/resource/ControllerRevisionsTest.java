@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.nodewright.api.Yaml;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.action.Action;
 import io.nodewright.engine.revision.RevisionState;
 import io.nodewright.engine.revision.RevisionView;

@@ -1,9 +1,9 @@
 package io.nodewright.controller.action;
 
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.resource.NodeWrightPatches;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.controller.cache.Caches;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.Ref;

@@ -2,8 +2,8 @@ package io.nodewright.controller.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.nodewright.api.internal.Tombstones;
 import io.nodewright.api.seen.Origin;
-import io.nodewright.api.seen.Tombstones;
 import io.nodewright.api.seen.ViewChange;
 import io.nodewright.engine.names.ByName;
 import java.util.ArrayList;

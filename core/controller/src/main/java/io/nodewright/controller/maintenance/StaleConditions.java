@@ -2,7 +2,7 @@ package io.nodewright.controller.maintenance;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.engine.maintenance.HealthVerification;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.Utf8;
+import io.nodewright.api.internal.Utf8;
 import io.nodewright.controller.port.KubeApi;
 import io.nodewright.controller.port.NotLeaderException;
 import io.nodewright.controller.port.RequestFailure;

@@ -1,6 +1,6 @@
 package io.nodewright.bench.rollout;
 
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.sandbox.OperatorProcess;
 import io.nodewright.sandbox.Sandbox;
 import io.nodewright.sandbox.process.Commands;

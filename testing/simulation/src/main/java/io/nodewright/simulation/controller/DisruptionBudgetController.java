@@ -1,7 +1,7 @@
 package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiFailure;
 import io.nodewright.simulation.server.ApiServer;

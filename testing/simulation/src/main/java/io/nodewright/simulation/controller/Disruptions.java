@@ -3,7 +3,7 @@ package io.nodewright.simulation.controller;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.DeleteRequest;

@@ -2,7 +2,7 @@ package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.ApiServer;
 import io.nodewright.simulation.server.Change;

@@ -2,7 +2,7 @@ package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.List;
 
 /// The Pod counts in a Job's status.

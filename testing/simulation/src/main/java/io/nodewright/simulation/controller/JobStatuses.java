@@ -1,7 +1,7 @@
 package io.nodewright.simulation.controller;
 
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

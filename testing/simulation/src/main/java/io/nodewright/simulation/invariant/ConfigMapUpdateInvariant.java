@@ -1,9 +1,9 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.job.ConfigMapViews;
 import io.nodewright.api.v1alpha1.NodeWright;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.ConfigChecksum;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.StageState;

@@ -2,9 +2,9 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.DefaultCompartment;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.engine.revision.RolloutSettings;
 import io.nodewright.engine.snapshot.NodeWrightSpec;

@@ -2,6 +2,7 @@ package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.Compartment;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
@@ -13,7 +14,6 @@ import io.nodewright.api.v1alpha1.LinearStrategy;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PolicyBudget;
 import io.nodewright.api.v1alpha1.PolicyStrategy;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Kind;
 import java.util.Comparator;

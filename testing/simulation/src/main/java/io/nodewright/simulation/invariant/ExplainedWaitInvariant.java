@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.engine.status.WaitSummary;
 import io.nodewright.simulation.scenario.UserAction;

@@ -1,8 +1,8 @@
 package io.nodewright.simulation.invariant;
 
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.lifecycle.PackageRecord;
 import io.nodewright.engine.lifecycle.Stage;

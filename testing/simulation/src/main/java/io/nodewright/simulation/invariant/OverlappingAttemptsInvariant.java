@@ -3,7 +3,7 @@ package io.nodewright.simulation.invariant;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.nodewright.simulation.invariant;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,13 +1,13 @@
 package io.nodewright.simulation.invariant;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.DeploymentPolicyOptions;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.server.Change;
 import io.nodewright.simulation.server.Kind;

@@ -1,7 +1,7 @@
 package io.nodewright.simulation.node;
 
 import io.fabric8.kubernetes.api.model.Node;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 
 /// The health check of simulated MaintenancePolicies: a node fails it while it has a given label.
 public final class LabelHealthCheck {

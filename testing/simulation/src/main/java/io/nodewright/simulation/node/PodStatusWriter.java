@@ -3,7 +3,7 @@ package io.nodewright.simulation.node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.nodewright.simulation.node;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.lifecycle.Stage;
 import io.nodewright.simulation.fault.PodInfo;
 import io.nodewright.simulation.fault.StepInfo;

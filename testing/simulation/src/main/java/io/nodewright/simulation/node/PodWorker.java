@@ -2,7 +2,7 @@ package io.nodewright.simulation.node;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.value.Times;
 import io.nodewright.simulation.fault.PodAdmission;
 import io.nodewright.simulation.time.EventQueue;

@@ -2,8 +2,8 @@ package io.nodewright.simulation.run;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.node.NodeStates;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.NodeState;
 import io.nodewright.engine.snapshot.NodeWrightView;
 import io.nodewright.simulation.cluster.VirtualCluster;

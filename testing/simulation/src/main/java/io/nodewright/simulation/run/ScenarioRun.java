@@ -1,7 +1,7 @@
 package io.nodewright.simulation.run;
 
 import io.nodewright.api.Keys;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.engine.Decision;
 import io.nodewright.simulation.fault.FaultCounts;
 import io.nodewright.simulation.invariant.ConvergenceCheck;

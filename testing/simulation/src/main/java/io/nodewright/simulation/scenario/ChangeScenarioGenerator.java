@@ -1,9 +1,9 @@
 package io.nodewright.simulation.scenario;
 
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.controller.Workload;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.nodewright.simulation.scenario;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.InterruptDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.PackageDefinitionBuilder;
 import io.nodewright.api.v1alpha1.RecheckSettings;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.NullDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.nodewright.simulation.scenario;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.RolloutOptions;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.random.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;

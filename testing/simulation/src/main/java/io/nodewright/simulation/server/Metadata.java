@@ -2,7 +2,7 @@ package io.nodewright.simulation.server;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.nodewright.api.value.NullDefaults;
+import io.nodewright.api.internal.NullDefaults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.nodewright.simulation.user;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.node.NodeStates;
 import io.nodewright.api.node.RolloutAnnotation;
 import io.nodewright.api.node.ScaleDownGuards;
 import io.nodewright.api.resource.NodeWrightViews;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.lifecycle.CurrentRecords;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.lifecycle.NodeState;

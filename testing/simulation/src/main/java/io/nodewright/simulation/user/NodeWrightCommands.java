@@ -2,11 +2,11 @@ package io.nodewright.simulation.user;
 
 import io.fabric8.kubernetes.client.CustomResource;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.BatchStatus;
 import io.nodewright.api.v1alpha1.CompartmentStatus;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightStatus;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.server.ApiClient;
 import io.nodewright.simulation.server.Kind;
 import io.nodewright.simulation.server.ObjectPart;

@@ -2,12 +2,12 @@ package io.nodewright.simulation.user;
 
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.nodewright.api.Keys;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.resource.ControllerRevisions;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.resource.Statuses;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.PackageDefinition;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.engine.revision.RevisionView;
 import io.nodewright.engine.revision.Revisions;
 import io.nodewright.engine.snapshot.NodeWrightView;

@@ -1,13 +1,13 @@
 package io.nodewright.simulation.user;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.nodewright.api.internal.NullDefaults;
 import io.nodewright.api.v1alpha1.DeploymentPolicy;
 import io.nodewright.api.v1alpha1.InterruptionBudget;
 import io.nodewright.api.v1alpha1.NodeWright;
 import io.nodewright.api.v1alpha1.NodeWrightSpec;
 import io.nodewright.api.v1alpha1.PackageDefinition;
 import io.nodewright.api.v1alpha1.UninstallSettings;
-import io.nodewright.api.value.NullDefaults;
 import io.nodewright.simulation.scenario.NodeWrightSpecs;
 import io.nodewright.simulation.scenario.PackageDraft;
 import io.nodewright.simulation.scenario.Scenario;

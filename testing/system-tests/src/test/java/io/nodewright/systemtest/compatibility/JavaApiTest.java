@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Checks with japicmp that programs written against an earlier release still compile and link.
 @Tag("extended")
 class JavaApiTest {
-  /// Matches the public API: `api`, `engine` except `engine.internal`, the sandbox launcher, and
-  /// the types that the launcher exposes.
+  /// Matches the public API: `api` and `engine` except their `internal` packages, the sandbox
+  /// launcher, and the types that the launcher exposes.
   private static final Pattern PUBLIC_API =
       Pattern.compile(
           """
