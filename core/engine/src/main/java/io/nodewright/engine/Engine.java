@@ -8,7 +8,7 @@ import io.nodewright.engine.internal.checks.AdmissionChecks;
 import io.nodewright.engine.internal.facts.ReconcileContext;
 import io.nodewright.engine.internal.facts.Scope;
 import io.nodewright.engine.internal.maintenance.SlotAllocator;
-import io.nodewright.engine.internal.maintenance.Unavailability;
+import io.nodewright.engine.internal.shared.Unavailability;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.HealthFacts;
 import io.nodewright.engine.snapshot.FleetSnapshot;

@@ -13,6 +13,7 @@ import io.nodewright.engine.estimate.Estimator;
 import io.nodewright.engine.lifecycle.Interrupt;
 import io.nodewright.engine.revision.RevisionAnnotations;
 import io.nodewright.engine.revision.RolloutSettings;
+import io.nodewright.engine.rollout.Taint;
 import io.nodewright.engine.status.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -61,6 +62,15 @@ class EstimatorTest extends MaintenancePolicyFixture {
     start(aPolicy("p"));
     runForFortyMinutes("n1");
     fleet.ready("n1", false);
+    assertEquals(
+        new Estimate.Blocked("MaintenancePolicy p allows no further unavailable node"), estimate());
+  }
+
+  @Test
+  void aNodeThatIsBeingRemovedUsesTheBudget() {
+    start(aPolicy("p"));
+    runForFortyMinutes("n1");
+    fleet.taint("n1", new Taint("ToBeDeletedByClusterAutoscaler", "", "NoSchedule"));
     assertEquals(
         new Estimate.Blocked("MaintenancePolicy p allows no further unavailable node"), estimate());
   }

@@ -56,6 +56,7 @@ final class Forecast {
   private final Map<JobKey, Integer> runs = new HashMap<>();
   private final Set<String> idle = new HashSet<>();
   private final WaitReview waits;
+  private final Instant start;
   private final ForecastClock clock;
   private final NodeSample sample;
   private final StageReplay stages;
@@ -76,6 +77,7 @@ final class Forecast {
 
   Forecast(ClusterModel cluster, Instant now) {
     this.cluster = cluster;
+    this.start = now;
     this.clock = new ForecastClock(cluster, now);
     this.waits = new WaitReview(cluster);
     this.sample = new NodeSample(cluster);
@@ -121,7 +123,7 @@ final class Forecast {
         waits.delays(),
         waits.windows(),
         clock.neverOpen(),
-        Math.max(maxNodesDown, OverlapPeak.of(logs.values(), cluster)));
+        Math.max(maxNodesDown, OverlapPeak.of(logs.values(), cluster, start)));
   }
 
   private boolean round() {

@@ -4,6 +4,7 @@ import io.nodewright.api.node.NodePatches;
 import io.nodewright.cli.console.DurationText;
 import io.nodewright.engine.Decision;
 import io.nodewright.engine.Engine;
+import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.Allocation;
 import io.nodewright.engine.maintenance.ControlPlane;
 import io.nodewright.engine.maintenance.Guardrails;
@@ -81,17 +82,15 @@ final class MaintenanceModel {
   void resolveBudgets(Collection<NodeView> nodes) {
     for (MaintenancePolicyView policy : all().values()) {
       Guardrails spec = policy.spec();
-      if (spec.maxUnavailable() instanceof Budget.Percent percent) {
-        int selected = selectedBy(spec, nodes).size();
+      if (spec.maxUnavailable() instanceof Budget.Percent) {
+        int count = PolicyCapacity.of(policy, nodes).maxUnavailable();
         apply(
             new MaintenancePolicyView(
                 policy.name(),
                 policy.uid(),
                 policy.resourceVersion(),
                 policy.generation(),
-                spec.toBuilder()
-                    .maxUnavailable(new Budget.Count(percent.ceiling(selected)))
-                    .build(),
+                spec.toBuilder().maxUnavailable(new Budget.Count(count)).build(),
                 policy.problems(),
                 policy.override(),
                 policy.status(),
@@ -103,22 +102,25 @@ final class MaintenanceModel {
 
   /// The most of the `interrupted` nodes that the policies let be down at once. A policy does not
   /// limit the nodes that it does not select.
-  int mostDown(Set<String> interrupted, Collection<NodeView> nodes) {
+  ///
+  /// @param start when the forecast began; limits are never looser later
+  int mostDown(Set<String> interrupted, Collection<NodeView> nodes, Instant start) {
     Set<String> unlimited = new HashSet<>(interrupted);
     int strictest = interrupted.size();
     int sum = 0;
     for (MaintenancePolicyView policy : all().values()) {
-      Guardrails spec = policy.spec();
-      List<NodeView> selected = selectedBy(spec, nodes);
+      PolicyCapacity capacity = PolicyCapacity.of(policy, nodes);
+      PolicyCapacity.Limits limits = capacity.at(start);
       List<NodeView> limited =
-          selected.stream().filter(node -> interrupted.contains(node.name())).toList();
-      // Control-plane nodes go one at a time.
-      int workers =
-          (int) limited.stream().filter(node -> !ControlPlane.isMember(node.labels())).count();
+          capacity.selected().stream().filter(node -> interrupted.contains(node.name())).toList();
+      long oneAtATime =
+          limited.stream()
+              .filter(node -> limits.protectsControlPlane() && ControlPlane.isMember(node.labels()))
+              .count();
       int allowed =
           Math.min(
-              Math.min(workers + 1, inLargestDomains(spec, limited)),
-              spec.maxUnavailable().ceiling(selected.size()));
+              Math.min(limited.size() - (int) oneAtATime + 1, limits.slots(0)),
+              inLargestDomains(policy.spec(), limits.domains(), limited));
       limited.forEach(node -> unlimited.remove(node.name()));
       sum += allowed;
       strictest = Math.min(strictest, allowed + interrupted.size() - limited.size());
@@ -126,7 +128,7 @@ final class MaintenanceModel {
     return Math.min(strictest, sum + unlimited.size());
   }
 
-  private static int inLargestDomains(Guardrails spec, List<NodeView> nodes) {
+  private static int inLargestDomains(Guardrails spec, int domains, List<NodeView> nodes) {
     if (spec.topologyKey().isEmpty()) {
       return nodes.size();
     }
@@ -135,12 +137,8 @@ final class MaintenanceModel {
         node -> sizes.merge(node.labels().getOrDefault(spec.topologyKey(), ""), 1, Integer::sum));
     return sizes.values().stream()
         .sorted(Comparator.reverseOrder())
-        .limit(spec.maxDomains())
+        .limit(domains)
         .reduce(0, Integer::sum);
-  }
-
-  private static List<NodeView> selectedBy(Guardrails spec, Collection<NodeView> nodes) {
-    return nodes.stream().filter(node -> spec.nodeSelector().matches(node.labels())).toList();
   }
 
   /// Replaces the end of each soak in the message with its length. Stages take no time in a

@@ -2,6 +2,7 @@ package io.nodewright.cli.plan;
 
 import io.nodewright.engine.ordering.Sequencing;
 import io.nodewright.engine.snapshot.NodeWrightSpec;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,10 +27,10 @@ final class OverlapPeak {
     }
   }
 
-  static int of(Collection<RolloutLog> rollouts, ClusterModel cluster) {
+  static int of(Collection<RolloutLog> rollouts, ClusterModel cluster, Instant start) {
     List<RolloutLog> working = rollouts.stream().filter(RolloutLog::ranStages).toList();
     List<Share> shares = working.stream().map(log -> share(log, working.size(), cluster)).toList();
-    return shares.stream().mapToInt(last -> together(shares, last, cluster)).max().orElse(0);
+    return shares.stream().mapToInt(last -> together(shares, last, cluster, start)).max().orElse(0);
   }
 
   private static Share share(RolloutLog log, int rollouts, ClusterModel cluster) {
@@ -57,7 +58,7 @@ final class OverlapPeak {
   }
 
   /// The peak while `last` has the highest priority value of the running rollouts.
-  private static int together(List<Share> shares, Share last, ClusterModel cluster) {
+  private static int together(List<Share> shares, Share last, ClusterModel cluster, Instant start) {
     Set<String> interrupted = new HashSet<>();
     int budgets = 0;
     for (Share share : shares) {
@@ -67,6 +68,7 @@ final class OverlapPeak {
       }
     }
     return Math.min(
-        budgets, cluster.maintenance().mostDown(interrupted, cluster.nodes().all().values()));
+        budgets,
+        cluster.maintenance().mostDown(interrupted, cluster.nodes().all().values(), start));
   }
 }

@@ -3,6 +3,7 @@ package io.nodewright.cli.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.nodewright.api.Keys;
 import io.nodewright.api.maintenance.MaintenancePolicies;
 import io.nodewright.api.resource.NodeWrightViews;
 import io.nodewright.api.resource.PolicyViews;
@@ -106,6 +107,24 @@ class ForecastTest {
 
     assertEquals(
         down, new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run().maxNodesDown());
+  }
+
+  @Test
+  void anOverrideThatIgnoresLimitsRaisesThePeak() {
+    ClusterModel cluster = cluster("");
+    MaintenancePolicy policy =
+        parse("{metadata: {name: all}, spec: {maxUnavailable: 1}}", MaintenancePolicy.class);
+    policy
+        .getMetadata()
+        .setAnnotations(
+            Map.of(Keys.OVERRIDE_UNTIL, "2030-01-02T00:00:00Z", Keys.OVERRIDE_LIMITS, "true"));
+    cluster.maintenance().apply(MaintenancePolicies.view(policy));
+    String first = "priority: 1, rollout: {strategy: Rolling}, interruptionBudget: {count: 2}";
+    change(cluster, "first", first, "install");
+    change(cluster, "second", "interruptionBudget: {count: 4}", "install");
+
+    assertEquals(
+        6, new Forecast(cluster, Instant.parse("2030-01-01T00:00:00Z")).run().maxNodesDown());
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.nodewright.engine.estimate;
 
+import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.Guardrails;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
-import io.nodewright.engine.maintenance.MaintenanceStatus;
 import io.nodewright.engine.maintenance.Window;
 import io.nodewright.engine.rollout.Budget;
 import io.nodewright.engine.snapshot.FleetSnapshot;
@@ -21,7 +21,10 @@ final class PolicyLimits {
   private final MaintenancePolicyView policy;
   private final String nodeWright;
   private final Instant now;
-  private final int slots;
+  private final PolicyCapacity capacity;
+
+  /// How many nodes use the policy's budget, although this rollout has not disrupted them.
+  private final long lost;
 
   /// Caches the periods by start time, because all trials need the same ones and evaluating a
   /// schedule is slow.
@@ -36,20 +39,14 @@ final class PolicyLimits {
     this.policy = policy;
     this.nodeWright = nodeWright;
     this.now = now;
-    List<NodeView> selected = snapshot.nodes().values().stream().filter(this::selects).toList();
-    long lost =
-        selected.stream()
-            .filter(node -> node.unschedulable() || !node.ready())
-            .filter(
-                node ->
-                    !node.record(nodeWright).cordons()
-                        && !policy.status().slots().containsKey(node.name()))
-            .count();
-    int allowed =
+    this.capacity = PolicyCapacity.of(policy, snapshot.nodes().values());
+    this.lost =
         spec().maxUnavailable() instanceof Budget.Unset
-            ? selected.size()
-            : spec().maxUnavailable().ceiling(selected.size()) - (int) lost;
-    slots = Math.min(MaintenanceStatus.MAX_SLOTS, allowed);
+            ? 0
+            : capacity.unavailable().stream()
+                .filter(node -> !node.record(nodeWright).cordons())
+                .filter(node -> !policy.status().slots().containsKey(node.name()))
+                .count();
   }
 
   String name() {
@@ -64,15 +61,19 @@ final class PolicyLimits {
     return spec().nodeSelector().matches(node.labels());
   }
 
-  /// `maxUnavailable`, less the nodes that are unavailable for other reasons.
-  int slots() {
-    return slots;
+  PolicyCapacity.Limits limitsAt(double time) {
+    return capacity.at(now.plusSeconds((long) time));
+  }
+
+  /// How many nodes the rollout may disrupt at once under `limits`.
+  int slots(PolicyCapacity.Limits limits) {
+    return limits.slots((int) lost);
   }
 
   /// Why this policy prevents an estimate: it allows no further unavailable node, or another
   /// NodeWright is using it. Empty if neither applies.
   Optional<String> blocker() {
-    if (slots <= 0 && limitsApply(0)) {
+    if (slots(limitsAt(0)) <= 0) {
       return Optional.of("MaintenancePolicy " + name() + " allows no further unavailable node");
     }
     return policy.status().slots().values().stream()
@@ -96,10 +97,6 @@ final class PolicyLimits {
   /// at once during an override.
   double afterSoak(double time) {
     return time < seconds(policy.override().until()) ? time : time + spec().soak().toSeconds();
-  }
-
-  boolean limitsApply(double time) {
-    return !policy.override().ignoreLimits() || time >= seconds(policy.override().until());
   }
 
   WindowPeriod periodAt(double time) {

@@ -1,5 +1,6 @@
 package io.nodewright.engine.estimate;
 
+import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -23,14 +24,14 @@ final class TrialSlots {
   }
 
   boolean admits(MaintenanceSlot.Location location, int nodes, double time) {
+    PolicyCapacity.Limits limits = policy.limitsAt(time);
     boolean domainAllowed =
         policy.spec().topologyKey().isEmpty()
             || byDomain.containsKey(location.domain())
-            || byDomain.size() < policy.spec().maxDomains();
-    return !policy.limitsApply(time)
-        || (taken + nodes <= policy.slots()
-            && domainAllowed
-            && (controlPlane == 0 || !location.controlPlane()));
+            || byDomain.size() < limits.domains();
+    return taken + nodes <= policy.slots(limits)
+        && domainAllowed
+        && !(limits.protectsControlPlane() && controlPlane > 0 && location.controlPlane());
   }
 
   void take(MaintenanceSlot.Location location) {

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.facts;
 
+import io.nodewright.engine.internal.shared.NodeSignals;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.HealthVerification.State;
 import io.nodewright.engine.names.ByName;

@@ -1,5 +1,6 @@
 package io.nodewright.engine.internal.maintenance;
 
+import io.nodewright.engine.internal.shared.Unavailability;
 import io.nodewright.engine.maintenance.ControlPlane;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenanceSlot;

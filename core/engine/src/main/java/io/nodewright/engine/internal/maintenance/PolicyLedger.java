@@ -1,6 +1,7 @@
 package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.shared.PolicyCapacity;
 import io.nodewright.engine.maintenance.HealthVerification;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
@@ -35,8 +36,8 @@ final class PolicyLedger {
   /// The hold for each reason, cached because thousands of nodes share its message.
   private final SortedMap<Reason, Held> holds = new TreeMap<>();
 
-  private int selected;
-  private int withTopologyKey;
+  private final PolicyCapacity capacity;
+  private final PolicyCapacity.Limits limits;
 
   PolicyLedger(
       MaintenancePolicyView policy,
@@ -53,15 +54,9 @@ final class PolicyLedger {
     this.window = Window.stateOf(policy.spec().windows(), now);
     this.slots = new TreeMap<>(slots);
     unavailable.addAll(slots.keySet());
-    for (NodeView node : snapshot.nodes().values()) {
-      if (selects(node)) {
-        selected++;
-        withTopologyKey += node.labels().containsKey(policy.spec().topologyKey()) ? 1 : 0;
-        if (Unavailability.of(node).isPresent()) {
-          unavailable.add(node.name());
-        }
-      }
-    }
+    this.capacity = PolicyCapacity.of(policy, snapshot.nodes().values());
+    this.limits = capacity.at(now);
+    capacity.unavailable().forEach(node -> unavailable.add(node.name()));
     slots.forEach(
         (name, slot) -> {
           NodeView node = snapshot.nodes().get(name);
@@ -146,7 +141,7 @@ final class PolicyLedger {
   }
 
   private Optional<Reason> quorum(NodeView node) {
-    return limitsIgnored() || controlPlane.blockers(node).isEmpty()
+    return !limits.protectsControlPlane() || controlPlane.blockers(node).isEmpty()
         ? Optional.empty()
         : Optional.of(Reason.MAINTENANCE_CONTROL_PLANE);
   }
@@ -172,13 +167,13 @@ final class PolicyLedger {
     if (!hasSlot && slots.size() >= MaintenanceStatus.MAX_SLOTS) {
       return Optional.of(Reason.MAINTENANCE_BUDGET);
     }
-    if (limitsIgnored() || (alreadyOut && hasSlot)) {
+    if (alreadyOut && hasSlot) {
       return Optional.empty();
     }
-    if (!alreadyOut && sizeWith(unavailable, node.name()) > limit()) {
+    if (!alreadyOut && sizeWith(unavailable, node.name()) > limits.nodes()) {
       return Optional.of(Reason.MAINTENANCE_BUDGET);
     }
-    return sizeWith(domains, domain(node)) > policy.spec().maxDomains()
+    return sizeWith(domains, domain(node)) > limits.domains()
         ? Optional.of(Reason.MAINTENANCE_TOPOLOGY)
         : Optional.empty();
   }
@@ -189,9 +184,8 @@ final class PolicyLedger {
     long moreNodes = own.stream().filter(node -> !unavailable.contains(node.name())).count();
     long moreDomains =
         own.stream().map(this::domain).distinct().filter(each -> !domains.contains(each)).count();
-    return limitsIgnored()
-        || (unavailable.size() + moreNodes <= limit()
-            && domains.size() + moreDomains <= policy.spec().maxDomains());
+    return unavailable.size() + moreNodes <= limits.nodes()
+        && domains.size() + moreDomains <= limits.domains();
   }
 
   /// Whether a group that has no slot yet exceeds the budget only because other nodes are soaking.
@@ -200,8 +194,8 @@ final class PolicyLedger {
     long excess =
         unavailable.size()
             + own.stream().filter(node -> !unavailable.contains(node.name())).count()
-            - limit();
-    if (excess <= 0 || limitsIgnored() || own.stream().anyMatch(this::granted)) {
+            - limits.nodes();
+    if (excess <= 0 || own.stream().anyMatch(this::granted)) {
       return false;
     }
     long soaking = slots.values().stream().filter(slot -> slot.phase() == Phase.SOAKING).count();
@@ -224,16 +218,8 @@ final class PolicyLedger {
     return domain.isEmpty() ? "<none>" : domain;
   }
 
-  private int limit() {
-    return policy.spec().maxUnavailable().ceiling(selected);
-  }
-
   boolean overridden() {
     return policy.override().activeAt(now);
-  }
-
-  private boolean limitsIgnored() {
-    return overridden() && policy.override().ignoreLimits();
   }
 
   /// The hold, with cause and remedy, for a node that this policy makes wait.
@@ -265,9 +251,21 @@ final class PolicyLedger {
       boolean full) {}
 
   Usage usage() {
+    int selected = capacity.selected().size();
+    long withTopologyKey =
+        capacity.selected().stream()
+            .filter(node -> node.labels().containsKey(policy.spec().topologyKey()))
+            .count();
     boolean full =
         slots.size() >= MaintenanceStatus.MAX_SLOTS
-            || (selected > 0 && unavailable.size() >= limit() && !limitsIgnored());
-    return new Usage(slots, unavailable, domains, selected, withTopologyKey, limit(), full);
+            || (selected > 0 && unavailable.size() >= limits.nodes());
+    return new Usage(
+        slots,
+        unavailable,
+        domains,
+        selected,
+        (int) withTopologyKey,
+        capacity.maxUnavailable(),
+        full);
   }
 }

@@ -2,6 +2,7 @@ package io.nodewright.engine.internal.maintenance;
 
 import io.nodewright.engine.internal.admission.Admission.Effect;
 import io.nodewright.engine.internal.admission.Admission.Held;
+import io.nodewright.engine.internal.shared.Unavailability;
 import io.nodewright.engine.maintenance.MaintenancePolicyView;
 import io.nodewright.engine.maintenance.MaintenanceSlot;
 import io.nodewright.engine.maintenance.MaintenanceStatus;

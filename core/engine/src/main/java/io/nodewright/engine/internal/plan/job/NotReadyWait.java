@@ -1,8 +1,8 @@
 package io.nodewright.engine.internal.plan.job;
 
 import io.nodewright.engine.internal.facts.NodeContext;
-import io.nodewright.engine.internal.facts.NodeSignals;
 import io.nodewright.engine.internal.plan.work.BlockingJob;
+import io.nodewright.engine.internal.shared.NodeSignals;
 import io.nodewright.engine.lifecycle.Attempt;
 import io.nodewright.engine.lifecycle.JobFacts;
 import io.nodewright.engine.status.Verdict;

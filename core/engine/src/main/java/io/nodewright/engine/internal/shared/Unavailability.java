@@ -1,6 +1,5 @@
-package io.nodewright.engine.internal.maintenance;
+package io.nodewright.engine.internal.shared;
 
-import io.nodewright.engine.internal.facts.NodeSignals;
 import io.nodewright.engine.snapshot.NodeView;
 import java.util.Optional;
 
@@ -27,7 +26,7 @@ public enum Unavailability {
     return node.unschedulable() ? Optional.of(CORDONED) : Optional.empty();
   }
 
-  String shown() {
+  public String shown() {
     return shown;
   }
 }

@@ -1,4 +1,4 @@
-package io.nodewright.engine.internal.facts;
+package io.nodewright.engine.internal.shared;
 
 import io.nodewright.engine.snapshot.NodeView;
 import java.util.Set;
